@@ -33,7 +33,7 @@ import { DesignChecks, type JudgeDesign } from './judge/design-checks.ts';
 
 export interface ApplicationOptions {
   readonly protocols: BaseProtocols;
-  /** Without it, the server knows only today's clients, and the data that today's release writes. */
+  /** Support for earlier releases. Without it, the server knows only this release's clients and data. */
   readonly compat?: { readonly host: HostParts; readonly createApi: typeof createApi } | undefined;
   /** The folder of the built client. */
   readonly page: string;
@@ -80,7 +80,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const { host: address, base, publicUrl, limits, classPassword } = config;
   const origins = publicUrl === null ? config.origins : [...config.origins, new URL(publicUrl).origin];
   const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
-  // A server that takes over from another has to read hundreds of rooms at once.
+  // Reads from a shared store aren't paced: a server that takes over from another has to read hundreds of rooms at once.
   const store = withDamageLog(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
   const metrics = newMetrics();
   const disk = new DiskBudget(limits.diskBytes, options.store.diskUse, log);

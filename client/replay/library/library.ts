@@ -14,7 +14,7 @@ export type Trouble = 'full' | 'closed';
 export interface Library {
   /** Newest first. */
   list(): Promise<readonly SessionSummary[]>;
-  /** Null where there is none. */
+  /** Null if no session has this id. */
   find(id: string): Promise<StoredSession | null>;
   /** Replaces a session with the same id. */
   keep(kept: StoredSession): Promise<void>;
@@ -95,5 +95,4 @@ export function downloadSession(
   else saveFile(`${stem}.${seat ?? ''}.json`, `${JSON.stringify(body)}\n`, 'application/json');
 }
 
-/** This browser's library. */
 export const library = browserLibrary();

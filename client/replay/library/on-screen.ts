@@ -7,11 +7,11 @@ import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
 export interface OnScreen {
   readonly played: SessionRecord;
   readonly lines: readonly SideLine[];
-  /** One of them, or null for the game as played. */
+  /** The side line on screen, or null for the game as played. */
   readonly line: SideLine | null;
   /** The line's record, or else `played`. */
   readonly record: SessionRecord;
-  /** The last event of `record` that has happened. */
+  /** The playhead's position: the last event of `record` that has happened. */
   readonly seq: number;
   readonly as: Seat | 'all';
   readonly hidesFuture?: boolean;
@@ -30,7 +30,7 @@ export function provideOnScreen(read: Read): void {
 /** Call it during component initialisation. */
 export const onScreenHere = (): Read => getContext<Read | undefined>(ON_SCREEN) ?? (() => null);
 
-/** What a reader who has only their own log still knows. Its `seq` counts that seat's events. */
+/** The part of `OnScreen` that a reader with only their own log has too. There, `seq` counts that seat's events. */
 export type Moment = Partial<Pick<OnScreen, 'seq' | 'hidesFuture'>>;
 
 export function provideMoment(read: () => Moment): void {

@@ -10,15 +10,15 @@ const VERSION = '1';
 const CHECKSUM_BYTES = 4;
 /** About 1,500 events. It bounds the time that the judge can be made to spend on a link. */
 const MOST_BYTES = 160 * 1024;
-/** Deflate expands about a thousandfold at most, so unpacking stops soon after it has passed the limit. */
+/** The chunk size for inflating. Deflate expands at most about a thousandfold, so unpacking stops soon after the limit. */
 const BYTES_AT_A_TIME = 512;
-/** Each side line is judged as a whole game, although the events that it shares take no room in an address. */
+/** The most events in all side lines. Each is judged as a whole game, so those that it shares with the game count too. */
 const MOST_JUDGED = 6000;
 export const MOST_LINES = 100;
 
-/** What Markdown and chat programs take for punctuation at the end of a link: up to three of `_` and `-`. */
+/** Endings that Markdown and chat programs may cut from a link as punctuation: up to three of `_` and `-`. */
 const LOST_ENDS = ['', '_', '-', '__', '_-', '-_', '--'].flatMap((end) => [`${end}_`, `${end}-`]);
-/** How many characters of the following text a link may have taken in. */
+/** The most characters of the following text that may have become attached to a link by mistake. */
 const MOST_ADDED = 40;
 
 export type Unpacked =
@@ -27,7 +27,7 @@ export type Unpacked =
 
 const checksumOf = (bytes: Uint8Array): Uint8Array => sha256(bytes).subarray(0, CHECKSUM_BYTES);
 
-/** Null if `unpack` would refuse it as too large. Spaces follow the JSON until the text ends in a letter or a digit. */
+/** Null if `unpack` would refuse it as too large. Pads the JSON with spaces until the result ends in a letter or a digit. */
 export function pack(value: unknown): string | null {
   for (let text = JSON.stringify(value); ; text += ' ') {
     const json = strToU8(text);
@@ -41,10 +41,10 @@ export function pack(value: unknown): string | null {
 export const areTooLong = (lines: readonly SideLine[]): boolean =>
   lines.length > MOST_LINES || lines.reduce((sum, { from, events }) => sum + from + events.length, 0) > MOST_JUDGED;
 
-/** Null if an address can't hold them. */
+/** Null if the lines are too long for a URL. */
 export const packLines = (lines: readonly SideLine[]): string | null => (areTooLong(lines) ? null : pack(lines));
 
-/** If the end of the text was altered, the checksum tells what it was. */
+/** Reverses `pack`. If characters were lost or added at the end, it tries repairs until the checksum matches. */
 export function unpack(text: string): Unpacked {
   const shorter = Array.from({ length: MOST_ADDED }, (_, i) => text.slice(0, -1 - i));
   for (const guess of text.startsWith(VERSION) ? [text, ...LOST_ENDS.map((end) => text + end), ...shorter] : []) {

@@ -27,7 +27,7 @@ async function withGlance(card: SessionSummary): Promise<SessionSummary> {
   try {
     return { ...card, ...(body && glanceAt(body)) };
   } catch {
-    // Its replay says where the record is damaged.
+    // A damaged record stays in the list. Its replay reports where the damage is.
     return card;
   }
 }
@@ -76,7 +76,7 @@ function companyWords(games: Occasion): readonly (string | undefined)[] {
 
 const STARS_A_NIGHT = 3;
 
-/** Null unless the occasion is one campaign. */
+/** The stars earned in a campaign, and the most possible. Null unless these games are one campaign. */
 export function starsOf(games: Occasion): { readonly stars: number; readonly most: number } | null {
   const [{ night: last }] = games;
   if (last === undefined || games.some(({ night }) => night?.campaign !== last.campaign)) return null;

@@ -8,7 +8,7 @@ import type { Names } from '../../ui/words/named-cast.ts';
 
 const nightIn = ({ campaign, game }: RoomView) => campaign?.nights.find(({ session }) => session === game?.session);
 
-/** The names of everyone who is in the room or played its last night, by pseudonym. A player among bots needs none. */
+/** The names of everyone who is in the room or played its last night, by pseudonym. Empty in a solo game. */
 export function peopleIn(view: RoomView): ReadonlyMap<string, string> {
   if (isAlone(view.code)) return new Map();
   const { seats, watchers, red } = view;
@@ -22,7 +22,7 @@ export function peopleIn(view: RoomView): ReadonlyMap<string, string> {
   return new Map(people.flatMap((one) => (one?.member && one.name !== null ? [[one.member, one.name] as const] : [])));
 }
 
-/** A campaign remembers who sat where. Elsewhere the record says so. Without it, `seated` does. */
+/** The players' names by seat: from the campaign if there is one, else from the record, with `seated` as the fallback. */
 export function playersOf(
   view: RoomView,
   seated: RoomView['seats'],

@@ -35,7 +35,7 @@ export type RoomProtocols = readonly {
   >;
 }[];
 
-/** Any other refusal would only be repeated. */
+/** The refusal codes that are worth a retry. Any other request would only be refused again. */
 export const TEMPORARY: ReadonlySet<string> = new Set([
   'offline',
   'too-many',
@@ -56,7 +56,7 @@ export class RoomGames {
   readonly #protocols: RoomProtocols;
   readonly #library: Library;
   readonly #fetch: (session: string) => Promise<Reply<'record'>>;
-  /** Each game as it was when it was last dealt with, by session. Most room views change none of them. */
+  /** Each game's state when it was last handled, by session, so that a room view that changes nothing is skipped. */
   readonly #seen = new Map<string, string>();
   /** Each task reads the library and then writes to it, so they run one at a time. */
   readonly #inTurn = oneAtATime();
@@ -67,9 +67,9 @@ export class RoomGames {
     this.#fetch = fetchRecord;
   }
 
-  /** Saves the finished games that the library lacks. Call it with every room view. The rest is as for `keepLast`. */
+  /** Saves the finished games that the library lacks. Call it with every room view. The arguments are those of `keepLast`. */
   catchUp(view: RoomView, seated: RoomView['seats'], place: Place | null): void {
-    // A dashboard is in every room of its class, and the class stores those games.
+    // An instructor's dashboard is in every room of its class, but doesn't save those games, because the class stores them.
     const watches = view.class === null || view.attempt !== null || !view.you.host;
     const replaced = view.campaign?.replaced ?? [];
     const nights = [...replaced, ...(view.campaign?.nights ?? [])];
@@ -110,8 +110,8 @@ export class RoomGames {
   }
 
   /**
-   * Fetches the last game's record, unless it is saved already. `place`: where the member played. It doesn't take a turn,
-   * so that a slow answer can't hold up the own log.
+   * Fetches the last game's record, unless it is saved already. `place`: where the member played. It bypasses the
+   * `#inTurn` queue, so that a slow response can't delay saving the player's own log.
    */
   async keepLast(view: RoomView, seated: RoomView['seats'], place: Place | null, unopened = false): Promise<Saved> {
     if (view.game === null) return CLOSED;
@@ -162,7 +162,7 @@ export class RoomGames {
       const from = { ...sourceOf(view), lesson: await titlePlayed(this.#protocols, view.lesson), ...company };
       const { mistakes } = await protocolIn(this.#protocols, log.header).table.load();
       const id = await keepOwn(this.#library, log, verdict, mistakes?.(log) ?? [], from);
-      // Only now does the own log lead to the record. The player may have left the page before it was stored.
+      // Stop only once the own log is stored, because it leads to the record. The player may leave the page before then.
       stopAwaiting(log.header.id);
       return id;
     });

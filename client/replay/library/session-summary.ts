@@ -90,7 +90,7 @@ export function sessionOf({ id, seat }: Pick<SessionSummary, 'id' | 'seat'>): st
 
 const distinct = (rules: readonly string[]): readonly string[] => [...new Set(rules)];
 
-/** Throws if the record's header is damaged. */
+/** Reads what a stored game's text shows without judging it. Throws if the record's header is damaged. */
 export function glanceAt(body: StoredBody): Glance {
   const text = body.kind === 'own' ? JSON.stringify(body.log.events) : body.text;
   const header = body.kind === 'own' ? body.log.header : (JSON.parse(text.trimStart().split('\n', 1).join()) as object);

@@ -8,10 +8,10 @@ import type { Library } from './library.ts';
 /** Above this many own logs, or unopened records, the oldest are deleted. No other record is evicted. */
 export const OWN_LIMIT = 200;
 
-/** The characters that unopened records may take together. */
+/** The most characters that all unopened records may take together. */
 const UNOPENED_SIZE = 20 << 20;
 
-/** A record that is fetched later has the date of its game. */
+/** `savedAt` defaults to the current time. A record that is fetched later passes the date of its game. */
 export type From = Omit<Source, 'savedAt'> & { readonly savedAt?: number };
 
 /** Stores a judged record. The same text is the same session. A different record with the same name gets a new id. */
@@ -35,7 +35,7 @@ async function evictUnopened(library: Library, spared: string): Promise<void> {
   }
 }
 
-/** Finds a game for its replay. From then on it is never deleted to make room. */
+/** Finds a game for its replay and marks it as opened, so that it is never evicted. */
 export async function openStored(library: Library, id: string): Promise<StoredSession | null> {
   const kept = await library.find(id);
   if (kept?.card.unopened !== true) return kept;
@@ -52,7 +52,7 @@ export async function annotate(library: Library, id: string, company: Company): 
   if (JSON.stringify(card) !== JSON.stringify(kept.card)) await library.keep({ card, body: kept.body });
 }
 
-/** What is stored comes first, because a room forgets the names of those who have left. */
+/** Merges new details into the stored ones. Stored values win, because a room forgets the names of those who have left. */
 function combined(stored: Company, news: Company): Company {
   const place = stored.place ?? news.place;
   const night = stored.night?.stars && !news.night?.replaced ? stored.night : (news.night ?? stored.night);
@@ -69,7 +69,7 @@ export async function keepFile(library: Library, name: string, text: string, jud
   if (known !== null) return known.card.id;
   for (const card of ownOf(await library.list()).filter((one) => sessionOf(one) === session)) {
     const { body } = (await library.find(card.id)) ?? {};
-    // A file can claim any id. It is the game of which this browser has one seat's view only if it has the same letters.
+    // A file can claim any id, so it matches a player's own log only if it contains all of that log's letters.
     const isPlayedHere =
       body?.kind === 'own' &&
       judged.extent.ended &&
@@ -80,7 +80,7 @@ export async function keepFile(library: Library, name: string, text: string, jud
   return keepRecord(library, text, judged, from);
 }
 
-/** Where the whole record of an own log's game belongs. */
+/** The source under which to store a game's whole record, taken from the player's own log of that game. */
 export function sourceOf(own: SessionSummary): Source {
   const { origin, name, savedAt, lesson, about, place = own.seat } = own;
   const company = combined(own, place === null ? {} : { place });
@@ -112,7 +112,7 @@ export function ownOf(cards: readonly SessionSummary[]): readonly SessionSummary
   return cards.filter(({ seat }) => seat !== null);
 }
 
-/** The first of `name`, `name~2`, `name~3` … that nothing else has. */
+/** The first of `name`, `name~2`, `name~3` … that is unused, or whose session may be replaced. */
 async function freeId(library: Library, name: string, mayReplace: (kept: StoredSession) => boolean): Promise<string> {
   for (let count = 1; ; count += 1) {
     const id = count === 1 ? name : `${name}~${count}`;
@@ -127,5 +127,5 @@ function isSame({ card, body }: StoredSession, text: string, { origin }: From): 
   return (card.origin === origin && (origin === 'room' || origin === 'class')) || plain(body.text) === plain(text);
 }
 
-/** Copies of one record may differ in their line endings, and a shared one has no pseudonyms. */
+/** Normalises a record for comparison. Copies may differ in their line endings, and a shared one has no pseudonyms. */
 const plain = (text: string): string => text.replaceAll(/"player":"[^"]*"|[\r\n]/g, '').trim();

@@ -6,7 +6,6 @@ import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import type { Subject } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 
-/** The source of a session. */
 export type Origin = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';
 
 /** A session's search terms and size. */

@@ -19,7 +19,7 @@ export function noteDeskPlace(code: string): void {
   tabMemory.remember(`desk-place/${code}`, location.search);
 }
 
-/** The room or class of these games that this browser was in last, if that was lately and it is still a member. */
+/** The room or class of these games that this browser visited last, if the visit was recent and it is still a member. */
 export function wayBack(games: readonly SessionSummary[]): WayBack | null {
   const codes = new Set(games.flatMap(({ about }) => about?.codes ?? []));
   return recentPlaces().find(({ kind, code }) => kind !== 'desk' && codes.has(code)) ?? null;

@@ -1,4 +1,4 @@
-/** Finds the most that this browser may show at a replay's address. */
+/** Finds the fullest version of a game that this browser may show: the whole record if possible, or else one seat's log. */
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Lack } from './fetch-game.ts';
 import { gamesIn } from './games.ts';
@@ -13,11 +13,11 @@ export interface Found extends StoredSession {
   readonly insteadOf?: Seat;
   /** Why there is only one seat's log. */
   readonly lack?: Lack;
-  /** It comes from its class, and isn't in the library. */
+  /** The game was fetched from its class, and isn't in the library. */
   readonly isFetched?: true;
 }
 
-/** After this, the own log opens. A record that still arrives is stored for next time. */
+/** How long to wait for the whole record before opening the player's own log. A late record is stored for next time. */
 const PATIENCE_MS = 5000;
 
 export async function findWhole(protocols: RoomProtocols, id: string): Promise<Found | null> {

@@ -18,7 +18,7 @@ export function subjectOf(protocols: readonly Offered[], card: SessionSummary): 
   return trick === undefined ? null : battleTitle(trick);
 }
 
-/** A file goes by its own name, by which its reader knows it. */
+/** A game's display name. An imported game uses its file's name, which the reader will recognise. */
 export function nameOf(protocols: readonly Offered[], card: SessionSummary): string {
   const { origin, name, about } = card;
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;

@@ -12,7 +12,7 @@
   /** Shows a night's road, and hands the fort that is picked to `children`. An ordinary game goes straight to them. */
   interface Props {
     session: Session;
-    /** Null for the road. */
+    /** The open fort. Null while the whole road is shown. */
     fort: number | null;
     onselect: (fort: number | null) => void;
     names: Names;
@@ -34,7 +34,7 @@
 
   let root = $state<HTMLElement>();
 
-  /** The control that was used goes away, so the focus moves to its counterpart. */
+  /** Opens a fort or the road. The control that was used disappears, so the focus moves to its counterpart in the new view. */
   async function go(to: number | null): Promise<void> {
     const target = to === null ? `[data-fort="${fort}"]` : 'select';
     onselect(to);

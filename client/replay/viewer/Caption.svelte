@@ -10,7 +10,7 @@
   const cast = castHere();
   const { head, here, line, caption } = $derived(position);
   const why = $derived(here.length === 1 || line?.fault ? here[0]?.reason?.(cast) : null);
-  /** Letters that arrive together are one move, whose words don't say which they are. */
+  /** Lists the letters that arrive together. They count as one move, whose caption doesn't name them. */
   const letters = $derived.by(() => {
     if (line?.events[1]?.type !== 'delivered') return null;
     const told = line.events.map(({ seq }) => cast.sentence(position.track.words(seq, cast)));

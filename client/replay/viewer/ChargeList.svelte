@@ -12,7 +12,7 @@
   /** Mistakes, what the rain did, and safe moves that differ from the textbook's. A safe move gets no warning sign. */
   interface Props {
     charges: readonly Charge[];
-    /** A player's own verdict has no rule ids or event numbers. */
+    /** Whether to show rule ids and event numbers. A player's own verdict has neither. */
     showsId?: boolean;
   }
   let { charges, showsId = true }: Props = $props();
@@ -32,7 +32,7 @@
 {#snippet list(some: readonly Charge[])}
   <ul class="tiles">
     {#each some as { kind, words, rule, severity, seqs, sequels, isBlamed, isOwn }, i (i)}
-      <!-- A rule is explained once, and the reader's own verdict has done that already. -->
+      <!-- Explain each rule once, and skip the reader's own mistakes, which their own verdict has explained already. -->
       {@const explains = some.findIndex((one) => one.rule === rule) === i && !(showsId && isOwn)}
       <li class="charge stack-3">
         {#if kind === 'safe'}<Icon name="check" />{:else}<RuleMark {rule} {severity} />{/if}

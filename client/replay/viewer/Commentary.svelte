@@ -5,7 +5,7 @@
   import Caption from './Caption.svelte';
   import type { Position } from './position.svelte.ts';
 
-  /** The caption, and under it the ways on and out of a side line. */
+  /** The caption, with buttons under it to continue or leave a side line. */
   interface Props {
     position: Position;
     analysis: Analysis;
@@ -22,14 +22,14 @@
 
   let root: HTMLElement;
 
-  /** Runs what a button does. The button goes away, so the caption takes the focus. */
+  /** Runs a button's action. The button disappears, so the caption takes the focus. */
   export async function run(act: () => unknown): Promise<void> {
     await act();
     await tick();
     if (!root.contains(document.activeElement)) root.focus({ preventScroll: true });
   }
 
-  /** This button takes a question's place, so the second half of a double press would undo the first. */
+  /** Ignores a double click's second click. This button appears where a question was, and would close the line just opened. */
   function leave({ detail }: MouseEvent): void {
     if (detail < 2) void run(() => analysis.leave());
   }

@@ -12,7 +12,7 @@
   import { seatsIn, type FullSession } from './open-session.ts';
   import type { Playhead } from './playhead.svelte.ts';
 
-  /** A replay's space-time diagram, with its filter and export. It fills its container. Paper gets the whole game. */
+  /** A replay's space-time diagram, with its filter and export. It fills its container. A printout shows the whole game. */
   interface Props {
     session: FullSession;
     head: Playhead;
@@ -20,7 +20,7 @@
     veiled: boolean;
     /** The name of an exported picture. Without it, there is no filter or export. */
     name: string | undefined;
-    /** The reader has come for the export. */
+    /** Set it to open the export menu. */
     exports: boolean;
   }
   let { session, head, veiled, name, exports = $bindable() }: Props = $props();
@@ -36,7 +36,7 @@
   $effect(() => {
     if (!exports) return;
     exports = false;
-    // The press that asked for it would close it again.
+    // Open the menu in a later task, or the click that requested it would close it again.
     setTimeout(() => opener?.click());
   });
 </script>

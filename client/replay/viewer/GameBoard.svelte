@@ -27,11 +27,11 @@
     charging?: boolean;
     /** The seats that stand in the spotlight. */
     lit?: readonly Seat[];
-    /** Letters and armies walk to their places at a film's pace. */
+    /** Animates letters and armies at the pace of the dawn film. */
     filmed?: boolean;
-    /** Hangs above the letters. It is given the height that it should keep to, and how much more it may take. */
+    /** A table above the letters. It is given its target height, and how much more it may take. */
     table?: Snippet<[room: number, slack: number]> | undefined;
-    /** The near camps appear only when they have news. */
+    /** Shows the near camps only when they have something new to show. */
     brief?: boolean;
     /** Shows all the letters, when the board has left some out. */
     onmore?: (() => void) | undefined;
@@ -53,14 +53,14 @@
     hand,
   }: Props = $props();
 
-  /** In pixels: a letter's height, and that of the valley's floor during a charge. */
+  /** In pixels: a letter's height, and that of the valley's floor during the attack at dawn. */
   const [SLIP, FLOOR] = [40, 76];
   /** The most letters in a lane. */
   const DEEPEST = 6;
 
   const cast = castHere();
   const ownSeat = ownSeatHere();
-  /** A name tells the reader which seat is theirs, but a solo game has none. */
+  /** The seat to mark as "you". Only a game without names, such as a solo game, needs the mark. */
   const you = $derived(cast.names.size === 0 ? ownSeat() : null);
   const laptop = new MediaQuery('(min-width: 62rem)');
   /** A seat without a part in the scene appears only while it acts. Announcements to it are left out. */
@@ -69,7 +69,7 @@
   );
   const sides = $derived(sidesOf(cast.outline, setting.armies, offstage));
   const onstage = $derived(letters.filter(({ letter }) => !offstage.includes(letter.to)));
-  /** A letter takes the lane of the far camp at either end of its way, or else that of its addressee's army. */
+  /** A letter uses the lane of the far camp that receives or sends it, or else the lane of its addressee's army. */
   const laneOf = ({ from, to }: Letter): Seat | undefined =>
     [to, from].find((seat) => sides.far.includes(seat)) ??
     sides.far.find((seat) => cast.army(seat) === cast.army(to)) ??
@@ -90,15 +90,15 @@
     if (!filmed && box && depth > 0 && box.scrollHeight > box.clientHeight + 1) depth -= 1;
   });
 
-  /** An order stands under the player who gave it, or else the army's officer. A notebook may show another time. */
+  /** An order is shown under the player who gave it, or else this officer, since a general's notebook may show another time. */
   const commanderOf = (general: Seat): Seat =>
     sides.near.find((one) => cast.army(one) === cast.army(general)) ?? general;
-  /** A film is read at a glance, so there it stands under both, or one of them would seem to stay behind. */
+  /** In a film, an order is shown under both general and officer, or at a glance one of them would seem to stay behind. */
   const placesOf = ({ seat, by }: Order): readonly Seat[] =>
     filmed ? [seat, commanderOf(seat)] : [(table ? undefined : by) ?? commanderOf(seat)];
   const orderOf = (seat: Seat) => battle?.orders.find((one) => placesOf(one).includes(seat))?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
-  /** A table would hide armies that set out from the far edge. */
+  /** With a table, the armies set out from the near camps, because it would hide those that leave the far edge. */
   const charge = $derived(
     battle && table
       ? { ...battle, orders: battle.orders.map((one) => ({ ...one, seat: commanderOf(one.seat) })) }
@@ -112,7 +112,7 @@
 </script>
 
 {#snippet above(room: number, slack: number)}
-  <!-- Plain rows fold to leave room for letters or for the charge. Rows with a verdict may take most of it back. -->
+  <!-- Plain rows collapse to leave room for letters or the attack. Rows with a verdict may use most of that room. -->
   {@const kept = battle === null ? (brief ? 0 : SLIP * Math.max(1, Math.min(2, longest))) : FLOOR}
   {@render table?.(room - kept, onstage.length > 0 ? kept - SLIP : kept + slack)}
 {/snippet}
@@ -134,7 +134,7 @@
   <Board {...sides} {down} {you} {sky} table={table && above} grand={!!table && laptop.current}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
-      <!-- The table has an officer's round already. -->
+      <!-- The table already shows an officer's round, so only the note goes here. -->
       <SeatStanding standing={standing?.(seat)} order={orderOf(seat)} brief={!!table && sides.near.includes(seat)} />
     {/snippet}
     {#snippet ground(layout)}
@@ -220,7 +220,7 @@
     top: 3px;
     left: 3px;
   }
-  /* The valley needs the room more than it needs a steady height. */
+  /* With a table, hide the far camps' empty notes. The valley needs the space more than it needs a constant height. */
   .tabled :global(.camps:first-child .note:empty),
   .tabled.over :global(.camps:first-child .note) {
     display: none;

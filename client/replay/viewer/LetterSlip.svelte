@@ -77,7 +77,7 @@
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  /* The badge says it too. */
+  /* Hide the addressee visually where space is short, because the badge shows it too. */
   :global(.packed) .to,
   :global(.narrow) :not(.walking) > small .to {
     position: absolute;

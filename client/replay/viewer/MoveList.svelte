@@ -29,7 +29,7 @@
   const { game, head, as, lines } = $derived(position);
   const isLong = $derived(lines.length > WHOLE);
 
-  // A drag crosses hundreds of a long list's lines in a second, so that list waits for it to end.
+  // A drag can cross hundreds of lines in a second, so a long list updates only when the drag ends.
   let rested = 0;
   const current = $derived.by(() => {
     if (!isLong || !head.dragged) rested = position.move;
@@ -70,7 +70,7 @@
     head.go(seqOfLine(line));
   }
 
-  /** Signs for what a move decided, or that it broke a rule. The caption has the words. */
+  /** Icons for what a move decided, or that it broke a rule. The caption explains them. */
   const signsOf = ({ stops }: MoveLine): readonly Stop[] =>
     stops.filter(({ icon, seq }) => icon !== undefined && (!led || seq <= head.seq));
 </script>
@@ -211,7 +211,7 @@
   i {
     color: var(--ink-2);
   }
-  /* The rest of the replay changes in every frame of a drag, and the list needn't be painted with it. */
+  /* Isolate the list from the rest of the replay, which is repainted in every frame of a drag. */
   @media screen {
     .box {
       contain: strict;

@@ -13,7 +13,7 @@
   interface Props {
     game: ReplayedGame;
     as?: Viewpoint;
-    /** Somebody else leads, so nothing hints at what is to come. */
+    /** A presenter controls the replay, so nothing may hint at later events. */
     led?: boolean;
     /** False on a screen that is only watched. */
     controls?: boolean;
@@ -52,7 +52,7 @@
     grid-area: picture;
     overflow: auto;
   }
-  /* It stays in view below a picture that is taller than the screen. */
+  /* The caption and controls stay in view below a picture that is taller than the screen. */
   .helm {
     position: sticky;
     bottom: var(--foot, 0);

@@ -18,7 +18,7 @@
   interface Props {
     position: Position;
     analysis?: Analysis | undefined;
-    /** Nothing on it can be pressed. */
+    /** Makes the board non-interactive. */
     still?: boolean;
     /** A phone shows one part of the board at a time. */
     only?: 'table' | 'notebooks' | 'letters' | undefined;
@@ -31,13 +31,13 @@
   const letters = $derived(index && lettersOnRoads(index));
   const battle = $derived(seq === last && !game.isOpen ? (story?.battle ?? null) : null);
   const down = $derived(index === null ? [] : valueAt(index.down, seq));
-  /** A player sends the letters of one move together, and never sees only the first of them gone. */
+  /** Advances to the end of the move, because a player sends its letters together and never sees only some of them sent. */
   const shown = $derived(Math.max(seq, position.line?.last ?? 0));
   const moment = $derived(index === null ? seq : endOfMove(index, shown));
 
   const underWay = $derived(battle === null ? (letters?.(moment, lines[position.move]?.first ?? seq) ?? []) : []);
 
-  /** On a player's table, a seat is the vanguard's for as long as the letter in hand from it is. */
+  /** Whether to label a seat as the vanguard's. In a player's view, it is if the vanguard wrote the latest letter from it. */
   function isVanguards(seat: Seat): boolean {
     if (position.isYesterday) return true;
     if (track.log === null) return false;

@@ -12,12 +12,12 @@
   interface Props {
     position: Position;
     analysis: Analysis;
-    /** Runs what a button does, and then moves the focus, since the button goes away. */
+    /** Runs a button's action, and then moves the focus, since the button disappears. */
     run: (act: () => unknown) => void;
   }
   let { position, analysis, run }: Props = $props();
 
-  /** How long the playhead rests before questions are looked for, in milliseconds. */
+  /** How long the playhead must be still before the search for questions starts, in milliseconds. */
   const REST = 80;
   const FATES = { deliver: m.line_deliver, capture: m.line_lose, copy: m.line_copy };
 
@@ -30,7 +30,7 @@
   const suggests = $derived(game === played && track.log === null && played.verdict !== null);
   const fates = $derived<readonly Fate[]>(letter?.fate === 'captured' ? ['deliver'] : ['deliver', 'capture', 'copy']);
 
-  /** Emptied at once when the reader moves on, so that no button changes its meaning under a finger. */
+  /** The suggested questions. Cleared as soon as the playhead moves, so that no button changes its meaning during a tap. */
   let lines = $derived.by((): readonly SideLine[] => (void [suggests, move, hidesFuture], []));
 
   $effect(() => {

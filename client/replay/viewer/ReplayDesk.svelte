@@ -39,18 +39,18 @@
    * smaller screen shows one of them at a time, between the result and the caption.
    */
   interface Props {
-    /** The game as played. Another game makes another component. */
+    /** The game as played. It never changes: another game gets a new instance of this component. */
     game: ReplayedGame;
     as?: Viewpoint;
     /** The players' names, if the viewer may know them. */
     names?: Names;
-    /** For the teaching team. */
+    /** The moves that the referee blocked. Only the teaching team sees them. */
     blocked?: readonly BlockedMove[] | undefined;
     /** The name of an exported picture. */
     name?: string;
     /** The library's id for the game, or for its night. */
     stored?: string | null;
-    /** The address holds the side lines and the position. */
+    /** Keeps the side lines and the position in the URL. */
     addressed?: boolean;
     /** For a viewer who can follow a presenter. A follower sees the events up to this moment, and no later ones. */
     presenter?: { readonly follows: boolean; readonly onrejoin: () => void };
@@ -143,7 +143,7 @@
     const all = ['board', isTable && 'notebooks', 'letters', asks && 'questions', 'moves', 'diagram'] as const;
     return all.filter((one) => one !== false);
   });
-  /** Each change is seen on the board, so another line brings the board back. An empty one has nothing to show yet. */
+  /** The open tab. Switching lines resets it to the board, where the change shows. An empty board opens on the questions. */
   let tab = $derived.by((): View => (game.isOpen && game.side === null ? 'questions' : 'board'));
   const view = $derived((analysis.letter ?? analysis.seat) ? 'questions' : views.includes(tab) ? tab : 'board');
 
@@ -354,7 +354,7 @@
     overflow: auto;
   }
   @media screen {
-    /* Most captions fit the least height, so the picture seldom changes its size. */
+    /* Most captions fit the minimum height, so the picture seldom changes its size. */
     .desk {
       --screen: calc(100svh - var(--top, 0px) - var(--foot, 0px));
       display: grid;
@@ -414,7 +414,7 @@
       grid-template:
         'result result' minmax(3.75rem, auto) 'picture side' minmax(0, 1fr) 'comment side' minmax(7.5rem, auto)
         'helm helm' auto / minmax(0, 1fr) clamp(20rem, 30%, 32rem);
-      /* Below the least height, the board no longer fits and the page scrolls. */
+      /* Below the minimum height, the board doesn't fit and the page scrolls. */
       height: max(38rem, var(--screen));
     }
     .side {

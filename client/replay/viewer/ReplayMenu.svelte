@@ -13,11 +13,11 @@
   import { SPEEDS } from './playhead.svelte.ts';
   import type { Viewpoint } from './track.ts';
 
-  /** Everything that a reader needs only now and then. `actions` may open dialogs, so it stays open behind those. */
+  /** The menu of seldom-used replay options. `actions` may open dialogs, so the menu stays open behind those. */
   interface Props {
     analysis: Analysis;
     as: Viewpoint;
-    /** The viewpoint has room beside the menu. */
+    /** There is room to show the viewpoint picker beside the menu instead of inside it. */
     wide: boolean;
     led: boolean;
     /** Undefined while there is no verdict to show. */

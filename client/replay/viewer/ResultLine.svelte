@@ -13,7 +13,7 @@
   const side = $derived(isEmptyBoard ? null : game.side);
   const isBroken = $derived(story?.upset === 'broken' && (side === null || !game.isOpen));
 
-  /** What else a reader should know, to trust the answer. */
+  /** Notes on a side line's result, such as caveats and how it compares with the game as played. */
   const aside = $derived.by(() => {
     if (side === null) return '';
     const { played, line } = side;

@@ -2,7 +2,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Standing } from './replay-part.ts';
 
-  /** What stands under a name on a board without fog. At dawn, the army's `order` replaces the note. */
+  /** A seat's state, shown under its name on a board without fog. At dawn, the army's `order` replaces the note. */
   interface Props {
     standing: Standing | null | undefined;
     order?: string | undefined;
@@ -70,7 +70,7 @@
     background: var(--violation-soft);
     outline: 2px dashed var(--violation);
   }
-  /* The line is kept free, so that the valley doesn't change its height from step to step. */
+  /* Reserve the note's line, so that the valley doesn't change its height from step to step. */
   .note {
     min-height: 1.2em;
   }

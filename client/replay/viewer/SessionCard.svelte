@@ -20,7 +20,7 @@
   interface Props {
     card: Game;
     ondelete?: ((title: string) => void) | undefined;
-    /** Its class turns out to have nothing to replay. */
+    /** Called if the game, once fetched from its class, has nothing to replay. */
     onempty?: () => void;
   }
   let { card, ondelete, onempty }: Props = $props();
@@ -35,7 +35,7 @@
   const { cast, full } = $derived(protocolIn(protocols, game));
   const title = $derived(gameTitle(protocols, game));
   const story = $derived(told.story?.());
-  // The stored quadrant is by the full rules, which a puzzle's plan doesn't follow.
+  // The stored `quadrant` is judged by the full rules, so it isn't used for a puzzle, whose plan doesn't follow them.
   const result = $derived(
     story?.headline.words ?? (card.origin !== 'puzzle' && card.quadrant && cast.quadrant(card.quadrant)),
   );
@@ -55,7 +55,7 @@
     ].filter(Boolean);
   });
 
-  /** The list hands over a new card each time that it loads, even for the same game. */
+  /** Changes only when the game does. The list passes a new card object each time that it loads, even for the same game. */
   const version = $derived([card.id, card.events, card.outcome, card.seat && card.listed?.code].join());
   $effect(() => {
     void version;

@@ -10,7 +10,7 @@
   import type { FullSession } from './open-session.ts';
   import Player from './Player.svelte';
 
-  /** The player, with a short game's diagram for its picture. It starts at the end, so that the whole game shows. */
+  /** A replay player that shows a short game's diagram instead of the board. It starts at the end, so the whole game shows. */
   let { session, name }: { session: FullSession; name: string } = $props();
 
   // svelte-ignore state_referenced_locally (another session makes another component)

@@ -73,7 +73,7 @@
     text-align: center;
     word-break: keep-all;
   }
-  /* Words that don't fit wrap out of sight, even the first. */
+  /* An empty first item, so that even a first word that doesn't fit wraps out of sight. */
   li::before {
     content: '';
     display: inline-block;
@@ -102,7 +102,7 @@
     clip-path: polygon(50% 0, 100% 100%, 0 100%);
     translate: -50%;
   }
-  /* Its thumb is invisible and one move wide, so that a press on a stretch goes to a move of that stretch. */
+  /* The thumb is invisible and one move wide, so that a press on a phase seeks to a move within that phase. */
   input {
     position: absolute;
     width: 100%;

@@ -41,7 +41,7 @@ const partsOf = (hash: string): readonly string[] => repairGameFragment(hash).sl
 
 export const linesIn = (hash: string): string => partsOf(hash)[1] ?? '';
 
-/** Keeps a link's game or grant, which stands before the side lines. An address without one takes the `copy`. */
+/** Replaces the fragment's side lines, and keeps the game or grant before them. A fragment without either gets `copy`. */
 export function hashWith(hash: string, lines: string, copy = ''): string {
   const [first = ''] = partsOf(hash);
   const text = (first === '' || first.startsWith(COPY) ? copy : first) + (lines && `~${lines}`);

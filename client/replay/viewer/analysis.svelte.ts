@@ -15,7 +15,7 @@ import type { Position } from './position.svelte.ts';
 import { questionOf } from './questions.ts';
 import { answerTo, type Engine } from './suggester.ts';
 
-/** What plays a protocol's side lines. It has the engine, so it loads once the picture is up. */
+/** Plays a protocol's side lines. It includes the engine, so it loads only after the picture is shown. */
 export interface Analyser extends Engine {
   /** Lists every move that can be made at the playhead. */
   readonly moves: () => Promise<{ readonly default: Component<{ analysis: Analysis; position: Position }> }>;
@@ -27,7 +27,7 @@ interface Snapshot {
   readonly seq: number;
 }
 
-/** Another line, at the place where it parts from the one on screen. */
+/** Another line, and the place where it diverges from the one on screen. */
 interface Branch {
   readonly game: ReplayedGame;
   /** The last event that they share. */
@@ -48,19 +48,19 @@ export class Analysis {
   readonly analyser: Lazy<Analyser> | undefined;
   /** Nothing was played, so there are only side lines. */
   readonly isEmptyBoard: boolean;
-  /** The one on screen. The playhead of the game as played stays where it was, since others may be following it. */
+  /** The game or line on screen. The playhead of the game as played stays where it was, since others may be following it. */
   game: ReplayedGame;
   lines = $state.raw<readonly ReplayedGame[]>([]);
-  /** The moves that can be made are on show. */
+  /** Whether the list of possible moves is shown. */
   isAsking = $state(false);
   /** For a lecture: nothing after the playhead is shown. */
   hidesFuture = $state(false);
-  /** The seat whose move is being written out. */
+  /** The seat for which the reader is composing a move. */
   seat = $state<Seat | null>(null);
-  /** The letter that the reader has pressed. Moving the playhead lets go of it. */
+  /** The letter that the reader has selected. Moving the playhead clears it. */
   letter = $derived.by((): RoadLetter | null => (void this.head.seq, null));
   error = $state.raw<(() => string) | null>(null);
-  /** Is told of each change that the reader makes to the lines. */
+  /** Called with each change that the reader makes to the lines. */
   onchange?: (before: readonly ReplayedGame[], after: readonly ReplayedGame[]) => void;
   #history = $state.raw<readonly Snapshot[]>([]);
 
@@ -76,13 +76,13 @@ export class Analysis {
     return this.game.head;
   }
 
-  /** The event after which a new move is made. The letters of one move are never parted. */
+  /** The event after which a new move is inserted. It is never between the letters of one move. */
   get seq(): number {
     const { session } = this.game;
     return session.kind === 'record' ? endOfMove(session.index, this.head.seq) : this.head.seq;
   }
 
-  /** Never in the middle of a side line, where it would remove a move that isn't on screen. */
+  /** False in the middle of a side line, where undoing would remove a move that isn't on screen. */
   get canUndo(): boolean {
     const { game, head } = this;
     if (game.side === null) return this.#history.length > 0;
@@ -113,7 +113,7 @@ export class Analysis {
       : questionOf(game.side, cast);
   }
 
-  /** Shows another line at the same moment if they share it, at its end from the end, and otherwise where they part. */
+  /** Shows another line: at the same moment if both share it, at its end if the playhead is at the end, else where they diverge. */
   switchTo(game: ReplayedGame): void {
     const branch = this.branches.find((one) => one.game === game);
     const { seq, last } = this.head;
@@ -121,13 +121,13 @@ export class Analysis {
     else this.show(game, seq === last && !this.hidesFuture ? Infinity : seqOfLine(branch.move));
   }
 
-  /** Returns to where the reader left the game as played. An empty board has its first line instead. */
+  /** Returns to where the reader left the game as played. On an empty board, it shows the first line instead. */
   leave(): void {
     const [first] = this.isEmptyBoard ? this.lines : [];
     this.show(first ?? this.played, first ? Infinity : this.played.head.seq);
   }
 
-  /** Takes lines that were made earlier, so they can't be undone in one step. */
+  /** Replaces the lines with ones that were made earlier, and clears the undo history. */
   adopt(lines: readonly ReplayedGame[]): void {
     [this.lines, this.#history] = [lines, []];
   }
@@ -157,7 +157,10 @@ export class Analysis {
     return this.play({ type: 'finish', like }, Infinity);
   }
 
-  /** Adds a line and shows it. It replaces the one on screen if it continues it, unless another has made the same moves already. */
+  /**
+   * Adds a line and shows it. If it continues the line on screen, it replaces that one. If an existing line already
+   * begins with the same moves, that line is shown instead.
+   */
   add(line: SideLine, at: 'change' | 'end' = 'change'): void {
     const made = this.played.along(line);
     if (made === null) return void (this.error = m.line_failed);
@@ -185,7 +188,7 @@ export class Analysis {
     this.show(before.game, before.seq);
   }
 
-  /** A reload forgets the history. The events of one action are those that have the same time. */
+  /** Works out an undo when there is no history, as after a reload. The events of one action all have the same time. */
   #withoutLastMove(): Snapshot | null {
     const { game, played } = this;
     if (game.side === null) return null;

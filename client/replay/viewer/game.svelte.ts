@@ -1,4 +1,4 @@
-/** A finished game as the player shows it: its account, and its events and turning points from each viewpoint. */
+/** A finished game, prepared for replay: its account, and its events and turning points from each viewpoint. */
 import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { isProposer } from '../../../shared/engine/game/seats.ts';
@@ -38,7 +38,7 @@ export class ReplayedGame<S extends Session = Session> {
   readonly followsPlan: boolean;
   /** Null for the game as played. */
   readonly side: Side | null;
-  /** A side line that can still go on, or an empty board. Nothing is said of its ending. */
+  /** True for a side line that can still go on, and for an empty board. No ending is shown for it. */
   readonly isOpen: boolean;
   /** Null until the record is judged. A player's own log is never judged here. */
   verdict = $state.raw<Verdict | null>(null);
@@ -83,7 +83,7 @@ export class ReplayedGame<S extends Session = Session> {
     return track;
   }
 
-  /** In order. One moment may have several. */
+  /** The turning points, in order. One moment may have several. */
   stops(as: Viewpoint): readonly Stop[] {
     const [{ session, account }, track] = [this, this.track(as)];
     if (track.log !== null) return this.#ownStops(track, track.log);
@@ -102,7 +102,7 @@ export class ReplayedGame<S extends Session = Session> {
     return [...stops, ending];
   }
 
-  /** Up to its branch, a side line has those of the game as played, so that their moves have the same numbers. */
+  /** Up to its branch, a side line uses the turning points of the game as played, so that both number their moves alike. */
   #turningPoints(): readonly Stop[] {
     const { session, account, side } = this;
     if (account === null || session.kind !== 'record') return [];
@@ -134,7 +134,7 @@ export class ReplayedGame<S extends Session = Session> {
     return this.account && this.part.story(this.account, { cast, plain: this.isPlain(cast), moment });
   }
 
-  /** A side line's first move that wasn't played. */
+  /** A side line's first move that differs from the game as played. */
   get firstChange(): MoveLine | undefined {
     return this.side ? partingOf(this.lines('all'), this.side.played.lines('all'))?.move : undefined;
   }
@@ -143,7 +143,7 @@ export class ReplayedGame<S extends Session = Session> {
     return m.move_number({ move: lineIndexAt(this.lines('all'), seq) });
   }
 
-  /** The game had only announcements, so the protocol's terms don't fit it. */
+  /** Whether the game had only announcements, so that the protocol's terms don't apply to it. */
   isPlain(cast: NamedCast): boolean {
     return cast.isPlain?.(this.setting as PlayerHeader) === true;
   }
@@ -175,7 +175,7 @@ export class ReplayedGame<S extends Session = Session> {
     );
   }
 
-  /** In order. Nothing follows a breach of safety but another, and a seat has only what it has learned. */
+  /** The timeline's phases, in order. Once safety is broken, only `broken` phases follow. A seat's show only what it learned. */
   phases(as: Viewpoint): readonly Phase[] {
     const [{ session, account }, { log }] = [this, this.track(as)];
     if (log !== null)
@@ -190,7 +190,7 @@ export class ReplayedGame<S extends Session = Session> {
     return phases.filter(({ seq, look }) => seq < broken || look === 'broken');
   }
 
-  /** The game with a mistake corrected. Moves that share the blame are corrected together, since no fewer would do. */
+  /** The game with a mistake corrected. Moves that share the blame are corrected together, since fewer wouldn't repair it. */
   correctionOf(mistake: number): SideLine | null {
     const session: Session = this.session;
     const { part, account } = this;
@@ -204,7 +204,7 @@ export class ReplayedGame<S extends Session = Session> {
     return { ...sideLineOf(session.record, record.events), corrects };
   }
 
-  /** One of this game's side lines. It is read as its file would be, and is null if that refuses it. */
+  /** Builds the game for a side line by writing its record and reading it back. Null if that record is invalid. */
   along(line: SideLine): ReplayedGame | null {
     const session: Session = this.session;
     if (session.kind !== 'record') return null;
@@ -233,7 +233,7 @@ export class ReplayedGame<S extends Session = Session> {
     );
   }
 
-  /** A short game has its verdict before this returns. */
+  /** Judges the record. For a short game, the verdict is set synchronously. */
   async #judge({ protocol, record, text }: FullSession): Promise<void> {
     try {
       if (record.events.length <= JUDGED_IN_PAGE) this.verdict = protocol.judge(record);

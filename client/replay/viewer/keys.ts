@@ -82,7 +82,7 @@ function isElsewhere(element: Element | null, key: string): boolean {
   if (element?.matches('.controls input') === true) return false;
   if (SLIDER.has(key)) return true;
   if (element === null) return false;
-  // After a line or a viewpoint is picked, up and down pick another, while left and right step as before.
+  // In the line and viewpoint menus, up and down change the selection, while left and right still step through the game.
   if (element.matches('.result select') && SHORTCUTS[key]?.type === 'step') return false;
   if (element.closest('textarea, select, dialog, [contenteditable]') !== null) return true;
   const input = element.closest('input');

@@ -23,7 +23,7 @@ const roundOf = (letter: Letter): number => ('n' in letter ? Number(letter.n) : 
 export function lettersOnRoads(index: SessionIndex): (seq: number, since: number) => readonly RoadLetter[] {
   const { done } = index.drawing.flights;
   const endedBy = (limit: number): number => binarySearch(done, ({ ended }) => (ended ?? 0) > limit);
-  // A record without messengers says nothing more of a letter that never arrives.
+  // In a record without messengers, a letter that never arrives has no event after the one that sends it.
   const mentioned = new Set(index.events.map((event) => 'letter' in event && event.letter));
   const strays = [...index.drawing.posted.values()].filter(({ letter }) => !mentioned.has(letter.id)).slice(-STRAYS);
   /** Each letter that began a higher round. */

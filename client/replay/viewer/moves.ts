@@ -61,16 +61,16 @@ export function linesOf(
   return [...new Set(bySeq.values())].sort((a, b) => a.first - b.first);
 }
 
-/** An arrival is news only from one seat's viewpoint, or if it is the reader's own doing. */
+/** An arrival is listed only from one seat's viewpoint, or if the reader delivered the letter by hand. */
 function isListed(event: GameEvent, { log }: Track): boolean {
   if (event.type === 'delivered') return log !== null || event.byHand === true;
   if (event.type === 'departed') return event.copy > 1;
-  // Everybody's list ends with the result instead.
+  // In the view of the whole game, the list ends with the result instead.
   if (event.type === 'ended') return log !== null;
   return isAct(event) || event.type === 'captured' || event.type === 'recovered';
 }
 
-/** A corrected move keeps its time, and its letter or its player. */
+/** A key that matches a move with its corrected version, which keeps its time, and its letter or its player. */
 function identityOf(event: GameEvent): string {
   const about = event.type === 'sent' ? event.letter.id : 'letter' in event ? event.letter : 're' in event && event.re;
   return [event.at, event.type, about, seatChangedBy(event)].join(' ');
@@ -78,7 +78,7 @@ function identityOf(event: GameEvent): string {
 
 const contentOf = ({ events }: MoveLine): string => JSON.stringify({ ...events[0], seq: 0 });
 
-/** Where a game parts from an `other` one: its first move that differs, and the seq there of the last that doesn't. */
+/** Where a game diverges from `other`: its first move that differs, and the seq in `other` of the last shared move. */
 export function partingOf(
   lines: readonly MoveLine[],
   other: readonly MoveLine[],
@@ -88,7 +88,7 @@ export function partingOf(
   const isSame = (a: MoveLine, b?: MoveLine): boolean =>
     a.events.length === b?.events.length && contentOf(a) === contentOf(b);
   const differs = own.findIndex((line, i) => !isSame(line, theirs[i]));
-  // A game that only stops sooner differs in its ending.
+  // If no move differs, the game only stops sooner, so its ending is the difference.
   const move = own[differs] ?? lines.at(-1);
   const shared = differs === -1 ? own.length : differs;
   return move && move.first > 0 ? { move, after: theirs[shared - 1]?.last ?? 0 } : null;

@@ -48,7 +48,7 @@ export async function openSession(protocols: ReplayProtocols, body: StoredBody):
   return { ok: true, session: { kind: 'own', protocol, log: body.log } };
 }
 
-/** The same for the text of a whole record. */
+/** Like `openSession`, for the text of a whole record. */
 export async function openRecord(protocols: ReplayProtocols, text: string): Promise<Opened<FullSession>> {
   const named = protocolOfRecord(protocols, text);
   if (named === undefined) return sessionFrom([], text);
@@ -58,7 +58,7 @@ export async function openRecord(protocols: ReplayProtocols, text: string): Prom
   return isPuzzle ? sessionFrom([await named.full.load()], text) : opened;
 }
 
-/** For a caller that has the protocol already. */
+/** Like `openRecord`, for a caller that has loaded the protocol already. */
 export function sessionFrom(protocols: readonly ReplayProtocol[], text: string): Opened<FullSession> {
   const read = readRecord(protocols, text);
   if (!read.ok) return read;

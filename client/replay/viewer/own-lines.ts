@@ -15,7 +15,7 @@ export const packing = new Lazy(async () => ({ default: await import('../library
 export const sideLinesOf = (games: readonly ReplayedGame[]): readonly SideLine[] =>
   games.flatMap(({ side }) => side?.line ?? []);
 
-/** Every empty board has the same id. */
+/** The storage key. It includes the number of armies, because every empty board has the same id. */
 const keyOf = ({ session, setting }: ReplayedGame): string =>
   `${session.kind === 'record' ? session.record.header.id : ''} ${setting.armies}`;
 
@@ -37,13 +37,16 @@ function saved(played: ReplayedGame): readonly SideLine[] {
 
 export const hasOwnLines = (played: ReplayedGame): boolean => savedLines(keyOf(played)) !== '';
 
-/** Those that aren't `shown` already, once `packing` has loaded. Another game with the same id may have left lines that don't fit. */
+/**
+ * The saved lines that aren't `shown` already. It needs `packing` to have loaded. Lines that don't fit this game are
+ * skipped, since another game with the same id may have saved them.
+ */
 export function ownLines(played: ReplayedGame, shown: readonly ReplayedGame[]): readonly ReplayedGame[] {
   const known = sideLinesOf(shown);
   return saved(played).flatMap((line) => (known.some((one) => isSame(one, line)) ? [] : (played.along(line) ?? [])));
 }
 
-/** A changed line keeps its place. A page in a frame only ever adds moves. */
+/** Applies a change to the saved lines. A changed line keeps its position. A page in a frame can only add moves. */
 function withChange(lines: readonly SideLine[], before: readonly SideLine[], after: readonly SideLine[]): SideLine[] {
   const kept = lines.flatMap((line) => {
     const was = before.find((one) => isSame(one, line));
@@ -51,13 +54,13 @@ function withChange(lines: readonly SideLine[], before: readonly SideLine[], aft
     const now = after.length === before.length ? after[before.indexOf(was)] : undefined;
     return isFramed() && !(now && continues(now, line)) ? line : (now ?? []);
   });
-  // Another tab may have taken a line further than this one shows it.
+  // Another tab may have saved a longer version of a line that this tab shows.
   const isKept = (line: SideLine): boolean =>
     kept.some((one) => (before.includes(line) ? continues : isSame)(one, line));
   return [...kept, ...after.filter((line) => !isKept(line))];
 }
 
-/** Rejects if a line is too long, or the packer is gone from the server. */
+/** Rejects if a line is too long, or if the packing module can't be loaded. */
 async function saveChange(
   played: ReplayedGame,
   before: readonly ReplayedGame[],
@@ -69,7 +72,7 @@ async function saveChange(
   saveLines(keyOf(played), [...new Set(packs)].join('~'));
 }
 
-/** Saves the reader's changes. `loads` also brings back the saved lines, on a page whose address doesn't do that. */
+/** Saves the reader's changes. With `loads`, it also loads the saved lines, for a page that doesn't use `keepAddress`. */
 export function keepOwnLines(analysis: Analysis, loads: boolean): void {
   const { played } = analysis;
   const load = (): void => analysis.adopt([...analysis.lines, ...ownLines(played, analysis.lines)]);

@@ -15,7 +15,7 @@ export const puzzleOf = ({ puzzles }: Outline, { id }: Named): string | undefine
 export const followsPlan = (outline: Outline, header: Named): boolean =>
   puzzleOf(outline, header) !== undefined || header.id === 'sandbox' || itemWith(header.id)?.kind === 'workshop';
 
-/** The protocol's part for this game. For a plan's game, it tells what happened and judges nobody. */
+/** The protocol's `ReplayPart` for this game. If the game follows a plan, it describes what happened and blames nobody. */
 export function replayFor(protocol: ReplayProtocol, header: Named): ReplayPart {
   const part = replayOf(protocol);
   if (!followsPlan(protocol.outline, header)) return part;

@@ -9,10 +9,13 @@ export const SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
 /** The longest wait for the next event, in milliseconds of game time. The diagram folds time in the same way. */
 const LONGEST_WAIT = 8000;
 
-/** Between turning points, in milliseconds: the longest walk to the next one, and the time to read a caption. */
+/** In milliseconds: the longest that playback takes to reach the next turning point, and the pause to read its caption. */
 const [WALK, READ] = [1800, 3200];
 
-/** In a game of more events, each pixel of a drag brings a new round. Nobody can read more than a dozen of them a second. */
+/**
+ * In a game of more than `LONG` events, each pixel of a drag shows a new round, so redraws are `BETWEEN_PICTURES` ms
+ * apart. Nobody can read more than a dozen a second.
+ */
 const [LONG, BETWEEN_PICTURES] = [1000, 80];
 
 export class Playhead {
@@ -25,13 +28,13 @@ export class Playhead {
   /** The slider is being dragged. */
   dragged = $state(false);
   #halts: readonly number[] = [];
-  /** The event at which playback pauses next, the game time that passes in a millisecond until then, and the pause. */
+  /** The current stretch of playback. `to`: the event to pause at. `pace`: game time per millisecond. `wait`: the pause first. */
   #leg = { to: 0, pace: 1, wait: 0 };
   readonly #seqs: readonly number[];
   readonly #times: readonly number[];
   #frame = 0;
   #lastFrameAt = 0;
-  /** Game time during playback. It equals `moment`, unless `moment` waits for the next event. */
+  /** Game time during playback. It equals `moment`, except with reduced motion, where `moment` jumps from event to event. */
   #clock = 0;
 
   constructor(events: readonly { readonly seq: number; readonly at: number }[]) {
@@ -122,7 +125,7 @@ export class Playhead {
     this.#frame = requestAnimationFrame(this.#tick);
   };
 
-  /** Lets game time pass, until `most` events have happened. */
+  /** Advances the game time, but not beyond the first `most` events. */
   #advance(time: number, most: number): void {
     const next = this.#times[countUpTo(this.#seqs, this.seq)] ?? this.#times.at(-1) ?? 0;
     const clock = Math.min(Math.max(this.#clock + time, next - LONGEST_WAIT), this.#times[most - 1] ?? 0);

@@ -1,4 +1,4 @@
-/** What holds at the playhead, from one viewpoint. The board, the caption, the list and the controls all read it. */
+/** The game's state at the playhead, from one viewpoint. The board, the caption, the list and the controls all read it. */
 import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
@@ -32,33 +32,33 @@ export class Position {
   /** The seqs of the turning points. */
   readonly halts = $derived(this.stops.map(({ seq }) => seq).filter((seq, i, all) => seq !== all[i - 1]));
 
-  /** The track's last event so far. A player doesn't know of the others. */
+  /** The latest event in this viewpoint's track. One player's track leaves out the events that they can't see. */
   readonly seq = $derived(this.track.seqs[countUpTo(this.track.seqs, this.head.seq) - 1] ?? 0);
   readonly last = $derived(this.track.seqs.at(-1) ?? 0);
-  /** The number of the last move so far, and of the game's last. */
+  /** The number of the current move. `moves` is that of the game's last. */
   readonly move = $derived(lineIndexAt(this.lines, this.head.seq));
   readonly moves = $derived(this.lines.length - 1);
-  /** The vanguard still has the seats. */
+  /** Whether the playhead is in the vanguard's part of the game, before the players take the seats. */
   readonly isYesterday = $derived(this.track.vanguard > 0 && this.seq <= this.track.vanguard);
 
-  /** The event that the caption tells. It stays on the last turning point while the game runs on to the next. */
+  /** The event that the caption describes. During playback, it stays on the last turning point until the next is reached. */
   readonly #told = $derived.by(() => {
     const { head, halts, seq } = this;
     return head.playing ? (halts[countUpTo(halts, seq) - 1] ?? seq) : seq;
   });
 
-  /** The line that the caption tells. Null between two lines. */
+  /** The line of the move list that the caption describes. Null between two lines. */
   readonly line = $derived.by(() => {
     const line = this.lines[lineIndexAt(this.lines, this.#told)];
     return line !== undefined && this.#told <= line.last ? line : null;
   });
 
-  /** The turning points that the caption tells. */
+  /** The turning points that the caption describes. */
   readonly here = $derived(this.line?.stops.filter(({ seq }) => seq <= this.#told) ?? []);
 
   readonly caption = $derived.by(() => {
     const [{ game, as, cast }, { here, line }] = [this.#source, this];
-    // A seat's plain move is told as in the list, where letters that leave together are one move.
+    // A seat's ordinary move is worded as in the move list, where letters that are sent together are one move.
     if (here.some(({ icon }) => icon !== undefined || this.track.log === null))
       return sentences(here.map((stop) => cast.sentence(stop.words(cast))));
     if (this.#told === 0) return m.replay_before();

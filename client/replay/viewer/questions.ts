@@ -14,7 +14,7 @@ export function letterQuestion(fate: Fate, letter: Letter, game: ReplayedGame, c
   const { words } = game.session.protocol;
   const arrives = game.track('all').events.some((one) => one.type === 'delivered' && one.letter === letter.id);
   const ask = { deliver: arrives ? m.had_deliver : m.had_arrive, capture: m.had_capture, copy: m.had_copy }[fate];
-  // What a reply reports would make the question too long, and its sender tells it apart.
+  // A reply is identified by its sender, because its contents would make the question too long.
   const parties = partiesTo(letter, words, cast);
   return ask({
     ...parties,
@@ -26,7 +26,7 @@ export function letterQuestion(fate: Fate, letter: Letter, game: ReplayedGame, c
 
 const unstamped = (event: RecordEvent): string => JSON.stringify({ ...event, seq: 0 });
 
-/** A line has only events, so its question is read from the first of them that wasn't played. */
+/** A side line stores only events, so its question is derived from the first event that differs from the game as played. */
 export function questionOf({ played, line }: Side, cast: NamedCast): string {
   if (played.session.kind !== 'record') return '';
   const { events } = played.session.record;
@@ -35,7 +35,7 @@ export function questionOf({ played, line }: Side, cast: NamedCast): string {
     (one) => one.type !== 'diverted' && (one.type !== 'departed' || one.copy > 1) && !known.has(unstamped(one)),
   );
   const sent = change && letterSentBy(change);
-  // A reply may be the one that was played, and differ only in what was written down.
+  // A reply may be the same as in the game as played, with only the notebook entry differing.
   const said = (letter: Letter | null): string => JSON.stringify({ ...letter, id: null });
   const isPlayed =
     sent && 're' in sent && (events as readonly GameEvent[]).some((one) => said(letterSentBy(one)) === said(sent));

@@ -15,7 +15,7 @@ export interface TableProps<I = SessionIndex, V = Verdict, A = Account> {
   readonly account: A;
   /** The table shows nothing after this event. */
   readonly seq: number;
-  /** Those of the move on screen. */
+  /** The events of the move on screen. */
   readonly events: readonly GameEvent[];
   /** The height that it may take, and how much more before it folds rows with a verdict, in pixels. */
   readonly room: number;
@@ -25,7 +25,7 @@ export interface TableProps<I = SessionIndex, V = Verdict, A = Account> {
 }
 
 export interface ReplayPanels {
-  /** Hangs in the valley. */
+  /** A table that is drawn in the board's valley. */
   readonly Table?: Component<TableProps>;
   /** The pseudocode of the move on screen, and what else holds that the board doesn't show. */
   readonly facts?: () => Promise<{ readonly default: Component<{ index: SessionIndex; seq: number }> }>;

@@ -26,7 +26,7 @@ export interface Stop {
   readonly words: (cast: NamedCast) => string;
   /** Earlier moves that the words mention. Their seats may have changed hands since. */
   readonly moves?: readonly Move[];
-  /** It holds only because the game ended as it did. */
+  /** The turning point depends on how the game ended. */
   readonly tellsEnd?: boolean;
   /** Why it matters. */
   readonly reason?: (cast: NamedCast) => string | null;
@@ -43,17 +43,17 @@ export interface Phase {
 export interface Standing extends Face {
   /** Says what the detail is, if the title doesn't. */
   readonly label?: string;
-  /** `chosen`: the detail is one number's majority. `conflict`: so is another value. `blank`: nothing is written. */
+  /** `chosen`: a majority has accepted the detail under one number. `conflict`: so has another value. `blank`: nothing written. */
   readonly look?: 'chosen' | 'conflict' | 'blank' | undefined;
-  /** `known`: the seat has proof. `fault`: the notebook isn't what the seat's letters bind it to. */
+  /** `known`: the seat has proof. `fault`: the notebook contradicts the letters that the seat has sent. */
   readonly note?: { readonly words: string; readonly look?: 'known' | 'fault' } | undefined;
 }
 
 export interface ReplayPart {
-  /** The protocol's other members get the index that this returns. */
+  /** Builds the index of a record, which is passed to the other members. */
   index(record: SessionRecord): SessionIndex;
 
-  /** The one account of a game. `index` is null for a viewer who may not have the record. */
+  /** The account from which every page describes a game. `index` is null for a viewer who may not have the record. */
   account(verdict: Verdict, index: SessionIndex | null): Account;
   /** The account in words. */
   story(account: Account, reader: Reader): Story;
@@ -78,7 +78,7 @@ export interface ReplayPart {
   moveQuestion?(letter: Letter, who: string): string;
   /** The game as it would have gone with these moves corrected. Events keep their seqs. */
   correct?(record: SessionRecord, seqs: ReadonlySet<number>, account: Account): SessionRecord;
-  /** Explains a side line's result beside that of the game as played. With null, its story does. */
+  /** Explains how a side line's result compares with the game as played. If it returns null, the line's story is used. */
   contrast?(index: SessionIndex, verdict: Verdict, played: Verdict, cast: NamedCast): readonly string[] | null;
 
   /** The name of the fort at which the game was played, if it was. */

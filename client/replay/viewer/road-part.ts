@@ -15,7 +15,7 @@ export interface RoadPart {
   names(night: Setting): readonly string[];
   /** A player's or a watcher's header for one fort. */
   headerOf(night: PlayerHeader, fort: number): PlayerHeader;
-  /** For an event of the record or of a player's log. `all` if every fort's game has it, and null if none has. */
+  /** The fort of an event in the record or a player's log. `all` if every fort's game has the event, and null if none has. */
   fortOf(event: { readonly type: string }): number | 'all' | null;
   /** The first fort where agreement broke, or else the one that the army is waiting for, or the last one once all have fallen. */
   fortToWatch(referee: Referee): number;
@@ -32,7 +32,7 @@ export interface RoadPart {
     night: { readonly record: SessionRecord; readonly index: SessionIndex };
     onopen?: ((fort: number) => void) | undefined;
   }>;
-  /** The same, as far as one player knew. */
+  /** How a night ended, as far as one player knew. */
   readonly Known: Component<{ log: PlayerLog; onopen: (fort: number) => void }>;
   /** The referee changes in place, so it is read through a reactive function. */
   readonly Live: Component<{

@@ -35,12 +35,12 @@ export interface Fact {
     readonly who?: Violation['by'];
     readonly chosen?: string;
     readonly words: string;
-    /** The event that made it so. */
+    /** The event that made the fact true. */
     readonly seq?: number;
   }[];
 }
 
-/** The moves with which one player departed from one rule in the same way. */
+/** The moves in which one player departed from one rule in the same way. */
 export interface Charge {
   readonly kind: 'mistake' | 'safe' | 'rain';
   readonly words: string;
@@ -60,7 +60,7 @@ export interface Charge {
 export interface Star {
   readonly earned: boolean;
   readonly label: string;
-  /** Why it would be missed. */
+  /** The explanation to show if the star wasn't earned. */
   readonly miss: string;
 }
 
@@ -101,7 +101,7 @@ export interface Reader {
   readonly plain?: boolean;
   /** The game was a scene of the story, which the verdict alone doesn't show. */
   readonly isScene?: boolean;
-  /** The same for a battle. */
+  /** The game was a battle, which the verdict alone doesn't show either. */
   readonly isBattle?: boolean;
   /** Names a moment, for a reader who sees numbered moves instead of events. */
   readonly moment?: (seq: number) => string;

@@ -21,17 +21,17 @@ export interface Alternative {
   readonly action: Action;
 }
 
-/** What it takes to answer a question. */
+/** The engine functions that are needed to answer a "What if?" question. */
 export interface Engine {
   /** The game's events after an action at the event `seq`, or why it is impossible. */
   playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
   /** What could have gone otherwise in the move that consists of these events. */
   alternatives(record: SessionRecord, move: readonly GameEvent[]): readonly Alternative[];
-  /** What two games must share to have the same result, wherever each of them stops. */
+  /** A key for comparing results. Games with the same result have the same key, wherever each of them stops. */
   gist(record: SessionRecord): string;
 }
 
-/** The events of a game in which one thing goes otherwise, and correct players take it from there. */
+/** The events of a game in which one action is changed, and correct players play the rest. */
 export function answerTo(
   analyser: Engine,
   record: SessionRecord,
@@ -48,13 +48,13 @@ interface Trial {
   readonly line: SideLine;
   /** The change itself, and not only the correct play after it, leads to another result. */
   readonly matters: boolean;
-  /** Two of a kind would teach the same. */
+  /** Trials of the same kind teach the same lesson, so different kinds are preferred. */
   readonly kind: string;
 }
 
 /** How many questions to offer, and how many moves to look through for them. */
 const [OFFERED, SEARCHED] = [3, 24];
-/** Each question is tried by playing the game out, which would hold up the page in a game of more events. */
+/** The most events in a game whose questions are tried. Each is played out, which would block the page in a longer game. */
 const LONGEST = 1000;
 
 /** Finds questions about a game as played, by trying them. */
@@ -70,7 +70,7 @@ export class Suggester {
     this.#analyser = record.events.length <= LONGEST ? analyser : undefined;
   }
 
-  /** Yields the list as it grows, and in between, so that its reader can stop the search. */
+  /** Yields the suggestions found so far after every step, even one that adds none, so that the caller can stop the search. */
   async *suggest(move: number, veiled: boolean, cast: NamedCast): AsyncGenerator<readonly SideLine[]> {
     const found = new Map<string, SideLine>();
     const now = this.#played.lines('all')[move]?.last ?? 0;
@@ -84,8 +84,8 @@ export class Suggester {
   }
 
   /**
-   * A mistake's correction comes first, then the best about the move on screen, and then the nearest that change the result.
-   * A `veiled` reader mustn't learn which those are, and gets the latest moves' questions.
+   * Yields a mistake's correction first, then the best question about the move on screen, then the nearest that change
+   * the result. With `veiled`, that order would reveal later events, so it yields the latest moves' questions instead.
    */
   async *#candidates(move: number, veiled: boolean): AsyncGenerator<SideLine | null> {
     const { account } = this.#played;
@@ -111,7 +111,7 @@ export class Suggester {
     yield* spare.sort((a, b) => Number(b.matters) - Number(a.matters)).map(({ line }) => line);
   }
 
-  /** A battle ends as soon as the armies part, so the corrected one may still have to be finished. */
+  /** A battle ends as soon as the armies disagree, so the corrected game may still have to be played to its end. */
   #correction(mistake: number, analyser: Engine | undefined): SideLine | null {
     const line = this.#played.correctionOf(mistake);
     const events = line && analyser?.playOn(recordOfLine(this.#record, line), Infinity, { type: 'finish' });

@@ -17,7 +17,7 @@ export function swipe(onswipe: (by: 1 | -1) => void): Attachment<HTMLElement> {
       start = null;
       if (Math.abs(across) > Math.max(SHORTEST, 2 * Math.abs(down))) onswipe(across < 0 ? 1 : -1);
     }
-    /** Chrome would go on to an invisible fling, and take the next tap as the wish to stop it. */
+    /** Otherwise Chrome would start an invisible fling scroll, and use up the next tap to stop it. */
     function claim(event: TouchEvent): void {
       const [touch] = event.touches;
       if (start === null || touch === undefined || !event.cancelable) return;

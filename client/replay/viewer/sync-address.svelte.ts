@@ -12,10 +12,10 @@ import type { ReplayedGame } from './game.svelte.ts';
 import { hasOwnLines, ownLines, packing, sideLinesOf } from './own-lines.ts';
 import type { Viewpoint } from './track.ts';
 
-/** On each URL change, the browser looks up the page's icon again. It also refuses too many changes. */
+/** The debounce for URL updates. On each change the browser looks up the page's icon again, and it refuses too many changes. */
 const STANDS_MS = 300;
 const MOVES_MS = 2000;
-/** A game of more events wouldn't fit in an address, so it isn't packed to find that out. */
+/** A game with more events than this wouldn't fit in a URL, so packing it isn't attempted. */
 const MOST_COPIED = 2000;
 
 /** Runs while the calling component is mounted. `isReading` is true while the address's lines are being unpacked. */
@@ -25,7 +25,7 @@ export function keepAddress(
   view: (as: Viewpoint) => void,
 ): { readonly isReading: boolean } {
   const status = $state({ isReading: false });
-  /** An address whose lines can't be read stays as it is, for as long as these are the lines on screen. */
+  /** The lines shown when those in the URL can't be read. The URL is left unchanged until they change. */
   let standIns: readonly ReplayedGame[] | null = null;
   let ofLink: readonly ReplayedGame[] = [];
   let timer: ReturnType<typeof setTimeout> | null = null;
@@ -72,7 +72,7 @@ export function keepAddress(
       : undefined,
   );
 
-  /** The copy follows the rest of the address, which mustn't wait for it. */
+  /** Adds the game's copy to the URL in a second write, so that the rest of the URL doesn't wait for its module to load. */
   async function addCopy(): Promise<void> {
     copier = await import('../library/share/lasting-link.ts');
     await write();
@@ -110,7 +110,7 @@ export function keepAddress(
     else return;
     timer = setTimeout(save, STANDS_MS);
   });
-  // A reload straight after a move mustn't lose it.
+  // Save side lines at once, so that a reload straight after a move doesn't lose it.
   $effect(() => {
     if (analysis.game.side !== null || analysis.lines.length > 0 || linesIn(location.hash) !== '') untrack(save);
   });
@@ -125,7 +125,7 @@ export function keepAddress(
   return status;
 }
 
-/** Null unless each of them is a line of this game. */
+/** Null if any of the packed lines isn't a valid side line of this game. */
 function unpackLines(played: ReplayedGame, packed: string): readonly ReplayedGame[] | null {
   if (packing.value === undefined) return null;
   const unpacked = packing.value.unpack(packed);

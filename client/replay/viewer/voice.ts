@@ -88,7 +88,7 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
     };
   }
 
-  /** Moves that are told in the same words become one charge. */
+  /** Groups the moves that are described in the same words into one `Charge`. */
   function chargesOf<V extends Violation & Partial<Mistake>>(
     kind: Charge['kind'],
     violations: readonly V[],
@@ -116,8 +116,8 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
   }
 
   /**
-   * The parts of a story that every protocol tells alike. `agreed` is the first star's label and why it would be missed.
-   * `say` tells a mistake as what happened.
+   * The parts of a story that are the same for every protocol. `agreed` is the first star's label, and its explanation if
+   * missed. `say` describes a mistake in terms of what happened.
    */
   function common<M extends Mistake>(
     misses: { readonly agreed: readonly [label: string, miss: string]; readonly together: string },
@@ -163,7 +163,7 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
       }));
   }
 
-  /** Says which moves broke safety. `one` tells a single blamed mistake. */
+  /** Says which moves broke safety. `one` describes a single blamed mistake. */
   function blame(one: (mistake: Violation) => readonly string[]): readonly string[] {
     const excuse = ({ by }: Violation): string =>
       by === seat ? m.reason_rain_own() : m.reason_rain({ who: cast.label(by) });

@@ -12,7 +12,7 @@
   /** The map on which a battle is fought: each army on its own hill, around the red camp. It fills its container. */
   interface Props {
     battle: Battle;
-    /** The hour's attack that is under way, counted from 0. Without it, all the armies set out at once. */
+    /** The wave of the attack that is under way, counted from 0. Without it, all the armies set out at once. */
     wave?: number | undefined;
     charging: boolean;
   }
@@ -39,7 +39,7 @@
   const bottom = $derived(height / scale / 2);
   const armies = $derived(battle.orders.length);
 
-  /** The hills stand clockwise along the map's edge, with the last army's at the bottom. Of three, two take the corners. */
+  /** The hills run clockwise along the map's edge, with the last army's at the bottom. With three armies, two are in corners. */
   const hills = $derived(
     Array.from({ length: armies }, (_, i) => {
       const degrees = (armies === 3 ? [225, 315, 90][i] : undefined) ?? 90 + (360 * (i + 1)) / armies;
@@ -126,7 +126,7 @@
     contain: strict;
     forced-color-adjust: none;
   }
-  /* The day breaks over a victory. Otherwise the red camp's fires light the valley. */
+  /* After a victory the valley is lit by the sunrise, and otherwise by the red camp's fires. */
   div::before {
     content: '';
     position: absolute;
@@ -151,7 +151,7 @@
     width: 100%;
     height: 100%;
   }
-  /* In a layer of their own, the hachures aren't painted again whenever a soldier moves. */
+  /* A compositing layer of its own, so that the hills' hatching isn't repainted whenever a soldier moves. */
   .map {
     will-change: opacity;
   }

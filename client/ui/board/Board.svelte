@@ -22,7 +22,7 @@
     letter?: Snippet<[F]>;
     /** What is pinned under a seat's name. Without it, a board with a table names only the far camps. */
     camp?: Snippet<[Seat]>;
-    /** The near camps aren't named, although the far ones have something pinned. */
+    /** Hides the near camps' names, even though `camp` is given for the far ones. */
     farOnly?: boolean;
     /** What lies in the valley just outside a seat's camp. */
     gate?: Snippet<[Seat]>;
@@ -32,14 +32,14 @@
     ground?: Snippet<[Layout]>;
     /** Where the red camp stands, as a fraction of the valley's width. */
     redAt?: number;
-    /** Left out at night. The sun rises once the red camp has been taken. */
+    /** The sky at dawn; undefined at night. `sunrise`: the red camp has been taken. */
     sky?: 'sunrise' | 'overcast' | undefined;
-    /** For a low screen: what is pinned stands beside each badge, and only players' names are shown. */
+    /** For a short screen: pinned content goes beside each badge, and only players' names are shown. */
     compact?: boolean;
     grand?: boolean;
-    /** The valley's height in pixels, for a caller that spaces its letters. The least is `--valley-height`. */
+    /** The valley's height in pixels, for a caller that spaces its letters. The minimum is `--valley-height`. */
     height?: number;
-    /** Hangs in the valley, with a column under each far camp. It is given the height that it should keep to, and how much more it may take. */
+    /** A table in the valley, with a column under each far camp. It is given its target height, and how much more it may take. */
     table?: Snippet<[room: number, slack: number]> | undefined;
     /** The viewer's seat, if it is among the camps. */
     you?: Seat | null;
@@ -77,8 +77,9 @@
   let [width, tableHeight] = $state([0, 0]);
   const gutter = $derived(table && (grand ? 104 : 68));
   const ridge = $derived(ridgeOf({ height: height || 240, grand, gutter }));
-  // Callers rebuild equal lists of seats. A new layout would redraw the scenery, and Svelte repeats a computation that gave
-  // the same result whenever any of its sources is written, as a clock is on every tick.
+  // Compare the seats as a string, because callers rebuild equal lists, and a new layout would redraw the scenery. Svelte
+  // also reruns a computation that gave the same result whenever any of its sources is written, as a clock is on every
+  // tick.
   const sides = $derived(JSON.stringify({ far, near }));
   const layout = $derived({
     ...(JSON.parse(sides) as Layout),
@@ -90,9 +91,9 @@
   });
   /** The width that each camp has to itself. */
   const room = $derived((layout.width - (gutter ?? 0)) / Math.max(far.length, near.length));
-  /** The table hangs between the far hills and the near flags. The scenery has whatever it leaves. */
+  /** The height available to the table, between the far hills and the near flags. The scenery gets whatever is left. */
   const tableRoom = $derived(height === 0 ? Infinity : height - 2.6 * ridge);
-  /** Letters stop at the foot of the table. If that leaves them no road, they aren't drawn. */
+  /** The fraction of a road that letters travel. They stop at the table's lower edge, and aren't drawn if no road is left. */
   const reach = $derived(table ? 1 - (tableHeight + (grand ? 48 : 24)) / (layout.height - 2 * ridge) : 1);
   const colourOf = (seat: Seat): string => `var(--army-${cast.army(seat)}, var(--ink-2))`;
 </script>
@@ -206,7 +207,7 @@
   .tabled .valley {
     contain: size;
   }
-  /* A reply takes four lines here, and the valley shouldn't jump when it comes. */
+  /* Reserve the four lines that a reply takes here, so that the valley doesn't jump when one arrives. */
   .fog.crowded :global(.camps button.face) {
     min-height: 4.5rem;
   }
@@ -234,7 +235,7 @@
       --valley: color-mix(in srgb, var(--valley-deep) 55%, gray);
     }
   }
-  /* A table is read against the night, so there the day shows only on the horizon. */
+  /* A table needs the night colours behind it to be readable, so with one the daylight shows only on the horizon. */
   .tabled:is(.sunrise, .overcast) {
     --valley: inherit;
     --valley-deep: inherit;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** x, y: the foot of the flag. `edged`: a rim of paper sets the camp off from hachures, and its flag from the night. */
+  /** x, y: the foot of the flag. `edged`: a paper-coloured outline sets the camp off from the hatching and the night sky. */
   let { army, x, y, edged = false }: { army: number; x: number; y: number; edged?: boolean } = $props();
 </script>
 

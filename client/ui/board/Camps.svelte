@@ -1,5 +1,8 @@
 <script lang="ts" module>
-  /** The widths of a camp below which it loses the textbook's term, its name shrinks, and the name goes under the badge. */
+  /**
+   * Breakpoints for a camp's width. Below each in turn: the textbook's term is hidden, the name shrinks, and the name
+   * moves under the badge.
+   */
   const WIDE = 240;
   export const NARROW = 170;
   export const CROWDED = 110;
@@ -22,7 +25,7 @@
     you: Seat | null;
     camp: Snippet<[Seat]> | undefined;
     compact: boolean;
-    /** The widths of the board, and of a camp on its fuller edge. */
+    /** The width of the board. `room` is that of one camp, on the edge that has more camps. */
     width: number;
     room: number;
     /** The names head the columns of a table. */
@@ -85,7 +88,7 @@
     gap: var(--s-1);
     line-height: 1.15;
   }
-  /* A player's name takes two lines, and a bot's beside it lines up with it. */
+  /* A player's name takes two lines, so reserve two for a bot's name too, to keep them aligned. */
   .named .name {
     min-height: 2.5em;
   }

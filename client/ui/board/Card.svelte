@@ -69,7 +69,7 @@
   small {
     font: 400 var(--text-1) / 1.2 var(--font-body);
   }
-  /* A large letter has its sender's colour along the top, and their wax on it. */
+  /* A large letter has its sender's colour along the top, and their wax seal. */
   :global(.grand) .face {
     min-height: calc(var(--touch) + var(--card-growth, 2) * var(--grow));
   }
@@ -173,7 +173,7 @@
     background: var(--action);
     color: var(--on-action);
   }
-  /* An empty ring invites the tap. */
+  /* An empty ring shows that the card can be selected. */
   [aria-pressed='false'] .tick {
     background: var(--raised);
     box-shadow: inset 0 0 0 1.5px var(--action);

@@ -19,7 +19,7 @@
   let { battle, field, charging, massed = false }: Props = $props();
 
   const RAYS = 14;
-  /** An arrow's head, and its half width at the camp and at the neck, in pixels. */
+  /** In pixels: the size of an arrow's head, and the arrow's half width at the camp and at the neck. */
   const [HEAD, BROAD, NECK] = [22, 13, 7];
 
   const uid = $props.id();

@@ -52,7 +52,7 @@
   /** A general with a column in the table still sits at their army's camp on the near edge. */
   const home = $derived(far.includes(seat) ? proposerOf(armyOf(seat)) : seat);
 
-  /** Errands on one road stand in a line, with the oldest deepest in the fog. */
+  /** Messengers that await a reply on the same road are queued, with the oldest deepest in the fog. */
   const letters = $derived(
     walkers.map((one, i) => {
       const ahead = walkers.slice(0, i).filter((other) => other.seat === one.seat && other.way === 'errand').length;

@@ -40,7 +40,7 @@
   const height = $derived(layout.height);
   const farCamps = $derived(layout.far.length);
   const ridge = $derived(ridgeOf(layout));
-  /** A table that needs all of the valley takes the near hills' place. */
+  /** The number of near hills to draw: none if the table fills the valley. */
   const nearCamps = $derived((layout.foot ?? 0) > height - 1.6 * ridge + 2 ? 0 : layout.near.length);
   const gutter = $derived(layout.gutter ?? 0);
   const floor = $derived(floorOf(layout));
@@ -66,7 +66,7 @@
       { x: left, y: DEPTH / 2 },
     ];
   }
-  /** The height of a place, given as a fraction of the floor. */
+  /** Converts a fraction of the floor's depth to a y coordinate. */
   const down = (y: number): number => floor.y + (y - 0.5) * floor.depth;
   const river = $derived(
     `M-9 ${down(0.56)}Q${width * 0.14} ${down(0.52)} ${width * 0.3} ${down(0.6)}T${width * 0.66} ${down(0.62)}T${width + 9} ${down(0.5)}`,
@@ -125,7 +125,7 @@
     left: 0;
     contain: layout paint;
     pointer-events: none;
-    /* In a layer of their own, the hachures aren't painted again whenever a letter moves. */
+    /* A compositing layer of its own, so that the hills' hatching isn't repainted whenever a letter moves. */
     will-change: opacity;
   }
   stop {

@@ -1,7 +1,7 @@
 <script lang="ts" module>
   export interface Line {
     readonly label: string;
-    /** The entry that stands; empty if nothing is written. */
+    /** The current entry; empty if nothing is written. */
     readonly entry: string;
     /** The entry that it replaced. */
     readonly struck?: string | undefined;
@@ -18,7 +18,7 @@
     $props();
 
   const page = $derived(heading);
-  /** What already stood on the page when it was opened isn't written again. */
+  /** The entries that were there when the page was opened. They don't get the writing animation. */
   const standing = $derived.by(() => {
     void page;
     return untrack(() => lines.map(({ entry }) => entry));

@@ -2,7 +2,7 @@
   import type { HTMLButtonAttributes } from 'svelte/elements';
   import type { Face } from '../words/protocol-words.ts';
 
-  /** A move on a desk. All stamps look alike, so that none suggests itself. */
+  /** A button for a move on a desk. All stamps look alike, so that none hints at the right move. */
   interface Props extends Face, Omit<HTMLButtonAttributes, 'title'> {
     /** For screen readers, if the face doesn't say enough. */
     label?: string | undefined;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Soldiers in their ranks, with the origin in their middle. An army of null is the red one, which has no standard. */
+  /** Soldiers in their ranks, with the origin in their middle. An army of null is the red one, which has no flag. */
   interface Props {
     army: number | null;
     pose?: 'standing' | 'marching' | 'cheering' | 'fallen';
@@ -7,12 +7,12 @@
     turned?: boolean;
     /** The whole army is drawn, and not only its front. */
     massed?: boolean;
-    /** Written over the standard. */
+    /** The attack time, written above the flag. */
     hour?: string | undefined;
   }
   let { army, pose = 'standing', turned = false, massed = false, hour }: Props = $props();
 
-  /** Back to front. The last four stand closest to the standard. */
+  /** The soldiers' positions, from back to front. The last four stand closest to the flag. */
   const RANKS = [
     [-30, -15],
     [30, -15],

@@ -5,8 +5,8 @@
   let { kind }: { kind: 'rain' | 'flood' | 'fire' } = $props();
 
   /**
-   * Weather moves like a flip book. It lasts all night and fills the valley, so a smooth animation would keep a slow phone
-   * too busy to answer taps.
+   * Weather is animated at a low frame rate. It lasts all night and fills the valley, so a smooth animation would keep a
+   * slow phone too busy to answer taps.
    */
   const FRAME_MS = 160;
   const POSES: Readonly<Record<typeof kind, (frame: number) => string>> = {

@@ -12,7 +12,7 @@ interface Step extends Point {
   readonly up: Point;
 }
 
-/** A small generator with a seed: the same hill looks the same at every visit. */
+/** A small seeded random number generator, so that the same hill looks the same at every visit. */
 function chance(seed: number): () => number {
   let state = seed;
   return () => {
@@ -47,7 +47,7 @@ export function outline(corners: readonly Point[], gap: number): readonly Step[]
   });
 }
 
-/** The same curve as an SVG path. It is an eighth as long, and needs no points in between. */
+/** The curve of `outline` as an SVG path. Its text is an eighth as long, because it needs no intermediate points. */
 export function foot(corners: readonly Point[]): string {
   const at = (i: number) => corners[(i + corners.length) % corners.length] ?? { x: 0, y: 0 };
   const arcs = corners.map((b, i) => {

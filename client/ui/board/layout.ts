@@ -21,7 +21,7 @@ export interface Layout {
   readonly grand?: boolean;
   /** Set if a table hangs in the valley. Its rows' names take this much room to the left of the far camps. */
   readonly gutter?: number | undefined;
-  /** Where that table ends. */
+  /** The y coordinate of that table's lower edge. */
   readonly foot?: number | undefined;
 }
 
@@ -64,12 +64,12 @@ export function sidesOf(outline: Outline, armies: number, without: readonly Seat
   return { far: seats.filter(isAcceptor), near: seats.filter(isProposer) };
 }
 
-/** The most that a lane lies to the side of its camp. */
+/** The greatest sideways offset of a lane from its camp. */
 const LANE = 44;
 /** The room that a letter needs across its lane. */
 const LETTER = 78;
 
-/** The fraction of a road after which it has left the fan and runs in its lane. A low valley needs longer lanes. */
+/** The fraction of a road over which it fans out, before it runs straight in its lane. A short valley needs longer lanes. */
 export function fanOf({ near, height }: Pick<Layout, 'near' | 'height'>): number {
   return near.length > 1 && height < 270 ? 0.2 : 0.3;
 }

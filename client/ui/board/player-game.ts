@@ -40,7 +40,7 @@ export interface Past {
   readonly letter: string | null;
 }
 
-/** Adds the notebook of an event to a player's successive notebooks. Rain leaves none of the earlier ones to read. */
+/** Appends an event's notebook to a player's history of notebooks. Rain erases the earlier ones. */
 export function turnPage(notebooks: object[], event: { readonly type: string }): void {
   if (isRain(event)) notebooks.length = 0;
   if ('notebook' in event) notebooks.push(event.notebook as object);

@@ -23,7 +23,7 @@
   const gapTo = (lane: number): number =>
     Math.min(...picture.lanes.map(({ at }) => (at === lane ? Infinity : Math.abs(at - lane))));
 
-  /** Where lanes are too close for a word each, only the first has it. */
+  /** Whether a lane shows its role. Where lanes are too close for a label each, only the first does. */
   const hasRole = (lane: number): boolean => !picture.lanes.some(({ at }) => at < lane && lane - at < ROOM.role[0] + 3);
 </script>
 

@@ -18,7 +18,7 @@
     return turned ? `M${lane} ${from}V${to}` : `M${from} ${lane}H${to}`;
   }
 
-  /** A general's lane is dotted until it is bound. */
+  /** A general's lane is dotted until the general first binds itself, as by a promise. */
   const solidFrom = (general: Seat) => picture.bound.find(({ seat }) => seat === general)?.since ?? length;
 </script>
 

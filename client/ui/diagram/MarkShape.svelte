@@ -9,7 +9,7 @@
     placed: PictureMark;
     /** Small, with numbers only. */
     less: boolean;
-    /** A stamp that is gold by now. */
+    /** Whether the stamp has turned gold by the cursor's position. */
     golden: boolean;
   }
   let { part, placed, less, golden }: Props = $props();

@@ -20,9 +20,9 @@
   interface Props {
     part: DiagramWithWords;
     picture: Picture;
-    /** Everything after the cursor is pale. Moving it changes only classes and one veil, and redraws nothing. */
+    /** Everything after the cursor is pale. Moving it changes only classes and one overlay, and redraws nothing. */
     cursor?: Cursor | null;
-    /** False where the names of the lanes are drawn apart. */
+    /** False if the lanes' names are drawn separately. */
     heads?: boolean;
   }
   let { part, picture, cursor = null, heads = true }: Props = $props();

@@ -35,7 +35,7 @@
   let width = $state(0);
   let svg = $state<SVGSVGElement>();
 
-  // A step brings the cursor into view, but opening the page doesn't.
+  // Scroll the cursor into view when it moves, but not when the page opens.
   let before = untrack(() => seq);
   $effect(() => {
     if (seq !== before) svg?.querySelector('.cursor')?.scrollIntoView({ block: 'nearest' });

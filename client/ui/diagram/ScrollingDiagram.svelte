@@ -42,24 +42,24 @@
     onpick,
   }: Props = $props();
 
-  /** In units. A game up to `SHORT` is drawn whole. Of a longer one, only the pages around the visible part are. */
+  /** Lengths in drawing units. A game up to `SHORT` is drawn whole. A longer one is drawn in pages around the visible part. */
   const [SHORT, PAGE, ROUGH_PAGE] = [4000, 700, 20];
   /** Pixels per unit. The picture grows in a box wider than `from`. At `least`, it scrolls sideways instead of shrinking. */
   const ZOOM = { least: 0.72, most: 1.25, from: 560 };
-  /** A veiled picture grows beyond `most`, as long as this many units of time stay in view. */
+  /** With future events hidden, the zoom may exceed `ZOOM.most`, as long as this many units of time stay in view. */
   const AUDIENCE_SEES = 600;
-  /** As parts of the visible height: where the playhead may be, and where it is put when it leaves. */
+  /** As fractions of the visible height: the range in which the playhead may move, and where it is scrolled to on leaving it. */
   const FOLLOW = { from: 0.15, to: 0.85, rest: 0.5 };
   /** A click picks an item within this many units. */
   const REACH = 12;
-  /** A reader who has scrolled further than this many pixels from a running game's end is left there. */
+  /** A reader who has scrolled further than this many pixels from a running game's end isn't scrolled back automatically. */
   const NEAR_END = 40;
 
   const id = $props.id();
   const protocol = viewerProtocol();
   const here = castHere();
   let box = $state<HTMLElement>();
-  /** It exists once the box is measured, so it has its real height when the box first scrolls. */
+  /** Rendered only once the box is measured, so that it has its real height when the box first scrolls. */
   let content = $state<HTMLElement>();
   let width = $state<number>();
   let height = $state(0);
@@ -69,7 +69,7 @@
   let placed = $state(false);
   let rough = $state(false);
   let isAtEnd = true;
-  /** The zoom at which `top` was last right. */
+  /** The zoom at which `top` was last in step with the scroll position. */
   let followedZoom = 0;
 
   const isLive = $derived(seq === Infinity);
@@ -103,7 +103,7 @@
   });
 
   function follow(): void {
-    // A box that changes its width keeps its scroll position in pixels, which is then another place in the game.
+    // A resized box keeps its scroll position in pixels, which at the new zoom is another place in the game, so restore it.
     if (zoom !== followedZoom) jump(top);
     followedZoom = zoom;
     const room = visible - sheet.edge;
@@ -111,7 +111,7 @@
     if (isLive) {
       if (isAtEnd) jump(Infinity);
     } else if (!placed || where < (scrubbing ? 0 : FOLLOW.from) || where > (scrubbing ? 1 : FOLLOW.to)) {
-      // A dragged playhead gets the whole box to cross before the next jump.
+      // During a drag, put the playhead at the opposite edge, so that it can cross the whole box before the next jump.
       const rest = !scrubbing ? FOLLOW.rest : where > FOLLOW.to ? FOLLOW.from : FOLLOW.to;
       const goal = playhead - sheet.edge - room * rest;
       const glides = placed && room > 0 && !scrubbing && Math.abs(goal - top) < PAGE && !prefersReducedMotion.current;
@@ -206,7 +206,7 @@
 <style>
   figure {
     height: 100%;
-    /* A scroll bar that came and went would change the width, and with it the height. */
+    /* Always show the vertical scroll bar. One that came and went would change the width, and with it the height. */
     overflow: auto scroll;
     overflow-anchor: none;
     scrollbar-width: thin;

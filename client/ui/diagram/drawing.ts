@@ -1,4 +1,4 @@
-/** The space-time diagram of the game that is shown, folded as its events come. */
+/** The space-time diagram of the game that is shown, updated incrementally as its events arrive. */
 import { draw, newSpaceTime, type SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
 import type { Setting } from '../../../shared/engine/game/header.ts';
 import type { JudgedEvent } from '../../../shared/engine/game/verdict.ts';

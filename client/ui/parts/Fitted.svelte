@@ -16,7 +16,7 @@
     void sizes.content;
     const layouts = [PHONE, ...(reflows ? WIDER : [])].map((least) => {
       content.style.width = `${least}px`;
-      // A table may need more.
+      // A table may need more than this width.
       const width = reflows ? content.scrollWidth : least;
       content.style.width = `${width}px`;
       return { width, scale: Math.min(sizes.width / width, sizes.height / content.offsetHeight) || 1 };

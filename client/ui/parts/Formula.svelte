@@ -5,7 +5,7 @@
   const typeset = new Lazy(() => import('./typeset.ts'));
   const EDITOR = Symbol('editor');
 
-  /** An editor calls this during initialisation. Elsewhere nobody could correct a formula, so its fault isn't shown. */
+  /** Turns on error messages for formulas. An editor calls it during initialisation, as nobody else could correct them. */
   export function explainFormulaFaults(): void {
     setContext(EDITOR, true);
   }
@@ -14,7 +14,7 @@
 <script lang="ts">
   import { texOf } from '../words/formulas.ts';
 
-  /** A formula with its delimiters. It appears as it was typed until KaTeX has loaded, and if it has a fault. */
+  /** A formula with its delimiters. It appears as it was typed until KaTeX has loaded, and if it has an error. */
   let { source }: { source: string } = $props();
 
   /** A formula with more characters may be wider than a phone. */
@@ -43,7 +43,7 @@
     position: relative;
   }
   .display {
-    /* After a block, the text's own line break would leave an empty line. */
+    /* Not `block`, after which the text's own line break would leave an empty line. */
     display: inline-block;
     vertical-align: top;
     /* Fills the parent without widening it. */

@@ -65,7 +65,7 @@
     padding: 0 var(--s-5);
     border-bottom: 1px solid var(--edge);
   }
-  /* The place in the course stays on screen. Whatever else sticks to the top does so at `--pinned`. */
+  /* A header that shows the place in the course is sticky. Other sticky elements sit below it, at `--pinned`. */
   @media not all and (max-height: 500px) {
     header:has(:global(.course-place)) {
       position: sticky;

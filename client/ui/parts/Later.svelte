@@ -7,7 +7,7 @@
   /** Loads a component when it is first shown. Most visitors of a page never see it. */
   interface Props {
     part: () => Promise<{ readonly default: Part }>;
-    /** The page can be used without this part, so nothing stands in for it while it loads. */
+    /** The page can be used without this part, so no placeholder is shown while it loads. */
     quiet?: boolean;
     onshown?: () => void;
     children?: Snippet<[Part]>;
@@ -17,7 +17,7 @@
   let asked = $state.raw(untrack(() => part()));
 
   $effect(() => {
-    // Loading outlasts a cut in the line. It fails if the file is gone, as after an upgrade.
+    // Loading survives a dropped connection. It fails if the file is gone, as after an upgrade.
     Promise.resolve(asked)
       .then(tick)
       .then(onshown, () => reloadIfUpgraded());

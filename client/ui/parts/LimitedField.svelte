@@ -7,12 +7,12 @@
     value: string;
     most?: number;
     oninput: (value: string) => void;
-    /** The least number of lines. Without it, the field is a single line. */
+    /** The minimum number of lines. Without it, the field is a single line. */
     rows?: number;
     placeholder?: string;
     code?: boolean;
     numeric?: boolean;
-    /** What else is wrong with the text. */
+    /** An error message for any problem other than the length. */
     fault?: string | null;
   }
   let {

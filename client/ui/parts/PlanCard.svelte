@@ -15,13 +15,13 @@
     added?: readonly string[];
     /** Shows only the active lines, until the reader unfolds the rest. */
     folded?: boolean;
-    /** The lines that `control` draws, around the words that it is given. The other lines are then quiet. */
+    /** The editable lines. `control` renders each around the words that it is given. The other lines are then muted. */
     unlocked?: readonly string[];
     control?: Snippet<[line: PlanLine, words: Snippet<[PlanLine]>]>;
   }
   let { plan, active = [], faulty = [], added = [], folded = false, unlocked = [], control }: Props = $props();
 
-  /** A line that stands alone says whose rule it is, or it would read as an order to the reader. */
+  /** Each line carries its role. Shown alone without it, a line would read as an instruction to the reader. */
   const lines = $derived(plan.flatMap(({ name, lines }) => lines.map((line) => ({ ...line, role: name }))));
   const running = $derived(lines.filter(({ id }) => active.includes(id)));
 </script>

@@ -3,7 +3,7 @@
 
   const NO_IDS = Symbol('no rule ids');
 
-  /** Below the calling component, marks have no ids. A player's screen names rules in words. */
+  /** Hides the rule ids in all marks below the calling component. A player's screen names rules in words. */
   export const hideRuleIds = (): void => void setContext(NO_IDS, true);
 </script>
 

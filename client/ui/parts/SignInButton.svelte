@@ -15,7 +15,7 @@
     label?: string;
     /** The page to return to, if not this one. */
     to?: string;
-    /** The account that signed in last won't do. */
+    /** Asks for a different account from the one that signed in last. */
     another?: boolean;
     primary?: boolean;
   }

@@ -5,7 +5,7 @@
   import Later from './Later.svelte';
   import WithProtocol from './WithProtocol.svelte';
 
-  /** `WithProtocol` for puzzles, questions and meetings, whose protocol may have no game to hand down. */
+  /** Like `WithProtocol`, for puzzles, questions and meetings, whose protocol may have no playable game. */
   let { of, children }: { of: Named; children: Snippet<[BasePage]> } = $props();
 
   const protocols = offeredProtocols();

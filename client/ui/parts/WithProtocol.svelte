@@ -5,7 +5,7 @@
   import Later from './Later.svelte';
   import ProtocolScope from './ProtocolScope.svelte';
 
-  /** Loads the protocol that `of` names, and hands it to everything inside. */
+  /** Loads the protocol that `of` names, and provides it to all components inside. */
   interface Props {
     of: Named;
     /** Without it, only what a game needs is loaded. */

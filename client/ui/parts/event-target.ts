@@ -16,7 +16,7 @@ export function goToOffered(): GoTo | null {
 
 const MOMENT = Symbol('the name of a moment');
 
-/** For a page that numbers a game's moves. Any other names a moment by its event, as the record does. */
+/** Sets how events are named, for a page that numbers a game's moves. Other pages use the record's event numbers. */
 export function nameMoments(name: (seq: number) => string): void {
   setContext(MOMENT, name);
 }

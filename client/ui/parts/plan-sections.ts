@@ -22,7 +22,7 @@ export interface Gap {
   readonly after: string;
 }
 
-/** Stands for the gap while a sentence is cut in two. */
+/** A placeholder for the gap, at which a sentence is split in two. */
 const GAP = '\0';
 
 export function withGap(sentence: (params: { gap: string }) => string, words: string): { text: string; gap: Gap } {

@@ -1,7 +1,4 @@
-/**
- * SVG symbols, defined once and used by <use href="#…">. They are one string, which takes a browser a tenth of the
- * time.
- */
+/** SVG symbols, defined once and used by <use href="#…">. They are one string, which a browser builds ten times faster. */
 import { armiesOf, MAX_ARMIES } from '../../../shared/engine/game/seats.ts';
 import { EMBLEMS, ICONS, SHIELD, type Drawing } from './drawings.ts';
 

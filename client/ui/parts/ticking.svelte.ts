@@ -1,4 +1,4 @@
-/** A value that is read again, by default four times a second, while the component that created it is mounted. */
+/** A value that is polled, by default four times a second, while the component that created it is mounted. */
 export class Ticking {
   now = $state(0);
 

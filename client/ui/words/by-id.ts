@@ -47,7 +47,7 @@ interface Fault {
   readonly params: Params;
 }
 
-/** A bad field's `want` is itself an id. */
+/** The parameters of an error's message. For a bad field, `want` is itself an id, so it is translated too. */
 function factsOf({ code, params }: Fault): Params {
   const want = code === 'bad-field' ? messageFor(`want_${params['want']}`) : undefined;
   return want === undefined ? params : { ...params, want };

@@ -10,8 +10,9 @@ const ALPHABETS = ['ABCDEF', 'PQRSTU', 'JKLMNO'] as const;
 const NAME = /\b[B-Z]\b|\bA\b(?! [a-z\d])|[a-z,] A\b/g;
 
 /**
- * Options have letters, so that students can name them when they talk. They avoid the `names` of things in the position,
- * and those in an instructor's text. An instructor's options aren't searched, because they may refer to each other.
+ * An option's letter, by which students can name it when they talk. The letters avoid the `names` of things in the
+ * position, and those in an instructor's text. An instructor's options aren't searched, because they may refer to each
+ * other.
  */
 export function optionLetter(question: PosedClassQuestion, option: string, names: readonly string[] = []): string {
   const { options } = question;

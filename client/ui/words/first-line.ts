@@ -3,7 +3,7 @@ import { linesOf, outsideFormulas, withoutPictures } from './formulas.ts';
 /** Code or emphasis, with the character before it. */
 const MARKED = /`[^`]+`|(^|[^\w)])(\*\*)[^*]+\*\*|(^|\s)\*[^\s*][^*]*\*/g;
 
-/** Names a slide or a question in a list by its first line, without the markup. Phones needn't load the lexer for it. */
+/** Names a slide or a question in a list by its first line, without the markup. It avoids the lexer, so phones needn't load it. */
 export function firstLine(markdown: string): string {
   const first = linesOf(withoutPictures(markdown)).find((one) => !/^\s*(```|~~~|[\s*_-]*$)/.test(one)) ?? '';
   const line = first.replaceAll(/^\s*>/.test(first) ? /\n[\s>]*/g : /\n\s*/g, ' ').replace(/^\s*(#+|>|[-*+])\s+/, '');

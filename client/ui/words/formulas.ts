@@ -8,9 +8,9 @@ const DELIMITED = new RegExp(
     // A run of three dollar signs is a price range, unless the next formula begins there.
     String.raw`\$\$(?!\s*\$)(?:(?!\$\$)${CHARACTER})+\$\$(?!\$+(?![\w\\$]))`,
     String.raw`\\\((?:(?!\\\()${CHARACTER})+?\\\)`,
-    // Around plain words, these are escaped brackets.
+    // `\[` and `\]` around plain words are escaped brackets, not a formula.
     String.raw`\\\[(?![\w ]*\\\])(?:(?!\\\[)${CHARACTER})+?\\\]`,
-    // Prices have a space before the next dollar sign, or a digit after it.
+    // `$…$`, except for prices, which have a space before the next dollar sign or a digit after it.
     /\$(?![\s),.])(?:\\[^`\n]|[^\\$`\n])*?(?:\\[^`\n]|[^\s\\$`])\$(?![a-z\d])/.source,
     /\$ (?=[^$\n]*[\\^_{])[^$`\n]+ \$(?!\d)/.source,
     // An English ending, as in "the $i$th round".
@@ -57,7 +57,7 @@ const LANDMARK = [
   .map(({ source }) => source)
   .join('|');
 
-/** Text and formulas by turns, beginning with text. A formula that `counts` rejects is text. */
+/** Splits text into alternating text and formulas, beginning with text. A formula that `counts` rejects stays text. */
 export function splitFormulas(
   text: string,
   counts: (formula: string, before: string) => boolean = () => true,
@@ -76,8 +76,8 @@ export function splitFormulas(
 }
 
 /**
- * The text with a word of the same length for each formula. It serves only to find the positions of other markup.
- * The letter isn't ASCII, so that a star beside it doesn't look like a product.
+ * Masks each formula with a word of the same length, so that the positions of other markup can be found. The word's
+ * letter isn't ASCII, so that a star beside it doesn't look like a product.
  */
 export function outsideFormulas(text: string, counts?: (formula: string, before: string) => boolean): string {
   return splitFormulas(text, counts)
@@ -110,7 +110,7 @@ export function texOf(formula: string): { readonly tex: string; readonly display
   return { tex, display: opening !== '$' && opening !== '\\(' };
 }
 
-/** Puts each picture's description in its place. */
+/** Replaces each picture with its description. */
 export function withoutPictures(markdown: string): string {
   return markdown.replaceAll(PICTURE, '$1');
 }

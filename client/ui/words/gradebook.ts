@@ -35,7 +35,7 @@ function wordsOf(column: GradebookColumn): Readonly<Record<'name' | 'detail' | '
 export const columnWords = (column: GradebookColumn): string => wordsOf(column).name();
 export const columnDetail = (column: GradebookColumn): string => wordsOf(column).detail();
 
-/** Adds the mark so far to the reason why it doesn't count. */
+/** Like `cellWords`, but a pending cell may also show the mark so far. */
 export function cellWordsInFull(cell: Cell, column: GradebookColumn): string {
   const words = cellWords(cell, column);
   return cell.state === 'pending' && cell.computed !== null && !column.sealed && cell.adjustment.until !== undefined

@@ -15,7 +15,7 @@ export function taskWords(task: Task): string {
   return chapters[0] === undefined ? m.course_item_exam() : chapterTitle(chapters[0]);
 }
 
-/** How it is done and marked, for a student who is about to begin. */
+/** How a task is done and marked, for a student who is about to begin. */
 export function taskRules(task: Task): string {
   if ('inARow' in task) return m.homework_mastery_how({ inARow: task.inARow });
   if (task.kind === 'own')

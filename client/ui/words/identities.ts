@@ -15,7 +15,7 @@ export function recordLabel(record: RecordView): string {
   return withIdentifier(record.name ?? m.room_nameless(), record);
 }
 
-/** The roster by the keys with which the server says who is who. */
+/** Indexes the roster by the keys with which the server identifies students. */
 export function rosterByKey(roster: readonly RosterEntry[]): ReadonlyMap<string | undefined, RosterEntry> {
   const keys = keysOf(roster);
   return new Map(roster.map((entry, i) => [keys[i], entry]));
@@ -23,7 +23,7 @@ export function rosterByKey(roster: readonly RosterEntry[]): ReadonlyMap<string 
 
 const LABELS = memo<ReadonlyMap<string | undefined, string>>();
 
-/** Each entry's name by its key, with an identifier if the roster has a namesake. */
+/** Each entry's name by its key, with an identifier if another entry has the same name. */
 export function rosterLabels(roster: readonly RosterEntry[]): ReadonlyMap<string | undefined, string> {
   return LABELS([roster], () => {
     const called = grouped(roster, ({ name }) => [plainKey(name)]);

@@ -34,7 +34,7 @@ function failureWords(missed: readonly Goal['kind'][]): string | null {
   return missed.includes('decide') ? m.headline_decision() : null;
 }
 
-/** Names a goal, or says how it was missed if the player made a move to judge. */
+/** Names a goal, or says how it was missed. A player who made no move gets only the name. */
 export function reachedWords({ goal, reached }: Reached, acted: boolean): string {
   if (reached !== false || !acted) return capitalised(goalWords(goal));
   const facts = factsOfGoal(goal);

@@ -9,7 +9,7 @@ interface Said {
   readonly lang: string | undefined;
 }
 
-/** A built-in text is recognised by both of its languages, so an instructor's stays as typed even if one of them matches. */
+/** A built-in text in the textbook's terms. Both languages must match, so that an instructor's text stays as typed. */
 function textbookWording(text: Text): string | undefined {
   const isBuiltIn = (['en', 'zh'] as const).every((locale) =>
     Object.hasOwn(terms.wording(locale)?.lessons ?? {}, text[locale] ?? ''),

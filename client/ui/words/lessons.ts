@@ -8,7 +8,7 @@ export function roleWords(role: Role, cast: Cast): string {
   return role === 'red' ? m.lesson_role_red() : cast.label(role);
 }
 
-/** What a goal's messages say of it. A delay with a budget has messages of its own. */
+/** The parameters of a goal's messages. A delay with a budget has messages of its own. */
 export function factsOfGoal(goal: Goal) {
   if (goal.kind === 'break') return { ...goal, name: ruleWords(goal.rule) };
   if (goal.kind !== 'delay') return goal;

@@ -29,7 +29,7 @@ export function planFaultWords(fault: PlanFault | FileFault): string {
   return placed(fault.path, sentenceOf(fault));
 }
 
-/** These replace the advice that only helps somebody who edits a file. */
+/** Messages for the editor's form. They replace advice that only helps somebody who edits a file. */
 const IN_FORM: Partial<Record<PlanFault['code'], () => string>> = {
   answer: m.plan_fault_form_answer,
   missing: m.plan_fault_form_invalid,
@@ -38,7 +38,7 @@ const IN_FORM: Partial<Record<PlanFault['code'], () => string>> = {
   'unknown-kind': m.plan_fault_form_invalid,
 };
 
-/** For the editor, whose fields don't go by the names that they have in a file. */
+/** Describes a fault for the editor. It omits the file's field names, which the editor's fields don't use. */
 export function formFaultWords(fault: PlanFault): string {
   const { code, path } = fault;
   const entries = path.filter((key, i) => typeof key === 'number' || (ENTRIES.has(key) && i + 1 < path.length));

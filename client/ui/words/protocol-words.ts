@@ -98,7 +98,7 @@ export interface Words {
   readonly face: (letter: Letter) => Face;
   readonly kind: (letter: Letter) => string;
   readonly notebook: (notebook: object) => string;
-  /** Describes an event that the usual words would put down to the wrong player. Null for any other. */
+  /** Describes an event that the default wording would attribute to the wrong player. Null for any other. */
   readonly retell?: (
     event: { readonly type: string },
     cast: Cast,

@@ -4,7 +4,7 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import type { Offline } from '../../platform/net/response.ts';
 import { ruleWords, recordErrorWords, messageFor } from './by-id.ts';
 
-/** A code without a message of its own is a flaw that the record's reader would find too. */
+/** A refusal code without a message of its own is also one of a record's error codes, so it uses that message. */
 export function refusalWords({ code, params }: Refused | Offline): string {
   if (code === 'blocked') return m.refusal_blocked({ rule: ruleWords(params['rule'] as RuleId) });
   return messageFor(`refusal_${code}`, params) ?? recordErrorWords({ code, params });

@@ -5,7 +5,7 @@ import { messageFor } from './by-id.ts';
 export const sceneTitle = (scene: string): string => messageFor(`acted_${scene}_title`) ?? scene;
 /** What everyone may know before the scene. */
 export const scenePremise = (scene: string): string => messageFor(`acted_${scene}_premise`) ?? '';
-/** What the scene is about. It holds however the players have played it. */
+/** The scene's moral, which is true however the players have played it. */
 export const sceneMoral = (scene: string): string => messageFor(`acted_${scene}_moral`) ?? '';
 
 /** A battle's name, and its trick in one sentence. */

@@ -1,4 +1,4 @@
-/** Keeps the players' names off what the vanguard did in their seats. */
+/** Labels the vanguard's moves as its own, and not with the names of the players who took its seats afterwards. */
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from './named-cast.ts';
@@ -9,7 +9,10 @@ export function vanguardCast(cast: NamedCast): NamedCast {
   return Object.create(cast, { label: { value: label } }) as NamedCast;
 }
 
-/** A request of the vanguard's may reach yesterday's general or tonight's, so it is addressed to the seat. */
+/**
+ * Names a letter's sender and addressee. A request from the vanguard may reach its own general or the player who took
+ * that seat, so the addressee is named only by seat.
+ */
 export function partiesTo(letter: Letter, { vanguard }: Words, cast: NamedCast): { from: string; to: string } {
   const { from, to } = letter;
   const isOld = vanguard?.wrote(letter) === true;

@@ -21,7 +21,7 @@
   const dialog = () => import('./ShareDialog.svelte');
   let asked = $state(false);
 
-  // The server may be out of reach by the time of the press, and a permanent link doesn't need it.
+  // Preload the dialog: the server may be unreachable by the time of the press, and a permanent link works without it.
   $effect(() => {
     if (place !== null) dialog().catch(() => undefined);
   });

@@ -25,7 +25,7 @@
   import { expiringLinkTo } from './expiring-link.ts';
   import { addressEnd, linkTo, withoutMarkup } from './lasting-link.ts';
 
-  /** Opens on one link. The other ways to share are folded away. */
+  /** The share dialog. It shows one link at first, and the other ways to share are collapsed. */
   interface Props {
     /** The game on screen, or its id in the library. Null for a reader who has only the log of `ownSeat`. */
     whole: OnScreen | string | null;
@@ -44,7 +44,7 @@
     ({ readonly text: string | null; readonly note: readonly string[] } | { readonly fault: string });
 
   const USUAL: ShareDays = 7;
-  /** A slower server isn't waited for, if there is a permanent link to give instead. */
+  /** How long to wait for the server's expiring link before falling back to a permanent one. */
   const PATIENCE_MS = 3000;
 
   const protocols = playableProtocols();
@@ -121,7 +121,7 @@
     return { way, seat: null, note: [shows, m.share_for_good()], text };
   }
 
-  /** An answer is dropped if the reader has chosen something else since. */
+  /** Shows the link once it is ready, unless the reader has chosen another in the meantime. */
   async function show(link: Promise<Made>): Promise<void> {
     making = link;
     const result = await link.catch((): Made => ({ way: 'lasting', seat: null, fault: m.replay_failed() }));
@@ -141,7 +141,7 @@
   }
   again();
 
-  /** A static site's page is a folder, and not every host redirects to it. */
+  /** On a static site each page is a folder, so its URL needs a final slash. Not every host redirects to add it. */
   function addressOf(page: string, end: string): string {
     const url = new URL(siteAddress() + (HAS_SERVER ? page : `${page}/`) + end);
     if (terms.textbook) url.searchParams.set('terms', 'textbook');

@@ -44,7 +44,7 @@ function pick(source: object, fields: Fields): JsonObject {
   return Object.fromEntries(copies.filter(([, value]) => value !== undefined));
 }
 
-/** Numbers texts in the order in which they appear. */
+/** Returns a function that renames texts, numbering the distinct ones in order of first appearance. */
 function renamer(nameOf: (count: number, text: string) => string): Copy {
   const names = new Map<string, string>();
   return (text) => {
@@ -83,7 +83,7 @@ function eventFields({ record }: Protocol, value: Copy): ReadonlyMap<string, Fie
       captured: { ...carried, byRed: flag },
       crashed: { seat, due: number, byRed: flag },
       recovered: { seat },
-      // The telling needs to know when a seat changed hands, but not to whom.
+      // The account of a game needs to know when a seat changed hands, but not to whom.
       seated: { seat, player: renamer((count) => `p${count}`), bot: flag, program: flag },
       dawn: { ends: number },
       paused: {},
@@ -127,14 +127,14 @@ function headerFields({ format, protocol, armies }: Header, value: Copy): Fields
     raids: list(spell),
     floods: list(spell),
     turncoat: spell,
-    // A replay asks only whether these are there.
+    // A replay checks only whether these fields are present, so their contents are dropped.
     ambush: object({}),
     story: () => '-',
     road: () => '-',
   };
 }
 
-/** Whether each army is ready may follow from the seed, which is left out. */
+/** Works out which armies are ready, because that may depend on the seed, which the link leaves out. */
 function readinessIn(protocol: Protocol, header: Header): object {
   const ready = acceptorsOf(header.armies).map((general) =>
     flag(Reflect.get(protocol.playerHeader(header as GameHeader, general), 'ready')),
@@ -142,7 +142,7 @@ function readinessIn(protocol: Protocol, header: Header): object {
   return ready.includes(undefined) ? {} : { ready };
 }
 
-/** Such an id names a part of the course and no session. It decides how the game is told. */
+/** Whether the id names a part of the course rather than a session. It is kept, because it decides how the game is described. */
 const isBuiltIn = ({ outline }: Protocol, id: string): boolean =>
   id === 'sandbox' || itemWith(id) !== null || (outline.puzzles ?? []).some((one) => id === `puzzle-${one}`);
 
@@ -163,7 +163,7 @@ export function anonymise(protocol: Protocol, { played, lines }: GameWithLines):
     ...(corrects && { corrects }),
     ...(more && { more: true as const }),
   }));
-  // A reader's own lines are saved by the id, and only its lines tell one empty board from another.
+  // Saved side lines are keyed by the id, so it must be distinct. An empty board has no events, so its lines are hashed.
   const hash = chanceOf('link', JSON.stringify([settings, events.length > 0 ? events : copies]), sha256).id;
   return {
     played: {

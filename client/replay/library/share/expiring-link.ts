@@ -1,4 +1,4 @@
-/** A link to a game that the server holds. The server signs only the game and the view, so the rest rides in the address. */
+/** A link to a game that the server holds. The server signs only the game and the view, and the rest goes in the URL. */
 import type { GameEvent } from '../../../../shared/engine/game/events.ts';
 import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
 import { seatsOnly } from '../../../../shared/engine/game/record.ts';

@@ -9,7 +9,7 @@ import { anonymise } from './anonymise.ts';
 /** In characters. Browsers take far more, but mail and chat programs may not. */
 const LONGEST_FRAGMENT = 16_000;
 
-/** Without a moment, the link opens where any replay does. Without `lines`, it has only the one on screen. */
+/** Without `seq`, the link opens at a replay's default position. Without `lines`, it has only the side line on screen. */
 export type Linked = Pick<OnScreen, 'played' | 'line'> &
   Partial<Pick<OnScreen, 'lines' | 'seq' | 'as' | 'hidesFuture'>>;
 
@@ -21,17 +21,17 @@ export function linkTo(protocol: Protocol, game: Linked): string | null {
   return addressEnd({ ...game, line: line === null ? 0 : all.indexOf(line) + 1 }, parts);
 }
 
-/** The copy that a replay's own address carries. Empty if the game is too long. */
+/** The packed copy of the game that goes in a replay's own URL. Empty if the game is too long. */
 export function copyOf(protocol: Protocol, { played, line }: Linked): string {
   const parts = packGame(protocol, played, line === null ? [] : [line]);
   const copy = COPY + parts.join('.');
   return parts.includes(null) || copy.length > LONGEST_FRAGMENT ? '' : copy;
 }
 
-/** Without names: the game, and then its side lines if it has any. A part is null if it is too large. */
+/** Anonymises and packs the game, and then its side lines if it has any. A part is null if it is too large. */
 function packGame(protocol: Protocol, record: Linked['played'], all: OnScreen['lines']): readonly (string | null)[] {
   const { played, lines } = anonymise(protocol, { played: record, lines: all });
-  // Seqs compress badly, and follow from the order.
+  // Drop the seqs, which compress badly and follow from the events' order.
   const rows = [played.header, ...played.events.map((event) => ({ ...event, seq: undefined }))];
   return lines.length === 0 ? [pack(rows)] : [pack(rows), packLines(lines)];
 }
@@ -55,14 +55,14 @@ export function addressEnd(
   return `${query === '' ? '' : '?'}${query}#${fragment}`;
 }
 
-/** For a link that is pasted into text, where `-_so_-` may become italics and `--` a dash. A lone `_` or `-` is safe. */
+/** Escapes runs of `_` and `-`, which formatted text may turn into italics or a dash. A lone `_` or `-` is safe. */
 export const withoutMarkup = (link: string): string =>
   link.replaceAll(/[_-]{2,}/g, (run) => run.replaceAll('_', '%5F').replaceAll('-', '%2D'));
 
 export type LinkRefusal = Extract<Unpacked, { ok: false }>;
 export const DAMAGED: LinkRefusal = { ok: false, reason: 'damaged' };
 
-/** The text of the record in a fragment's first part. The record's reader has yet to check it. */
+/** Unpacks the record's text from a fragment's first part. The caller still has to validate it as a record. */
 export function recordIn(packed: string): { readonly ok: true; readonly text: string } | LinkRefusal {
   const unpacked = unpack(packed);
   if (!unpacked.ok) return unpacked;

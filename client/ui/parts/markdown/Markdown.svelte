@@ -12,7 +12,7 @@
     text: string;
     /** Shows pictures and typesets formulas. */
     rich?: boolean | undefined;
-    /** A phrase, in which "> 3" or "1. Prepare" begins no block. */
+    /** Parses the text as inline Markdown, in which "> 3" or "1. Prepare" begins no block. */
     inline?: boolean;
     /** A file whose lines were wrapped for an editor, so that a line break is only a space. */
     reflows?: boolean;

@@ -8,7 +8,7 @@ import { linesOf, outsideFormulas, splitFormulas } from '../../words/formulas.ts
 const MARKERS = /^(?:[ \t>]|(?:[-+*]|\d+[.)])[ \t])*/;
 const QUOTED = /^\s*>/;
 
-/** Writes one of a formula's `later` lines as Markdown wants a block continued. `margin` is that of its first line. */
+/** Rewrites one of a formula's `later` lines so that Markdown continues the block. `margin` is that of its first line. */
 type Continuation = (line: string, margin: string, later: readonly string[]) => string;
 
 export const CONTINUE = {
@@ -60,7 +60,7 @@ const BARS = /\|[^\s|](?:[^|]*[^\s|])?\|/g;
 /** Prices in neighbouring cells, such as |$5|6$| or | $$ | $$ |. */
 const PRICES = /^\$(?:\d[^|\\]*|\$\s*)\||^\$\|[\d.,]*\$$/;
 
-/** Divides a row where `bars`, which has the same length, has an unescaped bar. */
+/** Splits `row` wherever `bars`, a masked copy of the same length, has an unescaped `|`. */
 function divide(row: string, bars: string): string[] {
   const cells = Array.from(`${bars} |`.matchAll(/(?:\\[^]|[^\\|])*\|/g), ({ 0: cell, index }) =>
     row.slice(index, index + cell.length - 1).trim(),
@@ -68,7 +68,7 @@ function divide(row: string, bars: string): string[] {
   return cells.slice(cells[0] === '' ? 1 : 0, cells.at(-1) === '' ? -1 : undefined);
 }
 
-/** A formula's bars don't divide cells. Nor do those that enclose a term, if the row has too many cells. */
+/** Splits a table row into cells. A `|` in a formula doesn't split it, nor do those in `|Q|` if the row has too many cells. */
 export function cellsOf(row: string, columns = Infinity): readonly string[] {
   const isFull = divide(row, row).length === columns;
   const bars = outsideFormulas(row, (formula) => !(isFull && PRICES.test(formula)));

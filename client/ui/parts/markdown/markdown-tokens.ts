@@ -112,7 +112,7 @@ class SubsetTokenizer extends Tokenizer {
     return address === undefined ? undefined : super.url(address);
   }
 
-  /** Marked looks for the closing mark in `searched`, which ends like `source` but lacks its links and code. */
+  /** Marked looks for the closing mark in `searched`, which ends like `source` but has its links and code masked. */
   override emStrong(source: string, searched: string, before = ''): Tokens.Em | Tokens.Strong | undefined {
     if (!/^[*_]/.test(source)) return undefined;
     const outside = outsideFormulas(source);
