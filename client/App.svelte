@@ -11,7 +11,7 @@
     document.documentElement.lang = language.tag;
   });
 
-  /** Following the link would replace the fragment, which may hold a game. */
+  /** Handles the skip link in code, because following it would replace the URL fragment, which may hold a game. */
   function skip(event: MouseEvent): void {
     event.preventDefault();
     event.stopPropagation();

@@ -12,7 +12,7 @@
   /** Holds an instructor's page back until a person confirms its link, because mail scanners open links too. */
   interface Props {
     code: string;
-    /** Called when the link has become this browser's. */
+    /** Called once this browser has adopted the link as its credential for the class. */
     onadopted: () => void;
     children: Snippet;
   }

@@ -4,7 +4,7 @@
   import type { Credential } from '../../platform/net/credentials.ts';
   import { linkOf } from '../../platform/net/instructor-credentials.ts';
 
-  /** A browser keeps its classes by address, so at the public one it needs the instructor link. */
+  /** A browser stores its classes per origin, so it needs the instructor link to open the dashboard at the public URL. */
   let { place }: { place: Credential } = $props();
 </script>
 

@@ -20,7 +20,7 @@
   let { demo = false, inDemo = false, onopened }: Props = $props();
 
   let password = $state('');
-  /** This server wants a password. */
+  /** True once the server has asked for a password. */
   let asked = $state(false);
   let opening = $state(false);
   let refusal = $state.raw<Exclude<Reply<'openClass'>, { ok: true }> | null>(null);

@@ -6,7 +6,7 @@
   import { offerToDelete } from '../../replay/library/LeftBehind.svelte';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
 
-  /** An instructor's campus sign-in, which brings their classes to this browser. `code`: the class that they are missing. */
+  /** An instructor's campus sign-in, which gives this browser access to their classes. `code`: the class they tried to open. */
   let { code }: { code: string } = $props();
 
   const account = recallAccount();

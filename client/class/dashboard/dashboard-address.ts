@@ -5,7 +5,7 @@ import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 export const TABS = ['teach', 'meetings', 'students', 'marks', 'settings'] as const;
 export type Tab = (typeof TABS)[number];
 
-/** Tabs of earlier releases, which bookmarks may still name. The others are now part of the first tab. */
+/** Maps tab names from earlier releases, which bookmarks may still use, to current tabs. Other names open the first tab. */
 const FORMER_TABS = new Map<string | null, Tab>([
   ['people', 'students'],
   ['seats', 'students'],
@@ -24,7 +24,7 @@ export interface Debrief {
 
 export class DashboardAddress {
   readonly #code: string;
-  /** The last step in the browser's history led from the board into a room. */
+  /** True if the latest browser history entry was made by opening a room from the board. */
   #entered = false;
 
   constructor(code: string) {

@@ -44,7 +44,7 @@
 
   /** Assigns a lesson, questions or parts of the course to the class or some of its students, or saves that as a draft. */
   interface Props extends DeskProps {
-    /** Makes it practice on these concepts, for the students who missed them. */
+    /** If set, the homework is practice on these concepts, for the students who missed them. */
     diagnosis?: readonly Difficulty[] | undefined;
     /** The draft to edit or assign. */
     draft?: StoredDraft | undefined;
@@ -66,7 +66,7 @@
     ['course', m.assign_kind_course, 'puzzles'],
     ['own', m.assign_kind_own, 'teaching'],
   ] as const;
-  /** Answers may still be arriving, and the form must not change under the instructor's hands. */
+  /** Read once, because answers may still be arriving and the form must not change while the instructor edits it. */
   const practice = untrack(() => diagnosis);
   const protocols = classProtocols();
   let meeting = $state(untrack(() => draft?.homework.meeting ?? given ?? null));
@@ -125,7 +125,7 @@
   const offeredDeadline = $derived(
     saved && (!isDue || (saved.until ?? 0) > Date.now()) ? saved.until : usualDeadline(view, meeting, Date.now()),
   );
-  /** Homework for a meeting that is still to come is saved, unless the instructor asks for more. */
+  /** Whether the primary button assigns rather than saves. Homework for a future meeting is saved as a draft by default. */
   const leadsWithAssign = $derived(draft ? isDue : followed?.number !== null);
   let stage = $state<'editing' | 'sending' | 'assigned'>('editing');
   let error = $state.raw<(() => string) | null>(null);

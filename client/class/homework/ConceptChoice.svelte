@@ -11,7 +11,7 @@
   interface Props {
     /** The only concepts on offer. */
     among: readonly Concept[] | undefined;
-    /** The protocol that leads. The others are folded away unless one of their concepts is chosen. */
+    /** The protocol shown first. The others are collapsed unless one of their concepts is chosen. */
     first?: Outline;
     chosen: Concept[];
   }

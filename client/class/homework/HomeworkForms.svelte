@@ -10,7 +10,7 @@
 
   /** Opens the form for new homework or for a draft. It outlives the line that opened it, which a colleague may remove. */
   interface Props extends DeskProps {
-    /** Called with its number, once the view has the homework that was assigned here. */
+    /** Called with the new assignment's number, once it appears in the view. */
     onassigned?: (assignment: number) => void;
   }
   let { model, view, onassigned }: Props = $props();
@@ -19,7 +19,7 @@
 
   const protocols = classProtocols();
   let form = $state.raw<{ opening: Opening; last: number } | null>(null);
-  /** The highest number before this form assigned anything. */
+  /** The highest assignment number before this form assigned anything. */
   let awaitedAfter = $state<number | null>(null);
   const last = $derived(view.assignments.at(-1)?.assignment ?? 0);
 

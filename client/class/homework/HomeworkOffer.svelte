@@ -19,9 +19,9 @@
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
   interface Props extends DeskProps {
-    /** Its number. Another meeting needs a new component. */
+    /** The meeting's number. Recreate the component for another meeting. */
     meeting: number;
-    /** Assigning is the page's next step. */
+    /** True if assigning is the page's primary action. */
     leads?: boolean;
   }
   let { model, view, meeting, leads = true }: Props = $props();
@@ -36,7 +36,7 @@
   const assigned = $derived(own.filter((one) => 'assignment' in one));
   /** Practice for a few students is not the meeting's homework. */
   const hasNone = $derived(own.every((one) => 'records' in one));
-  /** Earlier releases tied no draft to a meeting, so the next one in line stands in. */
+  /** Earlier releases didn't link drafts to meetings, so a meeting without homework offers the first unlinked draft. */
   const drafts = $derived(
     (hasNone ? homeworkAfter(view, null) : own).filter((one) => 'id' in one).slice(0, hasNone ? 1 : undefined),
   );
@@ -50,7 +50,7 @@
   let forms = $state<HomeworkForms>();
   const lastIn = ({ assignments }: DeskView): number => assignments.at(-1)?.assignment ?? 0;
   const last = $derived(lastIn(view));
-  /** The button waits for the view that has the homework, which comes after the answer. */
+  /** Stays true until the view includes the new homework, which is after the server's reply. */
   let isSending = $derived((void last, false));
 
   const deadlineOf = (until: number | null): number | null =>

@@ -2,7 +2,7 @@
   import { dueFor, isTaking } from '../../../shared/class/state/assignments.ts';
   import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
 
-  /** The newest two that are open to the students in the room. More QR codes would be too small to scan. */
+  /** The two newest assignments that are open to the students in the room. More QR codes would be too small to scan. */
   export function projectedHomework({ assignments, recess, sittings }: DeskView): readonly AssignmentView[] {
     const section = (recess ?? sittings?.at(-1))?.section ?? null;
     return assignments
@@ -30,7 +30,7 @@
       {@const link = `${joinLink(inviteAddress(view.lan), view.code)}/assignment/${one.assignment}`}
       <li>
         <QrCode text={link} label={m.desk_qr({ address: link })} />
-        <!-- The page behind the code has the whole title. -->
+        <!-- The title may be truncated, because the page that the QR code opens shows all of it. -->
         <p class="few-lines bold breaks" style:--lines="4" data-cuts>{homeworkTitle(one)}</p>
         {#if one.until !== null}<p class="until">{m.assign_until_time({ time: deadlineWords(one.until) })}</p>{/if}
       </li>

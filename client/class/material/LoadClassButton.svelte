@@ -7,7 +7,7 @@
   const protocols = playableProtocols();
   let file = $state.raw<File>();
 
-  /** Checking a file takes the protocols' lessons and settings, which the list of classes doesn't need. */
+  /** Loaded on demand, because checking a file needs the protocols' lessons and settings, and the list of classes doesn't. */
   const reader = () => Promise.all(protocols.map(({ full }) => full.load())).then(() => import('./LoadClass.svelte'));
 </script>
 

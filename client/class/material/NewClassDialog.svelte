@@ -38,7 +38,7 @@
     pictures,
   } = untrack(() => file);
   const first = firstDay(material);
-  /** Next term begins after this one. */
+  /** The time of the copied class's last meeting, so that the new term can begin after it. */
   const lastMeeting =
     untrack(() => from) === undefined
       ? 0
@@ -56,9 +56,9 @@
   let name = $state(isTaken ? m.material_copy_name({ name: formerName }) : formerName);
   let day = $state(first === null ? '' : suggestedDay(first, Math.max(Date.now(), lastMeeting)));
   let passphrase = $state('');
-  /** A first press without a passphrase only says what that risks. */
+  /** Without a passphrase, the first press only shows a warning about the risk. */
   let isWarned = $state(false);
-  /** Null until the server has asked for one. */
+  /** The server's password. Null until the server has asked for it. */
   let password = $state<string | null>(null);
   let progress = $state<number | null>(null);
   let refusal = $state.raw<Refusal | null>(null);

@@ -4,7 +4,7 @@
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
 
-  /** Offers sign-in if that is what a new class was refused for. It belongs in the form, after its first button. */
+  /** Offers sign-in if a new class was refused for lack of it. Place it in the form, after the first button. */
   let { refusal }: { refusal: Refusal | null } = $props();
 </script>
 

@@ -1,4 +1,4 @@
-/** Finds the places where a class's material sends students to a class, which in a copy is still the old one. */
+/** Finds links to a class in its material, because in a copy they still lead to the old class. */
 import type { Material } from '../../../shared/class/model/material.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 

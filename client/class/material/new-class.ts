@@ -11,8 +11,8 @@ import type { Reply } from '../../platform/net/response.ts';
 import { fillClass } from './transfer.ts';
 
 /**
- * Opens a class with this material. Its token is stored only once it is whole, so nobody is led to half a class.
- * `password` is the server's, and `passphrase` the new class's. Either may be empty.
+ * Creates a class with this material. Its token is stored only after the upload completes, so nobody opens a half-filled
+ * class. `password` is the server's, and `passphrase` the new class's. Either may be empty.
  */
 export async function openClassWith(
   material: Material,

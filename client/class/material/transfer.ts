@@ -33,7 +33,7 @@ interface NewClass {
   readonly passphrase?: string;
 }
 
-/** Deletes the class again unless everything arrives. `onprogress` is given the share that has, from 0 to 1. */
+/** Uploads the material, and deletes the class if any part fails. `onprogress` receives the fraction uploaded, from 0 to 1. */
 export async function fillClass(
   { place, request, upload, passphrase = '' }: NewClass,
   material: Material,
@@ -42,7 +42,7 @@ export async function fillClass(
 ): Promise<Refusal | null> {
   const enter: Ask = () => withRetry(() => request('enterClass', place));
 
-  /** A part keeps its id, so it has one effect however often it is sent. */
+  /** Sends a request, retrying after a reconnect. That is safe because each part keeps its id and takes effect only once. */
   async function send(ask: Ask, reconnects = 2): ReturnType<Ask> {
     const reply = await withRetry(ask);
     if (reply.ok || reconnects === 0 || !['offline', 'not-entered'].includes(reply.code)) return reply;
@@ -52,7 +52,7 @@ export async function fillClass(
 
   const parts = partsOf(material, PLAN_LIMITS.size);
   const opening = parts.find(({ meetings }) => meetings.length > 0);
-  // The quota rounds up each small picture but the one being added, so this order fits if any does.
+  // Largest first. The quota rounds up the size of each small picture already stored, so this order fits if any does.
   const files = Object.values(pictures).toSorted((a, b) => b.length - a.length);
   const asks: readonly Ask[] = [
     enter,

@@ -105,13 +105,13 @@ export function fromWeek({ meetings, homework }: Material, week: number): Materi
   return { lessons: [], meetings: meetings.slice(week - 1), homework: later };
 }
 
-/** The class's own meetings on Paxos stand in for the unit's first two. */
+/** The unit's week to start from. The class's existing meetings on Paxos replace up to two of its first weeks. */
 export const nextWeek = (meetings: readonly MeetingSummary[]): number =>
   1 + Math.min(2, meetings.filter(({ protocol }) => protocol === 'paxos').length);
 
 /**
- * Topics identify a unit that has been reordered, the order of protocols one that was renamed or is in another language, and its
- * last homework one that began late.
+ * Whether the class already has the unit. It is recognised by its topics (even if reordered), by its sequence of
+ * protocols (even if renamed or translated), or by its last homework (even if it began at a later week).
  */
 export function hasUnit({ meetings, assignments, drafts = [] }: DeskView, unit: Material): boolean {
   const weeks = unit.meetings;

@@ -7,7 +7,7 @@
   import { groupsOf } from './term.ts';
   import type { Section } from '../../../shared/class/model/sections.ts';
 
-  /** Asks who is meeting, until the first step is taken or a room is opened, and after that until it is answered. */
+  /** Asks which section is meeting. Shown until the first step is taken or a room is opened, or longer if unanswered. */
   let { model, view }: { model: Pick<ClassModel, 'teach' | 'may' | 'needsSitting'>; view: DeskView } = $props();
 
   const uid = $props.id();

@@ -6,7 +6,7 @@
 
   /** An optional deadline, entered in the browser's time zone. Times are milliseconds since 1970. */
   interface Props {
-    /** The field follows it until it is edited. */
+    /** The saved deadline, which the field shows until it is edited. */
     stored?: number | null;
     /** For an extension: the deadline that it must come after. */
     after?: number | null;
@@ -25,7 +25,7 @@
   const storedText = $derived(stored === null ? '' : localTime(stored));
   const text = $derived(typed ?? storedText);
 
-  // What was typed has been saved.
+  // Once the typed value has been saved, the field follows `stored` again.
   $effect(() => {
     if (typed === storedText) typed = null;
   });

@@ -6,7 +6,7 @@
     sections: readonly Section[];
     /** Undefined until the user has chosen. */
     value: Section | null | undefined;
-    /** What null is called. Without it, null is not offered. */
+    /** The label of the null option. If omitted, that option isn't offered. */
     none?: string | undefined;
     label?: string;
     onchange: (section: Section | null) => void;

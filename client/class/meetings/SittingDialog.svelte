@@ -5,7 +5,7 @@
   import Dialog from '../../ui/parts/Dialog.svelte';
   import { hasHeld, meetingDue, ownSections } from './sections.ts';
 
-  /** Asks who is meeting when the instructor goes on without having said so. Their command follows the answer. */
+  /** Asks which section is meeting if the instructor moves on without saying. Their command is sent after they answer. */
   let { model, view }: DeskProps = $props();
 
   const uid = $props.id();

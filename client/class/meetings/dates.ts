@@ -16,7 +16,7 @@ export function timeOf({ at, day }: MeetingDate): number {
   return day === undefined || day === dayOf(localTime(at)) ? at : noonOn(day);
 }
 
-/** A meeting that began on its day, which is within 12 hours of its noon, was held on that day in every zone. */
+/** The time to show for a held meeting. If it began within 12 hours of noon on its planned day, every zone shows that day. */
 export function heldTime(began: number, dates: readonly MeetingDate[] = []): number {
   const planned = dates.find(({ at, day }) => day !== undefined && Math.abs(began - at) < DAY_MS / 2);
   return planned === undefined ? began : timeOf(planned);
@@ -58,8 +58,9 @@ function withTimes<From, To>(
 }
 
 /**
- * A local time says its day, so `day` is left out, and release 0.7.0 can read the file too. If this zone would change a chosen day,
- * all times are read on the author's clock, by which the nearest such date is at noon.
+ * Converts the material's times to local times. These include the day, so `day` is omitted, and release 0.7.0 can read
+ * the file too. If this time zone would change a chosen day, the author's zone is used instead, inferred from the nearest
+ * such date being at noon.
  */
 export function inLocalTime(material: Material): Material<LocalTime> {
   const chosen = material.meetings.flatMap(({ dates = [] }) => dates.filter(({ day }) => day !== undefined));
@@ -89,7 +90,7 @@ export function firstDay(material: Material<LocalTime>): string | null {
   return first === undefined ? null : dayOf(first);
 }
 
-/** The same day of the week, and not in the past. */
+/** Suggests a start day that is on the same weekday as `first`, and not in the past. */
 export function suggestedDay(first: string, now: number): string {
   return later(first, 7 * Math.max(0, Math.ceil(daysBetween(first, dayOf(localTime(now))) / 7)));
 }

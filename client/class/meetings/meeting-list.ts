@@ -13,7 +13,7 @@ const USUAL_MINUTES = 50;
 
 export const currentKey = ({ meetings, meeting }: DeskView): MeetingKey => meetings[meeting - 1]?.key ?? meeting;
 
-/** A removed meeting would be restored at the end of the list. */
+/** A meeting's number and topic. A removed meeting is numbered as if it were restored, at the end of the list. */
 export function meetingTitle({ meetings }: DeskView, { key, topic }: MeetingSummary): string {
   const meeting = positionIn(meetings, key) || meetings.length + 1;
   return [m.term_meeting({ meeting }), topic].filter(Boolean).join(' · ');
@@ -44,7 +44,7 @@ export function nearestPlan(outline: Outline, minutes: number, earlier: Earlier)
   return plans.find((plan) => minutesOf(plan) === minutes) ?? nearest;
 }
 
-/** The lecture as it is given in this meeting. One with the briefing introduces the protocol, whatever else it does. */
+/** The lecture adapted to this meeting. A meeting that includes the briefing always gets the introductory version. */
 export function lectureFor(lecture: Lecture, { agenda: { steps }, meetings, meeting, settings }: DeskView): Lecture {
   if (steps.some((step) => traitsOf(step).introduces && !('campaign' in step))) return lecture;
   const earlier = meetings.slice(0, meeting - 1).filter(({ protocol }) => protocol === protocolIdOf(settings.room));

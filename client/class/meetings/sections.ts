@@ -15,7 +15,7 @@ export function inSection<One extends { readonly section?: Section }>(
   return section === null ? all : all.filter((one) => one.section === section);
 }
 
-/** Keeps the files of different sections from replacing each other. */
+/** A file name suffix, so that the files of different sections don't overwrite each other. */
 export function fileSuffix(section: Section | null): string {
   return section === null ? '' : `-${safeName(section)}`;
 }

@@ -65,7 +65,7 @@ export function plannedDay({ dates = [] }: Pick<MeetingSummary, 'dates'>, sectio
 
 export type HomeworkView = AssignmentView | DraftView;
 
-/** With null, the homework that follows no meeting. */
+/** The homework that follows a meeting. With null, the homework that follows no meeting. */
 export function homeworkAfter(view: DeskView, meeting: MeetingKey | null): readonly HomeworkView[] {
   const position = positionIn(view.meetings, meeting);
   return [...view.assignments, ...(view.drafts ?? [])].filter(
@@ -108,7 +108,10 @@ export function periodForTerm(
   return longer.find((days) => days >= needed) ?? longer.at(-1) ?? null;
 }
 
-/** How many of the students who were given it have begun, and have finished its worksheet or a game. `book` must have the whole class. */
+/**
+ * How many of the assigned students have begun a homework, and how many have finished its worksheet or a game. `book`
+ * must have the whole class.
+ */
 export function progressOf(
   book: Gradebook,
   assignment: AssignmentView,

@@ -12,7 +12,7 @@ import { classProtocols } from '../model/class-protocols.ts';
 interface Options {
   /** The meeting as the caller already has it. */
   readonly known?: ShownMeeting;
-  /** Without this, the current meeting isn't fetched, because the view has its plan. */
+  /** Unless this is set, the current meeting isn't fetched, because the view already has its plan. */
   readonly withResults?: boolean;
 }
 

@@ -11,7 +11,7 @@ export function byName({ name: one }: Pick<RecordView, 'name'>, { name: other }:
 type Named = Pick<RecordView, 'name' | 'family'>;
 
 const FAMILY_FIRST = /^[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]/u;
-/** A generation, a number, or a remark in brackets. */
+/** What may follow a family name: "Jr.", "III", a number, or a remark in brackets. */
 const SUFFIX = /(,? ([JS]r\.?|I{2,3}|IV|\d+|\([^()]*\)))+$/;
 
 /** The roster's family name, or else the last word. A name that begins with the family's is returned whole. */

@@ -30,12 +30,12 @@ type ClassOrder =
   | { readonly kind: 'teach'; readonly command: ClassCommand }
   | { readonly kind: 'study'; readonly command: StudentCommand };
 
-/** For this long after a student came, a reconnect brings them back into that meeting if the roll call has missed them. */
+/** For this long after a student arrives, a reconnect re-enters them in that meeting if the roll call has missed them. */
 const ARRIVAL_MS = 3_600_000;
 
 const LATE_NOTICE_MS = 5000;
 
-/** After these, students can earn marks, and so those who are expected can be absent. */
+/** Commands after which students can earn marks, and expected students can therefore count as absent. */
 const BEGINS_WORK: readonly ClassCommand['type'][] = ['go', 'seat', 'move', 'discuss', 'open-moment'];
 
 /** These act on the current step without naming it, so they would act on another if they arrived late. */
@@ -44,7 +44,7 @@ const WITHIN_STEP: ReadonlySet<ClassCommand['type']> = new Set([
   ...(['discuss', 'show-shortlist', 'open-moment'] as const),
 ]);
 
-/** What the parts of an instructor's pages are given. The view may differ from the model's, as by the roster's names. */
+/** The props shared by an instructor's components. `view` may differ from the model's, for example by using roster names. */
 export interface DeskProps {
   readonly model: ClassModel;
   readonly view: DeskView;
@@ -52,20 +52,20 @@ export interface DeskProps {
 
 export class ClassModel {
   view = $state.raw<ClassView | null>(null);
-  /** When `view` came, by performance.now(). */
+  /** When `view` arrived, on the `performance.now()` clock. */
   seenAt = $state(0);
   trouble = $state.raw<Trouble | null>(null);
   /** True if the member was `removed` here because another browser took over the membership. */
   elsewhere = $state(false);
   /** Why the last command or `ask` was refused, until the class moves on. */
   refusal = $state.raw<Refused | Offline | null>(null);
-  /** True for a moment after this student's answer has missed its step or round, unless they can vote again now. */
+  /** Briefly true after this student's answer arrived too late for its step or round, unless they can vote again now. */
   wasLate = $state(false);
   /** Rooms by code. The instructor has every room of the class. A student has only their own. */
   rooms = $state.raw<Rooms>(new Map());
   /** How often the instructor has asked this student to go on. */
   nudges = $state(0);
-  /** Set while a command waits for the instructor to say who is meeting. It sends that command or drops it. */
+  /** Set while a command waits for the instructor to say which section is meeting. Call it to send or drop that command. */
   resume = $state.raw<((sends: boolean) => void) | null>(null);
   /** The debrief of the whole class. */
   readonly debrief: DebriefFollow;
@@ -74,11 +74,11 @@ export class ClassModel {
   readonly #place: Credential;
   readonly #outbox: Outbox<ClassOrder>;
   readonly #rejoin: Rejoin<'enterClass'>;
-  /** When the user last came, and to which meeting. `asked` until the server has answered. */
+  /** When the user last arrived, and at which meeting. `asked` until the server has answered. */
   #arrival: 'asked' | { readonly meeting: number; readonly at: number } = wasOpenedByUser()
     ? 'asked'
     : { meeting: 0, at: 0 };
-  /** The pending request to enter counts as attending. */
+  /** True if the pending request to enter counts as attending. */
   #isArriving = false;
   /** The answer to the instructor's latest command. Commands are answered in order. */
   #lastAnswer: Promise<unknown> = Promise.resolve();
@@ -118,7 +118,7 @@ export class ClassModel {
       led: (frame) => this.debrief.take(frame),
       followers: (frame) => this.debrief.count(frame),
       offline: () => this.#outbox.close(),
-      // A student's view has no running times.
+      // Only an instructor's view has running timers, so only it needs refreshing after a lag.
       lagged: () => {
         if (this.view?.role === 'instructor') this.#rejoin.refresh();
       },
@@ -144,7 +144,7 @@ export class ClassModel {
     return this.#outbox.waiting;
   }
 
-  /** The option that is on its way to the server in this round of voting. */
+  /** The option that this student has voted for in this round, while the server has yet to acknowledge it. */
   get pendingVote(): string | undefined {
     const last = this.pending.findLast(({ session }) => session !== null && session === voteIn(this.view))?.command;
     return last?.type === 'vote' ? last.option : undefined;
@@ -154,7 +154,7 @@ export class ClassModel {
     return this.view?.role === 'instructor' ? this.view.sittings?.at(-1) : undefined;
   }
 
-  /** Nobody has said who is meeting, and this user can. An assistant can't change a sitting that has begun. */
+  /** True if nobody has said which section is meeting, and this user can. An assistant can't change a sitting that has begun. */
   get needsSitting(): boolean {
     const stage = this.#sitting?.unconfirmed;
     return stage === 'prepared' || (stage === 'begun' && this.may('co-instructor'));
@@ -181,7 +181,7 @@ export class ClassModel {
     return this.#noting(answer, step !== null);
   };
 
-  /** Takes the last refusal back as soon as a view shows that a colleague has already done what was refused. */
+  /** Clears the last refusal as soon as a view shows that a colleague has already done what was refused. */
   withdrawRefusalIf(isDone: (view: DeskView) => boolean): void {
     this.#withdrawal = { refusal: this.refusal, isDone };
     this.#withdrawRefusal();
@@ -231,7 +231,10 @@ export class ClassModel {
     if (refusal === this.refusal && this.view?.role === 'instructor' && isDone?.(this.view)) this.refusal = null;
   }
 
-  /** `isOfScreen`: the command belongs to this step or round, so its refusal means nothing on the next screen. */
+  /**
+   * Awaits a request and records its refusal. `isOfScreen`: the command belongs to this step or round, so its refusal is
+   * irrelevant on the next screen.
+   */
   async #noting<Why extends Refused | Offline>(asked: Promise<Why | null>, isOfScreen: boolean): Promise<Why | null> {
     const screen = screenOf(this.view);
     this.refusal = null;
@@ -259,7 +262,7 @@ export class ClassModel {
     setTimeout(() => (this.wasLate = false), LATE_NOTICE_MS);
   }
 
-  /** Only an act of the student's counts as attending. A reconnect doesn't. */
+  /** Builds the `enterClass` request. Only a deliberate action by the student counts as attending, and a reconnect doesn't. */
   #entry(): Requests['enterClass'] {
     const arrival = this.#arrival;
     this.#isArriving = arrival === 'asked';
@@ -267,7 +270,7 @@ export class ClassModel {
       const attended = Date.now() - arrival.at < ARRIVAL_MS ? arrival.meeting : 0;
       return { ...this.#place, ...(this.view?.role !== 'instructor' && { attended }) };
     }
-    // They have been told whose meeting it is only if the page has a view.
+    // Send `sitIn` only if the page's view has already told the student that this is another section's meeting.
     const sitIn = this.view?.role === 'student' && this.view.guestOf !== undefined;
     return { ...this.#place, ...(sitIn && { sitIn }) };
   }

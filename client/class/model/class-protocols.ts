@@ -11,14 +11,14 @@ import {
   type PageProtocol,
 } from '../../protocol.ts';
 
-/** It has no optional parts until it has loaded. */
+/** A protocol as a class's pages see it. Its optional parts are missing until it has loaded. */
 export type ClassProtocol = BasePage & Pick<Offered, 'cast' | 'full'>;
 export type ClassProtocols = readonly ClassProtocol[];
 
 export type PlayedProtocol = ClassProtocol & PageProtocol & Required<Pick<PageProtocol, 'teaching' | 'dashboard'>>;
 export type PlayedProtocols = readonly PlayedProtocol[];
 
-/** Those that a meeting or homework can be about. */
+/** The protocols that a meeting or homework can be about. */
 export function classProtocols(): ClassProtocols {
   const unplayed = offeredProtocols()
     .filter((one) => !hasTable(one))
@@ -33,7 +33,7 @@ export function meetingProtocol(protocols: ClassProtocols, meeting: Named): Clas
   return { ...protocol, ...protocol.full.value };
 }
 
-/** Those that a class's rooms can play. Call it during component initialisation, on the dashboard or the projector. */
+/** The protocols that a class's rooms can play. Call it during component initialisation, on the dashboard or the projector. */
 export function playedProtocols(): PlayedProtocols {
   return playableProtocols().flatMap(({ outline, cast, full }) => {
     const { value } = full;

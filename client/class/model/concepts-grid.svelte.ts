@@ -1,4 +1,7 @@
-/** Whether Teach shows the grid of concepts in place of the step. It outlasts a visit to a replay, but not the step. */
+/**
+ * Whether the Teach tab shows the grid of concepts instead of the step. It survives a visit to a replay, but not a change
+ * of step.
+ */
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 
 let openAt = $state('');

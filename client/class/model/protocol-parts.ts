@@ -48,11 +48,11 @@ export interface Lecture {
   /** Tells the arriving students what today is about. */
   readonly opening: Text;
   readonly slides: Readonly<Record<Slide, SlideText>>;
-  /** The briefing on the campaign. Its slides take the names of the first few of those. */
+  /** The slides of the campaign's briefing. They reuse the names of the first few `slides`. */
   readonly campaignSlides?: readonly SlideText[];
   /** These replace the general notes of a kind of step, if it has any. */
   readonly notes: Readonly<Partial<Record<StepKind, Notes>>>;
-  /** Notes for a step whose fields call for their own. */
+  /** Notes for a particular step, if its fields call for special ones. */
   readonly notesFor?: (step: Step) => Notes | undefined;
   /** A prepared meeting on a further topic. Its slides and questions are in the instructor's language. */
   readonly sequel?: {
@@ -60,7 +60,10 @@ export interface Lecture {
     readonly steps: () => readonly Step[];
     readonly homework: () => readonly OwnQuestion[];
   };
-  /** What is said instead if these steps go on to another topic. `earlier` meetings on the protocol come before. */
+  /**
+   * Another opening, notes and takeaways, if these steps move on to another topic. `earlier`: the number of previous
+   * meetings on this protocol.
+   */
   readonly themeOf?: (steps: readonly Step[], earlier: number) => Theme | undefined;
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task?: (armies: number) => readonly string[];
@@ -89,7 +92,7 @@ export interface Task {
   readonly seat: Seat;
   /** `letter`: answer a letter. `first`: open the game. `question`: answer the lesson's. A protocol adds its own. */
   readonly todo: string;
-  /** Since this game time. */
+  /** The game time at which the task arose. */
   readonly since: number;
   /** True if the task is to begin a round, which another officer may also do. */
   readonly begins: boolean;
@@ -132,7 +135,7 @@ export interface Moment {
   readonly lastAct: number;
 }
 
-/** What a seat holds or has done, for its place on a room's card. */
+/** What a seat holds or has done, as shown on a room's card. */
 export interface Holding {
   /** At most two short lines. */
   readonly lines: readonly string[];
@@ -152,7 +155,7 @@ export interface GameReader {
 
 export interface Rooms<Own = Reading> {
   readonly newReader: (game: WatchedGame, settings: Partial<RoomSettings>) => GameReader;
-  /** A word or two for how a running game stands, and the most important detail beside it. `now` is game time. */
+  /** A word or two for the state of a running game, and the most important detail beside it. `now` is game time. */
   readonly outcomeWords: (reading: Own) => string;
   readonly lineWords: (reading: Own, armies: number, now: number) => string;
   /** Replaces `outcomeWords` once the game is won. */
@@ -163,7 +166,7 @@ export interface Rooms<Own = Reading> {
   readonly undone: Readonly<Record<string, readonly [label: Text, sentence: Text]>>;
   /** What to ask a student, by the rule that they broke or by their task. It doesn't give the answer away. */
   readonly questions: Readonly<Record<string, Text>>;
-  /** The desk has a hint that the instructor can send. */
+  /** Set if the player's desk has hints that the instructor can send. */
   readonly hasHints?: true;
   /** Takes the place of the valley on a room's card. */
   readonly picture?: Component<{ reading: Own }>;

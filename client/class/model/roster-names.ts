@@ -3,7 +3,7 @@ import type { ClassView, DeskView } from '../../../shared/wire/class-view.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import { allStudents, rosterLabels } from '../../ui/words/identities.ts';
 
-/** By typed name, which no two students of a class share. It has only the names that differ. */
+/** Roster names by typed name, which is unique within a class. Includes only the names that differ. */
 export type RosterNames = ReadonlyMap<string | null, string>;
 
 /** `view` must be the model's own, which has the typed names. A name that was deleted stays deleted. */
@@ -35,7 +35,7 @@ export function withRosterNames(view: DeskView): DeskView {
   };
 }
 
-/** Without `names`, nobody has one, so everything that shows the room calls its players by their seats. */
+/** The room's view with roster names. If `names` is null, all names are removed, so players are shown by their seats. */
 export function roomWithNames(room: RoomView, names: RosterNames | null): RoomView {
   if (names?.size === 0) return room;
   const named = <One extends Named>(one: One): One => (names === null ? { ...one, name: null } : renamed(one, names));

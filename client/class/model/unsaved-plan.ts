@@ -38,7 +38,7 @@ export const rehearsedMeeting = (code: string): StoredDraft<MeetingKey> =>
 export const rehearsedSteps = (code: string): StoredDraft<Steps> =>
   new StoredDraft(`rehearsed-plan/${code}`, (value) => v.is(STEPS, value));
 
-/** Offers the changes that were made to a rehearsal's plan in the real class's editor, beside any that wait there. */
+/** Copies a rehearsal's plan changes into the real class's draft, alongside any unsaved changes already there. */
 export function bringBack(rehearsal: string, real: string, steps: Steps, protocol: string): void {
   const [begun, meeting] = [rehearsedSteps(rehearsal), rehearsedMeeting(rehearsal)];
   const draft = meeting.value === null ? editsAt(real) : storedEdits(real, meeting.value);

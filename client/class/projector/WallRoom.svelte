@@ -11,7 +11,7 @@
   import { battleOnWall } from './wall-battle.ts';
   import WallName from './WallName.svelte';
 
-  /** A room on the projector: its set, who plays and which battle, and the charge once that is over. */
+  /** A room on the projector: its set of battles, its players, the current battle, and the armies' charge once that is over. */
   interface Props {
     card: RoomCardModel;
     /** The size of its heading, in pixels. */
@@ -20,7 +20,7 @@
   }
   let { card, size, showsNames }: Props = $props();
 
-  /** The valley is drawn this high, and then scaled to fit. The red camp lies below the battle's title, and the charge fills it. */
+  /** The valley's height before it is scaled to fit. With the battle's title, the red camp lies below it. The charge fills it. */
   const HEIGHT = { title: 200, charge: 150 };
 
   let [width, height] = $state([0, 0]);

@@ -38,7 +38,7 @@
   const count = $derived(view.rooms.length);
   const showsNames = $derived(progress.length === 0 || count <= FEW);
   const showsNights = $derived(progress.length > 0 && count <= MANY);
-  /** The least that a tile needs, in ems. */
+  /** A tile's minimum size, in ems. */
   const need = $derived({
     width: ranks.size > 0 ? 13 : 10.5,
     heading: showsNights ? 2.55 : 1.75,

@@ -4,7 +4,7 @@ import type { Battle } from '../../ui/board/battle.ts';
 import { battleTitle } from '../../ui/words/story.ts';
 import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
 
-/** All that the projector says of a room's battles. Its players can see it, and it lists their names. */
+/** What the projector may show of a room's battles. It is limited because the players can see it, and it lists their names. */
 export interface WallBattle {
   readonly title: string;
   /** A battle that somebody played alone has no winner here, because that would say whether they erred. */

@@ -33,7 +33,7 @@
     saving = null;
   }
 
-  /** Homework may not be due yet. */
+  /** Unfinished homework is "not done" rather than "missed", because it may not be due yet. */
   function outcomeOf({ kind, done, excused, why }: ActivityView): string {
     if (done) return m.activity_done();
     if (excused) return m.activity_excused();

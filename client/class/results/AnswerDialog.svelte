@@ -21,7 +21,7 @@
   interface Props {
     name: string;
     heading: string;
-    /** Or what to say in its place. */
+    /** The question, or a message to show in its place. */
     asked: AskedQuestion | string;
     showsAnswers: boolean;
     onclose: () => void;
@@ -29,7 +29,7 @@
   let { name, heading, asked, showsAnswers = $bindable(), onclose }: Props = $props();
 
   const protocols = offeredProtocols();
-  /** The dialog covers the page's own button. */
+  /** The dialog needs its own switch to show answers, because it covers the page's. */
   const hasSwitch = untrack(() => !showsAnswers);
 
   function verdictWords({ question, answer }: AskedQuestion): string {

@@ -6,12 +6,12 @@
   import Meter from './Meter.svelte';
   import { gridKeys } from './grid-keys.ts';
 
-  /** Students by questions.  */
+  /** A grid with a row for each student and a column for each question. */
   interface Props {
     label: string;
     headings: readonly string[];
     rows: readonly Row[];
-    /** The bars then show the share of answers that are right, instead of the share of students who have answered. */
+    /** If true, the bars show the share of answers that are right, instead of the share of students who have answered. */
     showsAnswers: boolean;
     /** The column that is described beside the grid. */
     selected?: number | null;

@@ -16,7 +16,7 @@
   import type { GridRow } from './row-order.ts';
   import StudentWork from './StudentWork.svelte';
 
-  /** The students of the running meeting against its concepts. It fetches only while it is shown. */
+  /** A grid of the running meeting's students and concepts. It fetches only while it is shown. */
   let { model, view }: DeskProps = $props();
 
   const protocols = offeredProtocols();
@@ -30,7 +30,7 @@
 
   const concepts = $derived(conceptsOf(protocolIn(protocols, view.settings.room).outline));
   const marksOf = ({ record }: GridRow) => fetched.answer?.marks[fetched.answer.counted[record] ?? ''];
-  /** The view changes with every seat and connection, and this text only when the rows do. */
+  /** Serialized, because the view changes with every seat and connection, and this string only when the rows do. */
   const students = $derived(JSON.stringify([...new Map(view.students.map(({ record, name }) => [record, name]))]));
   const rows = $derived.by((): readonly GridRow[] => {
     const all = (JSON.parse(students) as [string, string | null][]).map(([record, name]) => ({ record, name }));

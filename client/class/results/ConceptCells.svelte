@@ -6,14 +6,20 @@
   import { conceptWords } from '../../ui/words/by-id.ts';
   import type { GridColumn } from './row-order.ts';
 
-  /** In homework until it is mastered, mistakes on the way are no misses. Undefined for a concept that the student hasn't met. */
+  /**
+   * Whether the student has demonstrated a concept. In mastery homework, mistakes made before mastering it don't count.
+   * Undefined if they haven't met the concept.
+   */
   function isShown(marks: Marks | undefined, concept: Concept): boolean | undefined {
     const count = marks?.byConcept[concept];
     if (count === undefined || count.right + count.wrong + count.helped === (count.routine ?? 0)) return undefined;
     return marks?.mastered?.includes(concept) ?? count.wrong + count.helped === 0;
   }
 
-  /** Each sorts those who need help first, and is headed by how many have shown the concept, out of those who have met it. */
+  /**
+   * A column for each concept. It sorts students who need help first, and its summary counts those who have demonstrated
+   * the concept, out of those who have met it.
+   */
   export function conceptColumns<Row>(
     concepts: readonly Concept[],
     marksOf: (row: Row) => Marks | undefined,
@@ -35,7 +41,7 @@
 </script>
 
 <script lang="ts">
-  /** A student's cells in a `MarksGrid`: each concept is shown, missed or not met yet. */
+  /** A student's cells in a `MarksGrid`: each concept is demonstrated, missed or not met yet. */
   interface Props {
     name: string;
     marks: Marks | undefined;
@@ -58,7 +64,7 @@
       {@const label = marks?.mastered ? (shown ? m.concepts_mastered : m.concepts_unmastered) : m.marks_cell}
       {@const isLow = !shown && count.right < SLIPPED * count.asked}
       <button tabindex="-1" class:low={isLow} class:shown aria-label={label(said)} onclick={() => onpress(concept)}>
-        <!-- A concept that is still being practised has no sign, unless it is going badly. -->
+        <!-- A concept that is still being practised has no icon, unless it is going badly. -->
         {#if shown || isLow || !marks?.mastered}<Icon name={shown ? 'check' : 'close'} />{/if}
         {shown && marks?.mastered ? m.concepts_tries({ count: count.asked }) : `${count.right}/${count.asked}`}
       </button>

@@ -13,7 +13,7 @@
   import AnswerText from '../../learning/questions/AnswerText.svelte';
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
 
-  /** First attempts, each with its move or question. Those that are graded come apart from those that only diagnose. */
+  /** First attempts, each with its move or question. Graded attempts are listed separately from diagnostic ones. */
   interface Props {
     evidence: readonly EvidenceView[];
     /** The ticket doesn't count for this student, so neither do its answers. */

@@ -23,7 +23,7 @@
   }
   let { label, rows, cohort, columns, cells, onstudent }: Props = $props();
 
-  /** With 400 students and 30 columns at once, filtering or opening a dialog takes seconds on a slow machine. */
+  /** Rows per page. With 400 students and 30 columns at once, filtering or opening a dialog takes seconds on a slow machine. */
   const PAGE = 100;
 
   let chosenOrder = $state.raw<RowOrder<Row>>({
@@ -31,7 +31,7 @@
     names: recall('name-order') === 'family' ? 'family' : 'name',
     isDescending: false,
   });
-  /** The columns are replaced whenever a mark changes. */
+  /** Looks up the sort column by id, because the column objects are replaced whenever a mark changes. */
   const order = $derived({ ...chosenOrder, column: columns.find(({ id }) => id === chosenOrder.column?.id) });
 
   let chosenPage = $state(0);
@@ -151,7 +151,7 @@
     display: inline-block;
     min-width: 1.9em;
   }
-  /* Under half. */
+  /* A mark below 50%. */
   table :global(.low) {
     border-radius: 4px;
     background: var(--away-soft);

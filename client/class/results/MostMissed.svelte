@@ -17,7 +17,7 @@
 
   const protocols = offeredProtocols();
   const uid = $props.id();
-  /** Rarer ones count as other wrong answers. */
+  /** Misconceptions beyond this many are grouped as other wrong answers. */
   const MOST_BELIEFS = 3;
 
   const { choices, selected, worst, rows } = $derived(results);

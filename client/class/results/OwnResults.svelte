@@ -10,7 +10,10 @@
   import OptionStamps from '../../learning/questions/OptionStamps.svelte';
   import { questionSummary } from '../../learning/questions/words.ts';
 
-  /** How the class has answered the instructor's questions in a ticket or homework. Keys are folded away from passing students. */
+  /**
+   * The class's answers to the instructor's questions in a ticket or homework. Answer keys start collapsed, in case
+   * students see them.
+   */
   let {
     ticket,
     scope,

@@ -14,7 +14,7 @@
   interface Props {
     model: ClassModel;
     results: TicketResults;
-    /** Nothing beside the grid describes a column, so none can be selected. */
+    /** True if there is no panel beside the grid to describe a column, so none can be selected. */
     isAlone?: boolean;
   }
   let { model, results, isAlone = false }: Props = $props();

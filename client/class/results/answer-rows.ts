@@ -32,7 +32,7 @@ export const cellsIn = (rows: readonly Row[], column: number): readonly Cell[] =
 
 interface Secrecy {
   readonly showsAnswers: boolean;
-  /** Given while names are hidden. The rows are shuffled by it, because the alphabet or the order of arrival would identify them. */
+  /** A shuffle seed, set while names are hidden, because alphabetical order or the order of arrival would identify the students. */
   readonly shuffle: string | null;
 }
 

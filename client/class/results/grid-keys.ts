@@ -27,7 +27,7 @@ export function gridKeys(table: HTMLTableElement): () => void {
     const from = event.target as HTMLElement;
     const [cell, row] = [from.closest<HTMLTableCellElement>('td, th'), from.closest('tr')];
     if (down === undefined || right === undefined || !cell || !row || event.altKey || event.metaKey) return;
-    // A clicker sends the same keys, and they must not move the class on from here.
+    // A presentation clicker sends the same keys, so stop them from also moving the class to another step.
     event.preventDefault();
     const rows = [...table.querySelectorAll('tr')];
     const across = stopsIn(event.ctrlKey ? table : row);

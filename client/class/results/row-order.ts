@@ -18,14 +18,14 @@ export interface GridColumn<Row = GradebookRow> {
   readonly open?: () => void;
 }
 
-/** The students whose means head a grid. A search doesn't change them. */
+/** The students whose means appear at the top of a grid. A search doesn't change them. */
 export interface Cohort<Row = GradebookRow> {
   readonly label: string;
   readonly rows: readonly Row[];
 }
 
 export interface RowOrder<Row> {
-  /** Without one, the names decide. */
+  /** The column to sort by. If undefined, the rows are sorted by name. */
   readonly column: GridColumn<Row> | undefined;
   readonly names: 'name' | 'family';
   readonly isDescending: boolean;

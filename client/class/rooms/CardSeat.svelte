@@ -22,7 +22,7 @@
   }
   let { card, place, person, size, onpick }: Props = $props();
 
-  /** Most moves take less, and their seats show no timer. */
+  /** A seat shows a timer only after this long, which is more than most moves take. */
   const SLOW_MS = 25_000;
 
   const { seat, bot, member, here, program } = $derived(place);
@@ -112,7 +112,7 @@
   .name {
     font-weight: 700;
   }
-  /* They run with the text, which leaves a long name the seat's whole width. */
+  /* Badges and icons are inline, so that a long name can use the seat's whole width. */
   .name :global(:is(.badge, .icon)) {
     display: inline-block;
     width: 1.2em;

@@ -2,7 +2,7 @@
   import { foot, HACHURE_SCALE, hachures, outline, type Point } from '../../ui/board/hill.ts';
 
   const [WIDTH, HEIGHT] = [450, 120];
-  /** A range along the top edge with a spur for each camp, clockwise. Every card draws the same one. */
+  /** The outline of the mountain range along the top edge, clockwise, with a spur for each camp. It is the same on every card. */
   const RANGE: readonly Point[] = [
     { x: -60, y: -40 },
     { x: WIDTH + 60, y: -40 },
@@ -98,7 +98,7 @@
     stroke-dasharray: 2 3;
     vector-effect: non-scaling-stroke;
   }
-  /* The card looks at its game twice a second. */
+  /* The card reads its game twice a second, and the transition lasts as long. */
   @media (prefers-reduced-motion: no-preference) {
     .way {
       transition: transform 500ms linear;

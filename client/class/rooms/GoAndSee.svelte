@@ -16,7 +16,7 @@
   /** The one list of who needs help. Pressing an entry shows what that student sees. */
   interface Props extends DeskProps {
     onroom: (code: string) => void;
-    /** Given by a step that knows more about its students than the class's view does. */
+    /** Overrides the list of students, for a step that knows more about them than the class's view does. */
     people?: readonly Person[];
     /** Given while the rooms play. */
     cards?: readonly RoomCardModel[];
@@ -39,11 +39,11 @@
   }: Props = $props();
 
   const uid = $props.id();
-  /** About as many as fit beside the rooms. */
+  /** The most entries to show, which is about as many as fit beside the rooms. */
   const MOST = 8;
 
   let showsAll = $state(false);
-  /** The entries as they stood when the pointer came. A button must not move away from under it. */
+  /** The entries, frozen while the pointer is over the list, so that a button doesn't move from under it. */
   let held = $state.raw<readonly string[] | null>(null);
 
   const hidesMistakes = $derived(isDiscreet || hidden.outcomes);

@@ -24,7 +24,7 @@
 
   type Action = 'hint' | 'nudge' | 'bot' | 'unbot';
 
-  /** For this long a button says that it has worked, and can't be pressed again. */
+  /** How long a button shows that it has worked, during which it can't be pressed again. */
   const DONE_MS = 10_000;
   const LABELS = { hint: m.people_hint, nudge: m.board_nudge, bot: m.board_bot_on, unbot: m.board_bot_off };
 

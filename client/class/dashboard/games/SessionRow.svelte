@@ -76,7 +76,7 @@
             <p class="line-2"><b>{headline.words}</b><GoalMark isMet={review.isGoalMet} /></p>
             <p class="readable">{sentences(cause.map(capitalised))}</p>
             {#if !review.isPlain}
-              <!-- A march that took no fort misses the star without a mistake. -->
+              <!-- A march that took no fort doesn't earn the `clean` star even without a mistake, so count the mistakes too. -->
               {@const isClean = stars.clean.earned || review.account.mistakes.length === 0}
               <p class="readable small" class:fault-text={!isClean}>
                 {isClean ? m.dawn_star_clean() : stars.clean.miss}

@@ -26,7 +26,7 @@
     /** Starts a debrief of a game with the whole class. */
     onlead: (session: string, from?: DebriefPlace) => void;
     meeting?: number;
-    /** How many more have expired than the view lists. */
+    /** The number of expired games that the view doesn't list. */
     unlisted?: number;
   }
   let { model, view, onlead, meeting, unlisted = 0 }: Props = $props();

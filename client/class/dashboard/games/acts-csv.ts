@@ -1,4 +1,4 @@
-/** Acts as comma-separated values for a spreadsheet. */
+/** Exports the players' moves (acts) as CSV. */
 import type { ActRow, Broken } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { PlayedProtocol } from '../../../../shared/class/protocol.ts';
 import type { Players } from '../../../../shared/wire/wire.ts';
@@ -29,8 +29,8 @@ const RULE_COLUMNS = ['broken_roots', 'broken_consequences'];
 type Cells = Readonly<Record<string, string | number>>;
 
 /**
- * A second protocol's columns follow the first's rules.
- * Without `students`, the file has only pseudonyms.
+ * One CSV row per act. With several protocols, the later ones' columns come after the rule columns. If `students` is
+ * null, the file has only pseudonyms.
  */
 export function csvOf(
   protocols: readonly Exported[],

@@ -16,7 +16,7 @@ type Exported = readonly (Protocol & { readonly teaching: Teaching })[];
 
 export interface JudgedGame {
   readonly game: PlayedGame;
-  /** Its record. */
+  /** The game's record, as JSON Lines. */
   readonly text: string;
   readonly verdict: Verdict;
   readonly players: Players;
@@ -27,7 +27,11 @@ export function nameFor({ round, room, session }: PlayedGame): string {
   return safeName(`round-${round}-${room}-${session}`);
 }
 
-/** An unreadable record gives no acts. The server does not send such records. `only`: whose acts to keep from the games of the whole class. */
+/**
+ * The acts of all these games as CSV. An unreadable record, which the server never sends, adds no rows.
+ *
+ * `only`: in games that belong to no section, keeps only these students' acts.
+ */
 export function actsCsv(
   protocols: Exported,
   games: readonly JudgedGame[],

@@ -10,7 +10,7 @@ import { refusalWords } from '../../../ui/words/refusals.ts';
 import { builtInLesson } from '../../lessons/lesson-choices.ts';
 import { reviewOf } from '../../rooms/review.ts';
 
-/** Has only an `error` if the game can't be had at the moment. */
+/** Fetches a game with its verdict and review. Returns only `error` if the game is currently unavailable. */
 export async function fetchGame(protocols: PlayedProtocols, request: Connection['request'], game: PlayedGame) {
   const reply = await fetchSession(request, game.session);
   if (!reply.ok) return { error: () => refusalWords(reply) };
@@ -23,7 +23,7 @@ export async function fetchGame(protocols: PlayedProtocols, request: Connection[
   return { game, text, verdict, players, review };
 }
 
-/** How often the referee stepped in, which the game's record doesn't say. 0 if that can't be had at the moment. */
+/** Fetches how often the referee stopped a move, which the game's record doesn't include. 0 if the request fails. */
 export async function fetchStops(request: Connection['request'], { session }: PlayedGame): Promise<number> {
   const reply = await withRetry(() => request('deeds', { sessions: [session] }));
   const activity = (reply.ok ? reply.games[session] : null) ?? [];

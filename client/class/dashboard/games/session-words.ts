@@ -7,14 +7,14 @@ export function occasionWords({ meeting = 1, assignment }: PlayedGame): string {
   return assignment === undefined ? m.term_meeting({ meeting }) : m.term_homework({ number: assignment });
 }
 
-/** A room goes by the number that it had. One for homework has only its code. */
+/** A game's label. It names the room by the number it had then, or by its code if it is a homework room. */
 export function gameWords(game: PlayedGame, { rooms }: Pick<DeskView, 'rooms'>): string {
   const number = game.roomNumber ?? rooms.indexOf(game.room) + 1;
   const occasion = [occasionWords(game), game.section].filter(Boolean).join(' · ');
   return withRound(game, m.keep_game({ occasion, room: number === 0 ? formatCode(game.room) : number }));
 }
 
-/** "Room 1, battle 2", which fits a phone's header. */
+/** A label short enough for a phone's header, such as "Room 1, battle 2". */
 export function shortGameWords(game: PlayedGame, { rooms }: Pick<DeskView, 'rooms'>): string {
   const number = game.roomNumber ?? rooms.indexOf(game.room) + 1;
   return withRound(game, number === 0 ? occasionWords(game) : m.board_room({ number }));

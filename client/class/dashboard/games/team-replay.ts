@@ -23,7 +23,7 @@ export interface TeamReplay {
 /** Null if the class no longer has the game, or doesn't show it to this reader. */
 type Fetched = TeamReplay | 'unreachable' | null;
 
-/** After this, the replay opens without names. */
+/** How long to wait for the names before opening the replay without them. */
 const PATIENCE_MS = 5000;
 
 const failure = ({ code }: { readonly code: string }): Fetched => (TEMPORARY.has(code) ? 'unreachable' : null);

@@ -35,7 +35,7 @@
   import { changeWords } from './MarkHistory.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** Edits one cell's overrides, excuse, extension and note. A field follows the server until it is edited. */
+  /** Edits one cell's overrides, excuse, extension and note. Each field shows the server's value until it is edited. */
   interface Props {
     model: Pick<ClassModel, 'request'>;
     book: Gradebook;
@@ -49,14 +49,14 @@
 
   const uid = $props.id();
 
-  /** The edited fields. The deadline keeps its own text. */
+  /** The values of the edited fields. For the deadline this is only a flag, because `DeadlineField` holds its text. */
   const typed = $state<Partial<Record<MarkKind | 'note', string> & Record<'excused' | 'until', boolean>>>({});
-  /** The adjustment when the editing began, with each edited field as it was just before. */
+  /** The baseline for detecting conflicts: the adjustment when editing began, with each field as it was just before its edit. */
   let seen: Adjustment | null = null;
   let withEarlier = $state(false);
   let invalid = $state<MarkKind | 'note' | null>(null);
   let error = $state.raw<(() => string) | null>(null);
-  /** Somebody else's changes, which kept the last save from being stored. */
+  /** Somebody else's conflicting changes, which caused the last save to be refused. */
   let theirs = $state.raw<{ fields: readonly Field[]; adjustment: Adjustment } | null>(null);
   let deadline = $state<DeadlineField>();
   let form = $state<HTMLFormElement>();
@@ -110,7 +110,7 @@
       : changeWords({ [field]: value }, column);
   }
 
-  /** Warns once about unsaved changes. */
+  /** Whether the form may close. With unsaved changes, the first call shows a warning and returns false. */
   export function mayClose(): boolean {
     if (!isEdited || isGone) return true;
     [isEdited, error] = [false, m.book_unsaved];
@@ -137,7 +137,7 @@
     return text !== '' && markOf(field) === null;
   }
 
-  /** Null if it is blank or invalid. A fraction is rounded to fit the column, but a number is never changed. */
+  /** The typed mark, or null if it is blank or invalid. A fraction is rounded to fit the column, but a plain number never is. */
   function markOf(kind: MarkKind): number | null {
     const text = plainText(textOf(kind));
     const mark = markIn(text, 100);
@@ -177,7 +177,7 @@
     const changes: Changes = Object.fromEntries(fields.map((field) => [field, shown[field]]));
     const others = (withEarlier ? earlier : []).map((one): CellEdit => {
       const { adjustment } = cellAt(one);
-      // A withdrawn excuse takes along only the note that it was given with.
+      // Withdrawing an excuse also clears that column's note, but only if it is the same as this cell's note.
       const withdrawn = { excused: null, ...(adjustment.note === stored.note && { note: null }) };
       return {
         column: one.id,

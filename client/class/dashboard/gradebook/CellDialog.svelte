@@ -33,7 +33,7 @@
 
   /** One student's meeting or homework: the marks, the instructor's adjustments, and the evidence. */
   interface Props extends DeskProps, Omit<ComponentProps<typeof AdjustmentForm>, 'model'> {
-    /** Puts the evidence first, and only that for this concept. */
+    /** If set, the evidence comes first and is limited to this concept. */
     concept?: Concept | undefined;
     onclose: () => void;
   }
@@ -70,13 +70,13 @@
     return weakest === undefined ? marks : [...marks, [m.book_weakest(), conceptWords(weakest)]];
   });
 
-  /** An uploaded mark has no evidence to look at. */
+  /** Whether the form is open. It starts open for an uploaded mark, which has no evidence to show. */
   let isChanging = $state(untrack(() => scope === null));
   let replayError = $state<string | null>(null);
   let form = $state<AdjustmentForm>();
   let excuseRefusal = $state.raw<Refusal | null>(null);
 
-  /** The form's warning must be in sight. */
+  /** If the form has unsaved changes, opens it so that its warning is visible. */
   function mayClose(): boolean {
     if (form?.mayClose() !== false) return true;
     isChanging = true;

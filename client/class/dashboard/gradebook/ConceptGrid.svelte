@@ -39,7 +39,7 @@
 
   const protocols = offeredProtocols();
 
-  /** The concepts are fetched with each new gradebook, so they keep its pace. */
+  /** The results by concept are refetched whenever the gradebook is, so the two stay in step. */
   const fetched = new Fetched(
     () => model.request('marks', { scope: traitsOf(column).scope }),
     () => book,

@@ -54,7 +54,7 @@
   } as const satisfies Record<Omission['why'], unknown>;
 
   let format = $state<FileOptions['format']>('spreadsheet');
-  /** Choosing the file's mark here leaves alone the one that counts for the class, which students see. */
+  /** Which mark to export. Changing it here doesn't change the mark that counts for the class, which students see. */
   let gradeBy = $state(untrack(() => shown.gradeBy));
   /** Null until the instructor has chosen. */
   let picked = $state.raw(untrack(() => (only === undefined ? null : [only])));
@@ -112,7 +112,7 @@
   const fileName = (stem: string, mark: MarkKind | null): string =>
     `${stem}${fileSuffix(section)}${mark === null ? '' : `-${mark}`}.csv`;
 
-  /** The meeting may only now have a column, or one that counts. */
+  /** Refreshes the gradebook after the meeting ends, because that may add its column or make the column count. */
   async function showEnded(): Promise<void> {
     [isBusy, isSaved] = [true, false];
     await refresh();

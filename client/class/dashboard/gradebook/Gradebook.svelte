@@ -36,7 +36,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** Every student's marks for the term. A column opens by concept. */
+  /** Every student's marks for the term. Opening a column shows its results by concept. */
   interface Props extends DeskProps {
     /** The id of the column that is shown instead of the term. */
     openedId?: string | null;
@@ -52,7 +52,7 @@
   let filter = $state('');
   let showsBehind = $state(false);
   let lookedAt = $state<MarkKind | null>(null);
-  /** As it was when it was opened. Its dialog may hold typed text, so it outlasts the row and the column. */
+  /** A snapshot of the open cell. Its dialog may hold typed text, so it stays open even if the row or column is deleted. */
   let cell = $state.raw<{
     book: Gradebook;
     row: GradebookRow;
@@ -65,7 +65,7 @@
   let isEditingUpload = $state(false);
 
   const stored = $derived(fetched.answer?.gradebook ?? null);
-  /** Only a new gradebook redraws the table. It is fetched whenever a step or a mark changes. */
+  /** `view` is untracked, so only a new gradebook redraws the table. One is fetched whenever a step or a mark changes. */
   const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
   const gradeBy = $derived(stored?.gradeBy ?? view.marking.gradeBy);
   const kind = $derived(lookedAt ?? gradeBy);

@@ -3,7 +3,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { cellWords } from '../../../ui/words/gradebook.ts';
 
-  /** Whatever counts towards the average is a number in a box, and a 0 says why. Whatever doesn't has no box. */
+  /** One gradebook cell. Only a mark that counts towards the average is drawn in a box, and a 0 comes with its reason. */
   let { cell, column, onclick }: { cell: Cell; column: GradebookColumn; onclick: () => void } = $props();
 
   const { state: status, grade, computed, adjustment } = $derived(cell);

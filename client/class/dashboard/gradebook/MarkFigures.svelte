@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The few figures that lead a student's or a mark's dialog. */
+  /** The summary figures at the top of a student's or a mark's dialog. */
   let { figures }: { figures: readonly (readonly [label: string, value: string, remark?: string])[] } = $props();
 </script>
 

@@ -10,7 +10,7 @@
   import { endCommand } from '../../meetings/term.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** Says that a meeting's marks aren't final yet, and offers to end it at whichever step it is, which stores them. */
+  /** Says that a meeting's marks aren't final yet, and offers to end the meeting at its current step, which stores them. */
   interface Props {
     model: Pick<ClassModel, 'teach' | 'rooms' | 'seenAt'>;
     view: DeskView;
@@ -36,7 +36,7 @@
 <div class="callout stack-2 breaks" role="group" aria-labelledby={uid}>
   <p><b id={uid}>{m.book_running({ sitting: currentSittingWords(view) })}</b></p>
   <p class="small">{m.book_running_why()}</p>
-  <!-- The bell may have cut the step short, and this can't be changed once the meeting has ended. -->
+  <!-- The step may have been cut short, and what counts for marks can't be changed once the meeting has ended. -->
   <WhatCounts {model} {view} />
   {#if view.otherSection}
     <p class="small">{m.sitting_end_theirs()}</p>

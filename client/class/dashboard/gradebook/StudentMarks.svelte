@@ -16,10 +16,10 @@
   import { watchGradebook } from './watch-gradebook.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** One student's term. What they have missed can be excused together, as for a late enrolment or an illness. */
+  /** One student's marks for the term. All missed work can be excused at once, as for a late enrolment or an illness. */
   interface Props extends DeskProps {
     record: string;
-    /** Without it, the component fetches its own. */
+    /** If omitted, the component fetches the gradebook itself. */
     gradebook?: ReturnType<typeof watchGradebook>;
   }
   let { model, view, record, gradebook }: Props = $props();

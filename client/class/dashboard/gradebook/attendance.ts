@@ -23,7 +23,7 @@ export function cameTo(book: Gradebook, meeting: number, here: readonly string[]
 export const presentAt = (view: DeskView, meeting: number): readonly string[] =>
   meeting === view.meeting && !isUnbegun(view) ? view.students.map(({ record }) => record) : [];
 
-/** The meetings that a student came to, out of those and the others that their section has held. */
+/** `count`: the meetings that a student attended. `all`: those, plus any others that their section has held. */
 export function attendanceOver(view: DeskView, book: Gradebook, row: GradebookRow): { count: number; all: number } {
   const held = sittingsSoFar(view).filter((one) => one.held);
   const came = held.filter(({ meeting }) => cameTo(book, meeting, presentAt(view, meeting))(row));

@@ -21,7 +21,7 @@ export function marksFor({ marks, counted }: MarksView, { record }: GradebookRow
   return marks[counted[record] ?? ''];
 }
 
-/** Each costs a request, and older work says little about what a student needs now. */
+/** Only recent work is fetched: each scope costs a request, and older work says little about what a student needs now. */
 const RECENT_SCOPES = 4;
 
 /** The student's weakest concepts in their latest meetings and their latest homework. */

@@ -29,7 +29,6 @@ export interface Details {
 
 export interface FileOptions {
   readonly format: 'spreadsheet' | 'moodle' | 'canvas';
-  /** The class code. */
   readonly code: string;
   /** The ids of the columns to export. */
   readonly columns: readonly string[];
@@ -37,17 +36,17 @@ export interface FileOptions {
   readonly withAverage?: boolean;
   /** Only this section's students. Identifiers and names are still compared across the whole class. */
   readonly section?: string | null;
-  /** Ends the names of the columns in Moodle and Canvas with the mark that they hold. */
+  /** Appends the kind of mark to the column names for Moodle and Canvas. */
   readonly namesMark?: boolean;
   /** Replaces the name of a single column in Moodle and Canvas. */
   readonly title?: string | undefined;
-  /** Makes the spreadsheet of a single column the detailed one. */
+  /** If set, a spreadsheet of a single column includes these details. */
   readonly details?: Details | undefined;
 }
 
 /**
- * A student who is left out of the file. With `blanked` they are in it, but without a name or identifier of theirs, and
- * with `namesake` under a name that Canvas can't match.
+ * A student who is left out of the file, with two exceptions: `blanked` means that their name or an identifier is left
+ * blank, and `namesake` that they appear under a name that Canvas can't match.
  */
 export interface Omission {
   readonly row: GradebookRow;
@@ -56,7 +55,7 @@ export interface Omission {
 
 export interface GradeFile {
   readonly text: string;
-  /** How many students are in it. */
+  /** The number of students in the file. */
   readonly students: number;
   readonly omissions: readonly Omission[];
   /** The heading of the column by which Moodle identifies students. */
@@ -78,7 +77,7 @@ export function itemTitle(code: string, column: string, mark: MarkKind | null): 
   return `Three Armies ${code} ${column.replaceAll('_', ' ')}${mark === null ? '' : ` ${mark}`}`;
 }
 
-/** An uploaded column has only one mark. The colon keeps its title apart from the names of the other columns. */
+/** A column's title in the file. An uploaded column has only one mark, and a colon keeps its title from clashing with others. */
 export function columnTitle(code: string, column: GradebookColumn, mark: MarkKind | null): string {
   return column.kind === 'upload' ? `Three Armies ${code}: ${column.title}` : itemTitle(code, column.id, mark);
 }
@@ -134,7 +133,7 @@ function sheetCells(book: Gradebook, row: GradebookRow, index: number) {
 /** What a spreadsheet says about each grade, after all the marks. */
 const REMARKS = ['status', 'computed', 'note'] as const;
 
-/** The last column, so that the others are in the same place in every class. */
+/** The section column. It comes last, so that the other columns are in the same place for every class. */
 function sectionColumn({ rows }: Gradebook): readonly string[] {
   return rows.some(({ section }) => section !== undefined) ? ['section'] : [];
 }
@@ -178,8 +177,9 @@ function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: numb
 type Flaw = 'missing' | 'shared' | 'unsafe';
 
 /**
- * Tells why a value can't identify one of these students. An importer would not recognise it with the apostrophe that
- * guards a formula, and would give the grades of all who share it to one of them.
+ * Returns a function that says why a value can't serve as an identifier among `values`, or null if it can. A value that
+ * looks like a formula is escaped with an apostrophe, so an importer wouldn't recognise it. With a shared value, an
+ * importer would give several students' grades to one of them.
  */
 function flawAmong(values: readonly (string | null | undefined)[]) {
   const counts = new Map<string, number>();
@@ -206,7 +206,7 @@ function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
     const kept = judged.flatMap(({ row, why }) => (why === null ? [row] : []));
     return { field, mapBy, kept, omissions: judged.flatMap(({ row, why }) => (why === null ? [] : [{ row, why }])) };
   });
-  // If none works, the omissions should say what is wrong with an identifier that the students have.
+  // If no identifier works, prefer the one that the fewest students lack, so that the omissions say what is wrong with it.
   const rankOf = ({ kept, omissions }: (typeof choices)[number]): number =>
     kept.length || -omissions.filter(({ why }) => why === 'missing').length;
   const { field, mapBy, kept, omissions } = choices.reduce((best, one) => (rankOf(one) > rankOf(best) ? one : best));
@@ -215,10 +215,10 @@ function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
   return { text, students: kept.length, omissions, mapBy };
 }
 
-/** Canvas takes any row whose name contains this for the maximum scores. */
+/** Canvas treats any row whose name contains this text as the row of maximum scores. */
 const POINTS_POSSIBLE = 'Points Possible';
 
-/** The same for names that Canvas may confuse. It tries both "Bo Lee" and "Lee, Bo", and a roster may spell them differently. */
+/** A key shared by names that Canvas may confuse. It tries both "Bo Lee" and "Lee, Bo", and a roster may spell them differently. */
 function namesakeKey(name: string | null): string {
   const words = plainKey(withoutNumber(name ?? '')).match(/\p{Script=Han}|[^\s,\p{Script=Han}]+/gu) ?? [];
   return words.toSorted().join(' ');

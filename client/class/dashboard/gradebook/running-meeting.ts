@@ -1,4 +1,4 @@
-/** A meeting that hasn't ended has no final marks, as when the bell goes during its exit ticket. */
+/** Handles a meeting that hasn't ended and so has no final marks, as when time runs out during its exit ticket. */
 import { cellOf, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
 import { EXTRA_TIME_MS } from '../../../../shared/class/model/plan.ts';
 import { isGuest } from '../../../../shared/class/state/sittings.ts';
@@ -13,13 +13,13 @@ export function isRunning(view: DeskView): boolean {
   return agenda.slide === 0 && ticket.finishing > 0 && (agenda.elapsed ?? 0) < EXTRA_TIME_MS;
 }
 
-/** -1 if no meeting is running, or nobody has been marked in it. */
+/** The index of the running meeting's column. -1 if no meeting is running, or nobody has been marked in it. */
 export function runningColumn({ columns }: Gradebook, view: DeskView): number {
   if (!isRunning(view)) return -1;
   return columns.findIndex((one) => one.kind === 'meeting' && one.meeting === view.meeting && one.part !== 'legacy');
 }
 
-/** The gradebook for the screen, on which a 0 is pending while the student can still earn more. */
+/** The gradebook for display: a 0 is shown as pending while the student can still earn more. */
 export function withoutEarlyZeros(book: Gradebook, view: DeskView): Gradebook {
   const index = runningColumn(book, view);
   const column = book.columns[index];

@@ -2,7 +2,6 @@
 import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { IDENTIFIERS, type Identifiers } from '../../../../shared/class/students/roster.ts';
 
-/** Records by pseudonym. */
 export type Students = ReadonlyMap<string, Pick<RecordView, 'record' | 'name' | keyof Identifiers>>;
 
 export function byAlias(records: readonly RecordView[]): Students {

@@ -8,7 +8,7 @@ export function watchGradebook(of: () => { readonly model: ClassModel; readonly 
   const { model, view } = $derived(of());
   return new Fetched(
     () => model.request('gradebook', {}),
-    // Joined into one string, because the view is replaced much more often than any of these changes.
+    // The refetch key is a single string, because the view is replaced much more often than any of these values changes.
     () => {
       const { marking, records, meeting, sittings, agenda, assignments } = view;
       const progress = [meeting, sittings, agenda.at, isRunning(view)];

@@ -29,7 +29,7 @@
   const all = $derived(steps.flatMap((step) => notesOf(step, lecture, view).map((notes) => ({ ...notes, step }))));
   const current = $derived(all.filter((one) => one.step === steps[at] && (one.slide ?? slide) === slide));
   const drafted = $derived(all.find((one) => keyOf(one.step) === draft?.step && one.slide === draft.slide));
-  /** If the step has been removed, its text is offered to the current one. */
+  /** The notes being edited. If the draft's step has been removed, the draft moves to the current step. */
   const edited = $derived(draft === null ? undefined : (drafted ?? current.at(-1)));
 
   async function edit(notes: (typeof all)[number] | null): Promise<void> {

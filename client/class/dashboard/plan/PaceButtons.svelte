@@ -78,7 +78,7 @@
     display: flex;
     gap: var(--s-2);
   }
-  /* Back loses nothing, so what it does is only shown on the way to it. */
+  /* Going back loses nothing, so the hint for Back appears only on hover or focus. */
   p {
     position: absolute;
     bottom: calc(100% + var(--s-1));

@@ -19,9 +19,9 @@
 
   /** The plan along the bottom of the page. On a phone, only the current step, Back and Next show until it is unfolded. */
   interface Props extends DeskProps {
-    /** A hidden bar still takes the clicker's keys, and it appears while a press can be undone. */
+    /** A hidden bar still handles the clicker's keys, and reappears while a press can be undone. */
     isHidden?: boolean;
-    /** In pixels, for other bars that stick to the bottom. */
+    /** The bar's height in pixels, for other bars that stick to the bottom. */
     height?: number;
     onnext: () => void;
     onedit: () => void;
@@ -74,7 +74,7 @@
     onnext();
   }
 
-  /** The button that begins a meeting leaves the page with the arrival, and Next then takes over its focus. */
+  /** The button that begins a meeting disappears with the arrival step, so the focus then moves to Next. */
   let section = $state<HTMLElement>();
   let wasAtStart = false;
   $effect(() => {
@@ -155,7 +155,7 @@
     section {
       position: sticky;
     }
-    /* The page scrolls a focused control out from under the bar, but stays still for the bar's own. */
+    /* Scroll a focused control out from under the bar, but don't scroll for the bar's own buttons. */
     :global(html.above-plan) {
       scroll-padding-bottom: 8rem;
     }

@@ -26,7 +26,7 @@
   const earlier = $derived(view.meetings.slice(0, view.meeting - 1));
   const usual = $derived(plansAfter(protocolIn(protocols, { protocol }).outline, earlier));
   const sequel = $derived(protocolIn(protocols, { protocol }).lecture?.sequel?.steps() ?? []);
-  /** A protocol's sequel is a subject of its own, so no choice of length leads away from it. */
+  /** A protocol's sequel is listed as a separate subject, so the plans of other lengths aren't offered for it. */
   const isSequel = $derived(followsSequel(steps, sequel, usual));
   const subject = $derived(isSequel ? `${protocol} sequel` : protocol);
   const plans = $derived(isSequel ? [sequel] : usual);
@@ -59,7 +59,7 @@
     else asked = replace;
   }
 
-  /** The length from before a change of protocol. It comes back with the next protocol that has it. */
+  /** The plan length chosen before a change of protocol. It is restored for the next protocol that has a plan of that length. */
   let change = $state.raw<{ readonly from: number; readonly plan: readonly Step[] } | null>(null);
   const wanted = $derived(change !== null && isCurrent(change.plan) ? change.from : minutesOf(steps));
 

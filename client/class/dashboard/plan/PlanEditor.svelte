@@ -28,7 +28,7 @@
   import StepLine from './StepLine.svelte';
   import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
-  /** Edits the plan of any meeting. It stays with the meeting that it was opened for, wherever the class goes. */
+  /** Edits the plan of any meeting. It keeps editing the same meeting even if the class moves on to another. */
   interface Props extends DeskProps {
     meeting: ShownMeeting;
     onclose: () => void;
@@ -56,11 +56,11 @@
 
   let root = $state<HTMLElement>();
   let open = $state<string | null>(null);
-  /** The index that a new step would get. Null unless the kinds are on offer. */
+  /** The index at which a new step would be inserted. Null while the menu of step kinds is closed. */
   let place = $state<number | null>(null);
   let checked = $state<string | null>(null);
   let saving = $state(false);
-  /** `step`: the step beside which it is shown. `undo`: the edits before the action that it reports. */
+  /** The status message. `step`: the step beside which it is shown. `undo`: the edits before the action that it reports. */
   let said = $state.raw<{ words: string; kind?: string | undefined; step?: unknown; undo?: Edits | null } | null>(
     untrack(() => (draft.isChanged ? { words: m.plan_edit_restored() } : null)),
   );
@@ -84,7 +84,7 @@
     said = { words, undo };
   }
 
-  /** A new step goes after the open one, but not into the past. It goes before the exit ticket, which runs on into the wrap-up. */
+  /** A new step goes after the open one, but not among past steps, and before the exit ticket, which continues into the wrap-up. */
   function offer(): void {
     const after = (key: string | null | undefined): number => steps.findIndex((step) => keyOf(step) === key) + 1;
     const ticket = steps.findLastIndex((step) => traitsOf(step).ticket === 'open');
@@ -108,7 +108,7 @@
     if (step !== undefined) open = checked = keyOf(step);
     said = { words: formFaultWords(fault), kind: 'fault', step: step?.id };
     await focus(step === undefined ? '.said' : '.fields > [role=alert]');
-    // A field that states its own fault says it better.
+    // If a field shows its own error, focus it and drop the general message.
     if (step !== undefined && root?.querySelector(INVALID)) await focus(INVALID).then(() => (said = null));
     return false;
   }

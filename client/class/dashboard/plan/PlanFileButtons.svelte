@@ -14,7 +14,7 @@
 
   interface Props extends DeskProps {
     draft: ReturnType<typeof draftOf>;
-    /** Shows the draft's fault, if it has one. A file with a fault couldn't be loaded again. */
+    /** Validates the draft and shows any error, because an invalid plan's file couldn't be loaded again. */
     check: () => Promise<boolean>;
     onload: (plan: PlanFile) => void;
     say: (words: string, kind?: 'fault') => void;

@@ -25,7 +25,7 @@
   const { steps, at, finished, gamesAt } = $derived(view.agenda);
   const starts = $derived(startTimes(view.agenda, since, Date.now()));
 
-  /** The button of the step that offers to go there. The offer closes when the class moves. */
+  /** The button of the step whose "go there" confirmation is open. The confirmation closes when the class moves. */
   let opener = $state.raw<HTMLElement | null>(null);
   $effect(() => {
     void at;
@@ -106,7 +106,7 @@
 </ol>
 
 <style>
-  /* It isn't positioned, so it doesn't clip an offer, which is placed against the whole bar. */
+  /* The list isn't positioned, so it doesn't clip the confirmation, which is positioned relative to the whole bar. */
   ol {
     display: flex;
     gap: var(--s-1);
@@ -140,7 +140,7 @@
     width: 0.75rem;
     height: 0.75rem;
   }
-  /* A title takes a second line before the row has to scroll. */
+  /* Titles wrap to a second line before the row has to scroll. */
   bdi {
     --lines: 2;
     max-width: 10rem;

@@ -15,7 +15,7 @@
 
   const { view, protocol, step, onchange } = $derived(props);
 
-  /** Zero stands for anything that isn't a number of minutes. It can't be saved. */
+  /** Returns 0 for text that isn't a number of minutes. A step of 0 minutes can't be saved. */
   function minutesIn(text: string): number | null {
     const plain = plainText(text).trim();
     return plain === '' ? null : /^\d{1,9}$/.test(plain) ? Number(plain) : 0;

@@ -1,4 +1,4 @@
-/** Starts a game from a meeting's arrival, without the instructor having to edit a plan. */
+/** Starts a game from a meeting's arrival step, without the instructor having to edit a plan. */
 import { BATTLE_PLANS, PLANS, preparedPlans, type Agenda, type Step } from '../../../../shared/class/model/plan.ts';
 import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
@@ -17,7 +17,7 @@ export const GAMES = {
 
 export type Game = keyof typeof GAMES;
 
-/** What a class can play of this protocol. The first is the one to begin with. */
+/** The kinds of game that a class can play with this protocol. The first is the default. */
 export function gamesOf(outline: Outline): readonly [Game, ...Game[]] {
   if (!hasSeats(outline)) return ['puzzle'];
   const campaign = outline.nights ? (['campaign'] as const) : [];
@@ -36,7 +36,7 @@ const shortPlan = (game: Step): readonly Step[] => [
 export const isShortPlan = (steps: readonly Step[]): boolean =>
   Object.values(GAMES).some((game) => isSamePlan(shortPlan(game), steps));
 
-/** Whether the class is at the game of a short plan, from where the other steps are only possibilities. */
+/** Whether the class is at the game step of a short plan, whose remaining steps are optional. */
 export const isJustPlaying = ({ steps, at }: Agenda): boolean => at === 1 && isShortPlan(steps);
 
 /** Whether students are arriving for a meeting that hasn't begun. */
@@ -59,11 +59,14 @@ export function isUntouched({ view, protocol: { outline, lecture } }: Omit<Meeti
   return isShortPlan(steps) || prepared.some((plan) => isSamePlan(plan, steps));
 }
 
-/** Until the instructor has chosen between playing and teaching, or has made the plan their own, its bar stays away. */
+/**
+ * Whether to offer the choice between playing and teaching instead of the plan bar: only until the instructor has chosen,
+ * or has edited the plan.
+ */
 export const leadsWithOffers = (meeting: Meeting): boolean =>
   isGathering(meeting.view) && meeting.model.may('co-instructor') && isUntouched(meeting);
 
-/** The plan in which this game follows the arrival. */
+/** The plan with this game directly after the arrival step. */
 export function planWith(game: Game, meeting: Omit<Meeting, 'model'>, newId: () => string): readonly Step[] {
   const { steps } = meeting.view.agenda;
   const [arrival, second] = steps;

@@ -1,4 +1,4 @@
-/** What Next and Back do, and what they say, wherever the class is. */
+/** The commands and labels of the Next and Back buttons at each step of a meeting. */
 import type { StepKind } from '../../../../shared/class/model/plan.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -9,10 +9,10 @@ import { stepName } from '../../../ui/words/by-id.ts';
 import { sentences } from '../../../ui/words/text.ts';
 import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
-/** The class, whichever step it is at. */
+/** The context that a step's views receive, without the step itself. */
 export type Meeting = Omit<AtStep<StepKind>, 'step'>;
 
-/** Null at the end of the plan. */
+/** What Next does. Null at the end of the plan. */
 export function nextPress(meeting: Meeting): Press | null {
   const { steps, at } = meeting.view.agenda;
   const step = steps[at];
@@ -28,7 +28,7 @@ export function nextPress(meeting: Meeting): Press | null {
   return debrief.goesOn ? { ...press, hint: m.plan_next_skips() } : press;
 }
 
-/** What follows the plan's last step. No clicker reaches it, because an ended meeting can't be resumed. */
+/** The press that ends the meeting after its last step. A clicker can't trigger it, because an ended meeting can't be resumed. */
 export function endPress({ model, view }: Meeting): Press | null {
   const warning = isPlaying(model) ? m.plan_next_ends() : '';
   return view.recess ? null : { name: m.sitting_end(), hint: m.plan_end_hint(), warning, command: endCommand(view) };
@@ -36,7 +36,7 @@ export function endPress({ model, view }: Meeting): Press | null {
 
 export const endsMeeting = ({ command }: Press): boolean => 'recess' in command;
 
-/** Null at the very start. */
+/** What Back does. Null at the very start. */
 export function backPress(meeting: Meeting): Press | null {
   const { steps, at } = meeting.view.agenda;
   const step = steps[at];

@@ -21,11 +21,11 @@ function isLight({ command, warning }: Press): boolean {
   return !warning && (command.type === 'slide' || (command.type === 'show-shot' && command.shot !== null));
 }
 
-/** Create it while a component is being set up. */
+/** Must be constructed during component initialisation. */
 export class Pace {
   /** The press that is about to end the games or the meeting, and the seconds left to undo it. */
   held = $state.raw<{ readonly press: Press; readonly seconds: number } | null>(null);
-  /** The server is slow to answer the last press. */
+  /** True while the server is slow to answer the last press. */
   isWaiting = $state(false);
   #accepts = $state<'none' | 'light' | 'all'>('all');
   #presses = 0;
@@ -103,7 +103,7 @@ export class Pace {
     else void this.#settle(press, this.#send(press));
   }
 
-  /** Takes a clicker's key if it is among `keys`, which maps it to a direction. */
+  /** Handles a key from a presentation clicker if it is in `keys`, which maps each key to a direction. */
   click(event: KeyboardEvent, keys: Readonly<Record<string, 'next' | 'back'>>): void {
     const way = keys[keyOf(event)];
     if (way === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -111,7 +111,7 @@ export class Pace {
     if (!event.repeat) this.take(this[way]);
   }
 
-  /** Any question comes before the countdown, because the user may have left by its end. */
+  /** Starts the undo countdown. Any question about the sitting is asked first, because the user may have left by the end. */
   async #hold(press: Press): Promise<void> {
     const hasQuestion = typeof press.command !== 'function' && this.#model.needsSittingFor(press.command);
     if (!hasQuestion || (await this.#model.askSitting())) this.held = { press, seconds: HOLD_SECONDS };
@@ -133,12 +133,12 @@ export class Pace {
 
   async #send({ command }: Press): Promise<void> {
     if (typeof command === 'function') return command();
-    // A presented game would go on covering whatever comes next.
+    // End any debrief first, or its replay would cover whatever comes next.
     if (this.#model.debrief.cursor !== null) this.#model.debrief.finish();
     if ((await this.#model.teach(command)) === null) this.#onmove();
   }
 
-  /** The gap lasts beyond the server's answer, so a second click can't land on a label that has only just changed. */
+  /** Ignores further presses until shortly after the server answers, so a second click can't hit a label that has just changed. */
   async #settle(press: Press, sent: Promise<void>): Promise<void> {
     const turn = ++this.#presses;
     this.#accepts = 'none';

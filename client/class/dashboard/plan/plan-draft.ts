@@ -55,7 +55,7 @@ export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, vi
           ? { type: 'set-steps', meeting: key, steps: saved, protocol, replaces: digestOf(agenda.steps) }
           : { type: 'add-meeting', id: String(key), topic, steps: saved, protocol },
       );
-      // Whatever was typed while the server took its time is still a draft.
+      // Anything typed while the save was in flight remains a draft.
       const now = stored.value;
       if (refusal === null) stored.value = now === null || isSame(now, sent) ? null : { base: saved, steps: now.steps };
       return refusal;
@@ -63,7 +63,7 @@ export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, vi
   };
 }
 
-/** A step that is kept from a replaced plan may share its id with a step of the new one. */
+/** Gives a new id to any step kept from a replaced plan whose id clashes with a step of the new plan. */
 function distinct(steps: Steps, agenda: Agenda): Steps {
   const isTaken = (step: Steps[number]) => agenda.steps.some((one) => one.id === step.id && keyOf(one) !== keyOf(step));
   return steps.map((step) => (isTaken(step) ? { ...step, id: newId() } : step));

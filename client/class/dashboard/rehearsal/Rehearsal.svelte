@@ -24,9 +24,9 @@
 
   const [played, protocols] = [playedProtocols(), classProtocols()];
 
-  /** Several times faster than people, so that an hour takes ten minutes. */
+  /** The simulated students' delay range in ms. It is several times faster than people, so that an hour takes ten minutes. */
   const FAST = [1000, 3000] as const;
-  /** Leaves time to play once the instructor has joined as a student. */
+  /** A slower range, which leaves the instructor time to play after joining as a student. */
   const SLOW = [5000, 12_000] as const;
   const TICK_MS = 100;
 
@@ -40,7 +40,7 @@
 
   $effect(() => (isOn && real !== null ? leadProjector(code, real) : undefined));
 
-  /** Where a demo goes once its students are in. Null after the first step has been taken. */
+  /** The step that a demo skips to once its students have joined. Null after the first step has been taken. */
   const skipsTo = $derived(demo && isOn && view.agenda.elapsed === null ? demoStep(view.agenda.steps) : null);
   const isFull = $derived(view.students.length >= cast.length);
   $effect(() => {
@@ -66,7 +66,7 @@
     await (real === null ? goHome() : goToDesk(real));
   }
 
-  // The instructor may still change the protocol, and the same students then return.
+  // Reruns if the instructor changes the protocol, and the same simulated students then rejoin.
   $effect(() => {
     const taught = meetingProtocol(protocols, { protocol });
     if (!isOn || !isTeachable(taught)) return undefined;

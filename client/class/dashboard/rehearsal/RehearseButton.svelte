@@ -39,10 +39,10 @@
   <form class="line-2" novalidate onsubmit={(event) => void open(event)}>
     {#if refusal?.code === 'wrong-password'}
       <TextField kind="password" label={m.desk_password()} bind:value={password} />
-      <!-- Enter presses a form's first button, which must not change what was asked for. -->
+      <!-- Enter activates a form's first submit button. This hidden one keeps it from changing the choice of demo or rehearsal. -->
       <input type="submit" class="hidden" tabindex="-1" aria-hidden="true" />
     {/if}
-    <!-- With students in it, this dashboard is the live one. -->
+    <!-- Offer the demo only while the class is empty. With students, this is already a live dashboard. -->
     {#if offersDemo && view.students.length === 0}<button
         class="button"
         aria-disabled={isOpening}

@@ -19,9 +19,9 @@ import { currentKey } from '../../meetings/meeting-list.ts';
 import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
 const RENEW_MS = 2000;
-/** A tab that has crashed can't say so, and one in the background may run its timers only once a minute. */
+/** A silent tab counts as crashed after this long. A background tab may run its timers only once a minute. */
 const CRASH_MS = 90_000;
-/** The projector stays while the dashboard reloads. */
+/** A grace period that keeps the projector on the rehearsal while the dashboard reloads. */
 const RELOAD_MS = 3000;
 
 /** The code of the real class that this one rehearses. Null if the rehearsal wasn't started in this browser. */

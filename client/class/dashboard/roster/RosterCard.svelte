@@ -36,11 +36,11 @@
   let byName = $state(false);
   let hidden = $state.raw<readonly number[]>([]);
   let leavesOut = $state.raw<ReadonlyMap<FlaggedRows['status'], boolean>>(new Map());
-  /** A student who has dropped out of this list's section may be in another, so adding removes nobody unasked. */
+  /** Off by default, because a student who has dropped out of this list's section may be in another section. */
   let removesLeavers = $state(false);
   let isSending = $state(false);
   let input = $state<SheetInput>();
-  /** A step apart from `only`, which would otherwise lose its tick whenever the view is replaced. */
+  /** A separate derived value, or the `only` checkbox would be reset whenever the view is replaced. */
   const isOnly = $derived(view.rosterOnly);
   let only = $derived(isOnly);
   const hasMet = $derived(
@@ -87,7 +87,7 @@
     roster.roles.map((role, i) => ({ role, i })).filter(({ role, i }) => i < MOST_COLUMNS || role !== 'none'),
   );
 
-  /** Without a roster, it would keep everybody out, so it waits for the upload. */
+  /** Saves the roster-only setting. With an empty roster it would lock everybody out, so it is then saved with the upload. */
   async function saveOnly(): Promise<void> {
     if (view.roster.length === 0) return;
     if ((await model.ask('roster', { students: [], only, mode: 'add' })) !== null) only = isOnly;

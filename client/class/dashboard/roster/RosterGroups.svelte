@@ -9,7 +9,7 @@
   import SectionSelect from '../../meetings/SectionSelect.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** Asks which of a roster's groups meet, and where the students go who are in several of those. */
+  /** Asks which of a roster's groups meet as sections, and where to put students who are in several of them. */
   let { grouping, choices = $bindable() }: { grouping: Grouping; choices: GroupChoices } = $props();
 
   /** Longer names get a line each. */
@@ -20,7 +20,7 @@
   const { groups, members } = $derived(grouping);
   const compound = $derived(groups.filter(({ isCompound }) => isCompound));
   const overlaps = $derived(grouped(members, ({ options }) => (options.length > 1 ? [JSON.stringify(options)] : [])));
-  /** Most of these readings are only lists, and there may be thousands. */
+  /** Compound names are hidden at first, because most are really lists of groups and there may be thousands. */
   let showsCompound = $state(false);
   $effect.pre(() => {
     if (compound.some(({ isTicked }) => isTicked)) showsCompound = true;

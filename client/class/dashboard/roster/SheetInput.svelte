@@ -22,7 +22,7 @@
     rows: number;
     /** `isNew`: it is another table rather than an edit, so choices about its columns no longer apply. */
     onchange: (text: string, isNew: boolean) => void;
-    /** Takes the lines that a workbook hides. Without it, this component offers to leave them out of the text. */
+    /** Receives the lines that a workbook hides. If omitted, this component offers to leave them out of the text. */
     onhidden?: (lines: readonly number[]) => void;
   }
   let { label, rows, onchange, onhidden }: Props = $props();
@@ -72,12 +72,12 @@
 
   function report(isNew: boolean): void {
     onhidden?.(hidden);
-    // The other lines keep their numbers.
+    // Hidden lines are blanked rather than removed, so the other lines keep their numbers.
     const shown = (line: string, i: number): string => (hidden.includes(i + 1) ? '' : line);
     onchange(skipsHidden ? text.split('\n').map(shown).join('\n') : text, isNew);
   }
 
-  /** The first cells of a row usually say whose it is. */
+  /** Labels each hidden row by its first cells, which usually identify the student. */
   function hiddenWords(): readonly string[] {
     const lines = text.split('\n');
     return hidden.map((line) => (lines[line - 1] ?? '').trim().split('\t', 2).join(' '));

@@ -32,9 +32,9 @@ export const keyOf = (heading: string): string =>
 
 export const isSectionHeading = (cell: string): boolean => SECTION_HEADINGS.includes(keyOf(cell));
 
-/** These head row numbers as often as ids. */
+/** These headings are used for row numbers as often as for ids. */
 const NUMBERS = 'no, nr, number, 编号, 編號, 番号, 번호';
-/** These may head logins or permissions too. */
+/** These headings may also mean logins or permissions. */
 const SHORT_IDS = 'uid, uin, perm';
 
 /** Where several columns could have a role, the earlier line wins. */
@@ -94,7 +94,7 @@ const NOT_PERSONAL = [
   /\blast (?!name|(and|&) first)|score|total|points|grade|submission|assignment|\bnotes?\b|comment|feedback|成绩|备注|评语/i,
   OTHER_PEOPLE,
 ];
-/** The end of a heading says most, as in "Team member". */
+/** Whether a heading may be about the student. Its last words take priority, so "Team member" is. */
 const isPersonal = (heading: string): boolean =>
   /\b(student|participant|member|roster|class list)s?( name| id)?$|^name (on|in|as)\b|(学生|学员)(姓名|名单)?$/i.test(
     spaced(heading),
@@ -102,7 +102,7 @@ const isPersonal = (heading: string): boolean =>
 
 /** What may precede a known heading. */
 const QUALIFIER = /^((student['’]?s?|stu|learner|pupil|participant|user|legal|official|primary|your) |学[生员]|真实)/i;
-/** Words that leave a name the student's own, wherever they stand. */
+/** Words that can be ignored anywhere in a heading, because the name is still the student's own. */
 const OWN =
   /(student|learner|pupil)(en|s)?|\b(stu|stud|participant|candidate|member|legal|official|primary|required|what|is|please|enter|your|the|of|s|\d{4}|etudiante?|eleve|alumno|estudiante|del?|des|l)\b|[学學][生员員]|考生|同学|[你您]的|真实|请(输入|填写)/g;
 /** "Last" and "first" are about a name only at the end, or before another word about names: "Last Access" is not. */
@@ -116,13 +116,13 @@ const isPart = (role: Role | undefined): boolean => role === 'first' || role ===
 
 interface Meaning {
   readonly role: Role;
-  /** Where several columns could have the role, the lowest wins. */
+  /** Where several columns could have the role, the lowest rank wins. */
   readonly rank: number;
-  /** The heading's other words, if it was read by its words. */
+  /** The heading's unrecognised words, if `byWords` matched it. */
   readonly unknown?: readonly string[];
 }
 
-/** Reads a heading for a name by its words, in any order, as in "Name of Pupil" and "Learner First MI". */
+/** Matches a name heading word by word, in any order, as in "Name of Pupil" and "Learner First MI". */
 function byWords(heading: string): Meaning | null {
   const words = spaced(heading)
     .normalize('NFKD')
@@ -142,7 +142,7 @@ function byWords(heading: string): Meaning | null {
   return { role: isLast === isFirst ? 'name' : isLast ? 'last' : 'first', rank: tier * HEADINGS.length, unknown };
 }
 
-/** A heading may have more to it, as in "Student Last", "Name (required)" and "姓名/Name". Such a heading ranks lower. */
+/** A heading's role and rank. One with extra text, such as "Student Last", "Name (required)" or "姓名/Name", has lower priority. */
 function meaningOf(heading: string): Meaning | null {
   if (heading.length > 60 || /\S@|[:：]$/.test(heading)) return null;
   // "Student #" is a number, although "Student" is a name.
@@ -162,7 +162,10 @@ function meaningOf(heading: string): Meaning | null {
   return { ...loose, rank: loose.rank + (loose.role === 'id' ? 0.5 : HEADINGS.length) };
 }
 
-/** "Scholar Last" could be a student, as James Last is, so it is a heading only beside "Scholar First". */
+/**
+ * The meaning of each heading in a row. "Scholar Last" could be a name like James Last, so it counts only beside "Scholar
+ * First".
+ */
 function meaningsOf(cells: Cells): readonly (Meaning | null)[] {
   // "Name:" labels the cell after it, unless it stands in a row of a form's questions.
   const isAsked = (i: number): boolean => [cells[i - 1], cells[i + 1]].some((cell) => /[:：]$/.test(cell ?? ''));
@@ -204,7 +207,7 @@ export function findHeadings(rows: readonly Cells[]): number {
   const top = rows.slice(0, LONGEST_PREAMBLE);
   const scores = top.map((cells, i) => {
     const count = headingsIn(cells);
-    // A column that says "Student" in each row has no heading.
+    // A cell such as "Student" that repeats in adjacent rows is data, not a heading.
     const repeats = (cell: string, at: number): boolean => cell === rows[i + 1]?.[at] || cell === rows[i - 1]?.[at];
     if (count === 0 || (count === 1 && cells.some((cell, at) => meaningOf(cell) !== null && repeats(cell, at))))
       return 0;
@@ -225,9 +228,9 @@ export function findHeadings(rows: readonly Cells[]): number {
   return head.some(isAbove) && !head.some((cell) => isId(cell) || isMail(cell)) ? first : -1;
 }
 
-/** A gender, pronouns or a role. */
+/** Matches cells that aren't names: a gender, pronouns or a role. */
 const NO_NAME = /^([mfx男女]|(fe)?male|student)$|\b(she|he|they) ?\//i;
-/** These may head a student's id or address, but not their name. */
+/** A column with such a heading may hold a student's id or address, but not their name. */
 const INSTITUTION = /school|college|campus|universit|institution|faculty|学[校院]/i;
 const CJK = /^[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}ー々]+$/u;
 export const isCjk = (text: string): boolean => CJK.test(text);
@@ -271,7 +274,7 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     return { heading, meaning: isMisread ? other : meaning, cells, role: 'none' };
   });
   const withRole = (wanted: Role): Column | undefined => columns.find(({ role }) => role === wanted);
-  // Cells decide only among the columns whose headings don't rule them out, and those that `hint` at the role come first.
+  // Unassigned columns whose cells mostly pass `is` and whose headings don't rule them out. Headings that match `hint` come first.
   const free = (is: (cell: string) => boolean, hint: RegExp, mayHead = isPersonal): readonly Column[] =>
     columns
       .filter(({ role, heading, cells }) => role === 'none' && mayHead(heading) && mostly(cells, is))
@@ -402,7 +405,10 @@ export function layoutOf(head: Cells | null, guessed: readonly Role[], chosen: R
   return { roles, columnFor };
 }
 
-/** A Chinese or Korean family name has one character, and most Japanese ones end in one of a few. Others are whole. */
+/**
+ * Whether a cell may be only part of a name. A CJK cell must look like a family name: one character in Chinese and
+ * Korean, or one of the common Japanese endings.
+ */
 const isNamePart = (cell: string): boolean =>
   !isCjk(cell) || /^.$|^.{1,2}[田藤山川木井村本野中橋崎島原口辺]$/u.test(cell);
 

@@ -28,7 +28,7 @@ export async function openRoster(file: Blob, chosen?: Encoding): Promise<RosterF
   if (start.startsWith('\xD0\xCF\x11\xE0')) return compoundFile(bytes);
   if (start.startsWith('%PDF')) return { refused: 'format', format: 'PDF' };
   const guessed = guessEncoding(bytes);
-  // The guess decides whether this is text, so that a wrong choice can be corrected.
+  // Detect binary files with the guessed encoding, not the chosen one, so that a wrong choice can still be corrected.
   const sample = decodeText(bytes.subarray(0, 4096), guessed);
   // eslint-disable-next-line no-control-regex -- text has hardly any of these
   if ((sample.match(/[\0-\x08\x0E-\x19]/g) ?? []).length > 1 + sample.length / 50) return { refused: 'binary' };

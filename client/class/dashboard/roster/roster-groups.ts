@@ -30,7 +30,7 @@ export interface Group {
   readonly name: string;
   readonly students: number;
   readonly isTicked: boolean;
-  /** It could also be a list of groups. */
+  /** The name could also be read as a list of several groups. */
   readonly isCompound: boolean;
 }
 
@@ -53,7 +53,7 @@ export interface Grouping {
   readonly students: readonly RosterEntry[] | null;
 }
 
-/** A possible name: a cell's parts from `first` to `last`. */
+/** A candidate group name, made of a cell's parts from `first` to `last`. */
 interface Reading {
   readonly name: string;
   readonly first: number;
@@ -82,7 +82,7 @@ export function isReadable(cell: string): boolean {
   );
 }
 
-/** The reader trims a cell after cutting it. */
+/** Whether the cell may have been truncated. Cells are trimmed after truncation, so it can be one character short. */
 const isCut = (cell: string): boolean => cell.length >= LONGEST_CELL - 1;
 
 function readingsOf(cell: string): readonly Reading[] {
@@ -111,7 +111,7 @@ function readerFor(existing: ReadonlySet<Section>): typeof readingsOf {
     });
 }
 
-/** Once "Tue, 10:00" is known to be a name, its students are not in "Tue". */
+/** The candidate names, except those inside a known name: if "Tue, 10:00" is a group, its students are not in "Tue". */
 function namesIn(readings: readonly Reading[], isName: (name: string) => boolean): readonly string[] {
   const known = readings.filter(({ name }) => isName(name));
   return readings
@@ -164,6 +164,6 @@ export function groupingOf(
 
 function entryOf({ entry, cells, section = null }: Member): RosterEntry {
   if (cells.length === 0) return entry;
-  // A list of groups that is too long to store gives way to the section.
+  // If the list of groups was too long to store, the chosen section is stored in its place.
   return section === null ? { ...entry, meetsWith: null } : meetingWith({ section, ...entry }, section);
 }

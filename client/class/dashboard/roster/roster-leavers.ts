@@ -1,7 +1,7 @@
-/** What leaving out a list's rows means for the students among them who are already on the roster. */
+/** Handles students who are already on the roster, but whose rows in an uploaded list are left out. */
 import { recognise, rosterChange, type RosterEntry } from '../../../../shared/class/students/roster.ts';
 
-/** The roster's entries that the list has only in rows that are left out. */
+/** The roster entries that appear in the uploaded list only in rows that are left out. */
 export function leaversOn(
   roster: readonly RosterEntry[],
   { students, leftOut }: { readonly students: readonly RosterEntry[]; readonly leftOut: readonly RosterEntry[] },

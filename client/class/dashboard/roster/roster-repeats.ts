@@ -4,7 +4,7 @@ import { identifierKey, sameStudent, textOf, type RosterEntry } from '../../../.
 import { nameKey } from '../../../../shared/engine/room/names.ts';
 import { isMail, isWords, type Cells } from './roster-columns.ts';
 
-/** Strongest first. */
+/** The fields that identify a student, strongest first. */
 export const FIELDS = ['id', 'canvasId', 'email', 'username'] as const;
 
 export const isIdentified = (entry: RosterEntry): boolean => FIELDS.some((field) => entry[field]);
@@ -31,7 +31,7 @@ export function rowsByStudent<Row extends Listed>(rows: readonly Row[], byName: 
   return { students, unclear };
 }
 
-/** An identifier on which the rows disagree is left out. */
+/** Merges one student's rows into one entry, leaving out any identifier on which they disagree. */
 export function jointEntry(rows: readonly [Listed, ...Listed[]]): Listed & { readonly isDisputed: boolean } {
   const values = FIELDS.map((field) => rows.flatMap(({ entry }) => entry[field] ?? []));
   const differ = (all: readonly string[]): boolean => new Set(all.map(identifierKey)).size > 1;
@@ -62,7 +62,7 @@ export function withoutRepeats(grid: readonly Cells[]): readonly Cells[] {
   const inOrder = grid.toSorted((a, b) => (a.join() < b.join() ? -1 : 1));
   const distinct = [...new Map(inOrder.map((cells) => [pairOf(cells).join(), cells])).values()];
   const variety = (column: number): number => new Set(grid.map((cells) => cells[column])).size;
-  // A course's name and number also come together, but then every row has something of its own.
+  // A course's name and number also come in pairs, but in that case some other column is unique in every row.
   const isOfCourses = grid.length > 2 * distinct.length && grid[0]?.some((_, i) => variety(i) === grid.length) === true;
   const isPaired = Math.min(variety(0), variety(1)) > distinct.length / 2 && grid.map(pairOf).every(isStudent);
   return isPaired && !isOfCourses ? distinct : grid;

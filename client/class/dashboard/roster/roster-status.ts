@@ -12,14 +12,17 @@ export interface Flag {
 
 const STATUS_HEADING =
   /^(?!state)(student|user|account|course|class|roster|row|workflow|stdnt)?(enrol+(ment)?|enrl|reg(istration)?|participation)?(status|state)(notes?|code|cd|flag|ind|name|text|reason|desc(r|ription)?|(in|of)(course|class|enrol+ment)|(asof|on|fall|autumn|winter|spring|summer)\w*\d|\d*)$|^(enrol+ment|registration|rsts(code)?|statut|estado|situacao)$|^(学生|學生|学籍|學籍|选课|選課|修读|修課|注册|註冊|在校|在读|当前)?(状态|狀態|状況|异动|異動)(名称|类型|情况)?(status)?$/;
-/** A status with these words before it may be about other things too, such as probation. */
+/** With one of these prefixes, a status column may cover more than enrolment, such as probation. */
 const BROADER = /^((current|academic|participant|member(ship)?|student|course)[ _]?)+/i;
-/** Headings above yes and no. */
+/** Headings of yes/no columns in which yes means enrolled. */
 const ENROLLED_HEADING =
   /^(is)?(active|enrolled|registered|enabled|availab(le|ility)(ind)?)$|^是否(在校|在读|在籍|在册|注册|选课)$/;
 const LEFT_HEADING =
   /^(is|date)?(drop(ped)?|withdraw(n|al)?|suspended|inactive|waitlist(ed)?)(date|dt|on|position)?$|^(是否)?(退课|退选|休学|退学)(时间|日期|标记)?$/;
-/** A gradebook's column, in which "dropped" is about a mark. Canvas adds its number in brackets, and Blackboard after a bar. A year is no such number. */
+/**
+ * The heading of a gradebook column, where "dropped" refers to a mark. Canvas appends the column's id in brackets, and
+ * Blackboard after a bar. A year in brackets doesn't count.
+ */
 const WORK_HEADING =
   /\((?!20\d\d\))\d+\)$|\|\d+$|\b(quiz|assignment|homework|hw|exam|test|lab|report|score|points|pts)(\b|\d)|作业|测验/i;
 
@@ -34,13 +37,13 @@ const LEFT =
 /** These could be about a payment or a password too, so they count only as a whole status. */
 const ENDED =
   /\b(waiting|inactive|suspended|unavailable|deactivated|disabled|deleted|removed|cancell?ed|rejected|expired|dismissed|inaktiv|gesperrt|suspendu|suspendido|(not|no longer|never|non|nicht)( currently)? (enrol+ed|registered|active|current|available|enabled|aktiv|angemeldet|actif|inscrite?))\b|停[用课]|[转轉][学學]|已退出?|暂停|[注撤]销|取消|删除|无效|[未不非](在[读讀学學校籍册]|选[中课]|活[动跃])/;
-/** What may stand beside a status without changing it. */
+/** Filler words that don't change a status's meaning. */
 const FILLER =
   /\b(enrol+ment|registration|((from|in) (the |this )?)?(course|class|roster)|student|user|account|administratively|academically|graduated|transferred|no show|(for )?non ?payment|(by|at|since|until|on)\b.*)\b|选课|学籍|[已了中]/g;
-/** The leaving may only be asked for, unless it is also `SETTLED`. */
+/** Words suggesting that a withdrawal has only been requested, unless `SETTLED` matches too. */
 const SOUGHT = /\b(request|petition|appl[iy]|deadline)|申请|审核/;
 const SETTLED = /^(dropped|withdrawn|withdrew)\b|\b(approved|granted)\b|通过|批准/;
-/** The leaving is still to come, or was refused or undone. */
+/** Words suggesting that a withdrawal is still to come, or was refused or undone. */
 const HEDGE =
   /\b(not|never|nicht|non? (drop|with|wait)|pending|await|intend|will|risk|eligib|warning|denied|reject|cancel|revers|rescind|return|(from|off) (the )?wait|drop in\b)|[未不非拟待]|驳回|失败|[警预][告警]|取消|撤[销回]|期满/;
 /** As in "not confirmed" and 未注册, which a student may be for the first weeks of a term. */
@@ -94,8 +97,8 @@ export function isStatusColumn(heading: string, cells: Cells): boolean {
 }
 
 /**
- * Returns a function that flags the cells of one column. `all` includes the empty cells, which stand out only where most rows
- * have a status. In a column of remarks, only a mention of leaving counts.
+ * Returns a function that flags the cells of one column. `all` includes the empty cells, which are flagged only if most
+ * rows say "enrolled". In a column of remarks, only a mention of leaving is flagged.
  */
 export function flagsIn(heading: string, all: Cells, isChosen: boolean): (cell: string) => Flag | null {
   const isRemarks = !isChosen && !isStatusColumn(heading, all.filter(Boolean));
@@ -104,7 +107,7 @@ export function flagsIn(heading: string, all: Cells, isChosen: boolean): (cell: 
   return (cell) => {
     const standing = isRemarks && !isBareStatus(cell) ? 'unknown' : standingOf(heading, cell, isStatus);
     if (standing === 'enrolled' || (isRemarks ? !mentionsLeaving(cell) : cell === '' && !isExpected)) return null;
-    // Dates and places on a waiting list would give each student a label of their own.
+    // Strip dates and waiting-list positions, or each student would get a separate label.
     const value = cell === '' ? '—' : standing === 'left' ? cell.replace(/[\s(（#:：-]*\d[\d\s/.:)）-]*$/, '') : cell;
     return { label: [heading, value].filter(Boolean).join(': '), standing };
   };

@@ -41,7 +41,7 @@ export interface Row {
   readonly cells: Cells;
 }
 
-/** A gradebook's students are in its first columns, and a line with this many names has too many anyway. */
+/** Later columns are ignored: a gradebook names its students in the first ones, and a line of 500 names is too long anyway. */
 const MOST_COLUMNS = 500;
 
 /** Leaves room for titles, repeated headings and duplicates. */
@@ -86,7 +86,7 @@ function withoutEmptyEnd(text: string): string {
   return empty.length + 1 < MOST_ROWS ? text : text.slice(0, end) + rest;
 }
 
-/** Leaves out the empty rows, because a sheet can have a million of them, and stops at the first row too many. */
+/** Skips empty rows, because a sheet can have a million of them, and stops as soon as the row limit is exceeded. */
 function rowsOf<Line>(lines: readonly Line[], cellsOf: (line: Line) => Cells): readonly Row[] {
   const rows: Row[] = [];
   for (let i = 0; i < lines.length && rows.length <= MOST_ROWS; i += 1) {
@@ -99,7 +99,7 @@ function rowsOf<Line>(lines: readonly Line[], cellsOf: (line: Line) => Cells): r
 /** The limit for all sheets of a file together. It counts the empty cells before the last row and column in use. */
 export const MOST_CELLS = 2_000_000;
 
-/** A small file describes more cells or text than any roster has. */
+/** Thrown when a small file expands to more cells or text than any roster has. */
 export class TooLarge extends Error {}
 
 class TooManyRows extends Error {}
@@ -110,7 +110,7 @@ export class SheetWriter {
   #hidden: number[] = [];
   #height = 0;
   #width = 0;
-  /** What the finished sheets span. */
+  /** The number of cells that the finished sheets span, including empty ones. */
   #cells = 0;
   #characters = 0;
 
@@ -135,7 +135,7 @@ export class SheetWriter {
     this.#hidden.push(row);
   }
 
-  /** The sheet whose cells `fill` puts. It is interrupted at the first row too many. */
+  /** Builds a sheet from the cells that `fill` adds with `put`. Interrupts `fill` as soon as the row limit is exceeded. */
   sheet(name: string, fill: () => void): Sheet {
     try {
       fill();

@@ -103,7 +103,10 @@ function readCells(
 const columnOf = (letters: string): number =>
   [...letters].reduce((sum, letter) => 26 * sum + parseInt(letter, 36) - 9, 0) - 1;
 
-/** The first rows of a sheet use the first strings, so an overlong one is usually refused before the rest are read. */
+/**
+ * Only this many shared strings are parsed at first. Early rows use early strings, so an overlong sheet is usually
+ * refused before the rest are needed.
+ */
 const FIRST_STRINGS = 30_000;
 
 function sharedStrings(part: Uint8Array | undefined): (index: number) => string {

@@ -63,7 +63,7 @@ export interface FlaggedRows {
   readonly isLeftOut: boolean;
 }
 
-/** What the text alone doesn't say. */
+/** Parsing options: the user's choices, and facts that aren't in the text itself. */
 export interface RosterOptions {
   /** The roles that the user chose, by column. The other roles are guessed. */
   readonly chosen?: ReadonlyMap<number, Role>;
@@ -85,7 +85,7 @@ export interface Roster {
   readonly leftOut: readonly RosterEntry[];
   readonly remarks: readonly RosterRemark<Skip>[];
   readonly doubts: readonly RosterRemark<Doubt>[];
-  /** There are more students than a roster can have. */
+  /** True if there are more students than a roster can have. */
   readonly tooMany: boolean;
   readonly roles: readonly Role[];
   /** The column headings; null if there are none. */
@@ -153,7 +153,7 @@ function lacksPart(cells: Cells, { roles, columnFor }: Layout): boolean {
 export function likeliestSheet(sheets: readonly Sheet[]): number {
   if (sheets.length === 1) return 0;
   const scores = sheets.slice(0, SHEETS_COMPARED).map(({ text, refused }) => {
-    // A cover sheet must not hide that the list itself was refused.
+    // Rank a refused sheet highly, so that a cover sheet doesn't hide the refusal of the real list.
     if (refused !== undefined) return MOST_ROWS;
     const { head, students, leftOut } = parseRoster(text);
     return students.length + leftOut.length + (headingsIn(head ?? []) > 1 ? MOST_ROWS : 0);
@@ -207,7 +207,7 @@ function stacked(head: Cells | null, body: readonly Row[]): readonly [Cells | nu
 /** A row as it is written, before anything is checked. */
 export interface Line extends Row {
   readonly name: string;
-  /** Empty unless the row sets the family name apart. */
+  /** The family name. Empty unless the row gives it separately. */
   readonly family: string;
   readonly id: string;
   readonly email: string;
@@ -310,7 +310,7 @@ function isNoStudent({ cells, name, id, email, username }: Line, head: Cells | n
 
 interface Listed extends FlaggedLine {
   readonly entry: RosterEntry;
-  /** Blocks that stand side by side share their lines. */
+  /** Orders the rows. The line number isn't enough, because side-by-side blocks share their lines. */
   readonly position: number;
 }
 
@@ -383,7 +383,7 @@ function sorted(
 
 const byPosition = (a: Listed, b: Listed): number => a.position - b.position;
 
-/** A student's rows that add no group. */
+/** Remarks for a student's repeated rows that add no new group. */
 function duplicatesIn(rows: readonly Listed[]): readonly RosterRemark<Skip>[] {
   return rows.toSorted(byPosition).flatMap((row, _, all) => {
     const first = all.find(({ section }) => section === row.section);

@@ -36,7 +36,7 @@
   let name = $derived(section ?? '');
   const namesake = $derived(sections.find((one) => one !== section && sameName(one, name.trim())));
 
-  /** The first option stands in for one that is no longer there. */
+  /** Falls back to the first option if the chosen one no longer exists. */
   function choiceAmong(options: readonly (Section | null)[], chosen: Section | null | undefined): Section | null {
     return chosen !== undefined && options.includes(chosen) ? chosen : (options[0] ?? null);
   }

@@ -20,7 +20,7 @@
   import CopyLink from '../CopyLink.svelte';
   import OpenAtPublicUrl from '../OpenAtPublicUrl.svelte';
 
-  /** The instructor's ways into the class. */
+  /** The instructor's ways to open the class: their link, its QR code and a passphrase. */
   interface Props extends DeskProps {
     place: Credential;
     /** Called after the link is replaced. */

@@ -18,7 +18,7 @@
 
   const uid = $props.id();
 
-  /** As text, because the options are rebuilt whenever the class changes. */
+  /** The selection is kept as a string, because the option objects are rebuilt whenever the class changes. */
   let chosen = $state('');
 
   const filled = $derived(groups.filter(({ options }) => options.length > 0));

@@ -17,7 +17,7 @@
    */
   let { model, view, onreview }: DeskProps & { onreview: () => void } = $props();
 
-  /** The others follow as these are dealt with, so that the notices never fill the screen. */
+  /** Further merge suggestions appear as these are dealt with, so that the notices never fill the screen. */
   const MOST_OFFERS = 2;
 
   const uid = $props.id();
@@ -52,7 +52,7 @@
     if (unlisted < seen) see(unlisted);
   });
 
-  /** The student's record can still undo it later. */
+  /** The undo notice disappears when the class moves on. The merge can still be undone from the student's record. */
   const moment = $derived([view.meeting, view.sittings?.length, view.agenda.at].join());
   $effect(() => {
     void moment;

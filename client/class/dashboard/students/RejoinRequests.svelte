@@ -12,7 +12,7 @@
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
 
-  /** Students' requests to rejoin. One is answered where it stands, and several in a list. */
+  /** Students' requests to rejoin. A single request is answered in place, and several are shown as a list. */
   let { model, view }: DeskProps = $props();
 
   const uid = $props.id();

@@ -17,7 +17,7 @@
     one: StudentOfClass;
     /** Their name in games and on the projector. */
     typed: string;
-    /** Runs an action and reports its outcome. Without `words`, the list shows it. */
+    /** Runs an action and reports its outcome. Without `words` there is no success message, since the list shows the change. */
     run: (action: () => Promise<Refusal | null>, words?: () => string) => unknown;
   }
   let { model, view, one, typed, run }: Props = $props();

@@ -68,7 +68,7 @@
     isBusy = false;
     if (refusal === null && words === undefined) onclose();
     else if (refusal === null) done = words ?? null;
-    // The pressed button is usually gone.
+    // Move the focus to the outcome, because the pressed button has usually been removed.
     await tick();
     outcome?.focus();
     return refusal === null;

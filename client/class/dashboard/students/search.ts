@@ -52,7 +52,7 @@ export function likelyMatches(record: RecordView, others: readonly RecordView[])
     .map(({ other }) => other);
 }
 
-/** The records that this one can be merged with. Two roster entries are two students, and a merge keeps the entry. */
+/** The records that this one can be merged with. Two roster entries never merge, and the record on the roster is the one kept. */
 export function mergesFor(own: RecordView, all: readonly RecordView[]) {
   const others = all.filter(({ record, key }) => record !== own.record && (key === undefined || own.key === undefined));
   const likely = likelyMatches(own, others);

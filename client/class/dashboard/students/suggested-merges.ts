@@ -1,4 +1,4 @@
-/** Finds the roster entries that a student off the roster probably is. It is strict, because one press accepts a suggestion. */
+/** Suggests roster entries that match a student who isn't on the roster. It is strict, because one press accepts a suggestion. */
 import { clashesBetween } from '../../../../shared/class/students/adjustments.ts';
 import { indexRoster } from '../../../../shared/class/students/identify.ts';
 import type { RecordView } from '../../../../shared/class/students/records.ts';
@@ -7,7 +7,7 @@ import { plainKey, withoutNumber } from '../../../../shared/engine/room/names.ts
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
 import { wordsIn } from './search.ts';
 
-/** With more candidates than this, the name says too little. */
+/** A name with more candidates than this is too ambiguous, and gets no suggestions. */
 const MOST_CANDIDATES = 3;
 
 /** Whether one letter is missing, extra or wrong, or two are swapped. */
@@ -66,7 +66,7 @@ export function suggestionsAmong(
       .filter(({ score }) => score >= 0)
       .sort((a, b) => b.score - a.score)
       .map(({ entry }) => entry);
-    // Two who are online at once are probably two people, and a merge that overrules a mark needs its warning.
+    // Two records online at once are probably two people, and a merge that overrules a mark must go through its warning.
     const isSafe = (entry: RecordView): boolean =>
       !(online.has(own.record) && online.has(entry.record)) && clashesBetween(entry, own).length === 0;
     return candidates.length > MOST_CANDIDATES ? [] : candidates.filter(isSafe);

@@ -34,7 +34,7 @@
   }
   let { model, view, assignment, onresults, onclose }: Props = $props();
 
-  /** No view arrives when a deadline passes. */
+  /** The server sends no update when a deadline passes, so a local clock is needed. */
   const clock = new Ticking(() => Date.now());
 
   let deadline = $state<DeadlineField>();

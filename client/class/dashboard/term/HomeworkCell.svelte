@@ -19,7 +19,7 @@
   }
   let { homework, book, planned = null, isDue = false, mayEdit, onopen }: Props = $props();
 
-  /** The gradebook is fetched again when a deadline passes. */
+  /** Recomputed with each new gradebook, which is fetched again when a deadline passes. */
   const now = $derived((void book, Date.now()));
 
   function stateOf(one: HomeworkView): string {

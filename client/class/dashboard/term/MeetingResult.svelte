@@ -10,7 +10,7 @@
   interface Props extends DeskProps {
     meeting: number;
     understanding: Understanding | null;
-    /** A term has many meetings, so their requests take turns. */
+    /** Queues the request, because a term has many meetings and each fetches its own result. */
     inTurn: <Result>(task: () => Promise<Result>) => Promise<Result>;
   }
   let { model, view, meeting, understanding, inTurn }: Props = $props();
@@ -33,7 +33,7 @@
 {/if}
 
 <style>
-  /* A wide table has a heading for it. */
+  /* On wide screens, the table's column heading replaces the label. */
   @media (min-width: 62rem) {
     .label {
       display: none;

@@ -26,14 +26,14 @@
 
   const sittings = $derived(sittingsSoFar(view));
   const hasJustEnded = $derived(isRecent(sittings.at(-2)?.began ?? null, Date.now()));
-  /** A class that has met as a whole is taken to do so again. */
+  /** The next meeting for each section, or for the whole class if it last met as a whole. */
   const next = $derived(
     (section === null ? [null] : groupsOf(view))
       .map((one) => ({ meeting: meetingDue(sittings, one), section: one }))
       .toSorted((a, b) => a.meeting - b.meeting),
   );
 
-  /** The button that ended the meeting has gone with the plan's bar. */
+  /** Focuses the heading, because the button that ended the meeting disappeared with the plan bar. */
   function takeFocus(heading: HTMLElement): void {
     if (!document.activeElement?.closest('[role=tablist]')) heading.focus();
   }

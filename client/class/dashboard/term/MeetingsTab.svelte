@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  /** A debrief or a replay takes this tab's place, and the instructor then returns to the list of games. */
+  /** Module-level state, so that the list of games is still open after a debrief or a replay has replaced this tab. */
   let areGamesOpen = $state(false);
 </script>
 

@@ -18,7 +18,7 @@
 
   const isOvertaken = $derived(draft !== null && !isSaving && !isSaved && draft.seen !== value);
 
-  // The new view arrives after the answer.
+  // Keep the draft until the updated view arrives, which is after the server's reply.
   $effect(() => {
     if (isSaved && draft?.seen !== value) draft = null;
   });

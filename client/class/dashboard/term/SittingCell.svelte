@@ -27,7 +27,7 @@
   const here = $derived(presentAt(view, sitting.meeting));
   const came = $derived(standing === 'held' && book !== null ? attendanceAt(book, sitting, here) : null);
   const heldOn = $derived(sittingsSoFar(view).find((one) => hasHeld([one], sitting))?.began ?? null);
-  /** The row's heading has the whole class's date. */
+  /** The section's own date. Null for the whole class, whose date is in the row's heading. */
   const day = $derived.by(() => {
     if (sitting.section === null) return null;
     const own = meeting.dates?.find(({ section }) => section === sitting.section);

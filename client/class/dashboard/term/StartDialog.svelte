@@ -13,7 +13,7 @@
   import WhatCounts from '../../rooms/WhatCounts.svelte';
   import { positionIn } from '../../../../shared/class/state/meeting-list.ts';
 
-  /** Says what starting a meeting ends, and asks who is meeting unless the row has said so. */
+  /** Confirms the start of a meeting: says what it would end, and asks which section is meeting if `section` is undefined. */
   interface Props extends DeskProps {
     meeting: MeetingSummary;
     section: Section | null | undefined;

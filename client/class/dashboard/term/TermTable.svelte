@@ -34,7 +34,7 @@
   }
   let { model, view, id, onopen, onteach, onresults, ondates }: Props = $props();
 
-  /** More sections share one column. */
+  /** With more sections than this, they all share one column. */
   const MOST_COLUMNS = 4;
 
   const protocols = classProtocols();

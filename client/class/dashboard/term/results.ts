@@ -17,7 +17,7 @@ export function attendanceAt(book: Gradebook, { meeting, section }: Sitting, her
   return { count: rows.filter(cameTo(book, meeting, here)).length, all: rows.length };
 }
 
-/** Whether this section's absentees escape a 0 that another's get, as when its exit ticket was cut short. */
+/** Whether this section's absentees are spared the 0 that another section's get, as when its exit ticket was cut short. */
 export function sparesAbsentees(book: Gradebook, { meeting, section }: Sitting): boolean {
   const index = columnOf(book, meeting);
   if (index === -1 || section === null) return false;

@@ -64,7 +64,7 @@
   function read(next: string, isNew: boolean): void {
     const isOther = next.split('\n', 1)[0] !== text.split('\n', 1)[0];
     [text, picked, error] = [next, new Map<number, RecordId>(), null];
-    // Text that is pasted over the last sheet is another sheet.
+    // A different first line means that another sheet was pasted in, so the earlier choices are reset.
     if (isNew || isOther) [chosen, answers] = [{}, {}];
   }
 
@@ -73,7 +73,7 @@
     document.getElementById(`${uid}-out-of`)?.focus();
   }
 
-  /** A student has one chosen line. An empty `record` withdraws the choice. */
+  /** Assigns a line to a student, who can have only one. An empty `record` clears the line's assignment. */
   function pick(line: number, record: RecordId): void {
     const rest = [...picked].filter(([other, its]) => other !== line && its !== record);
     picked = new Map(record === '' ? rest : [...rest, [line, record]]);

@@ -34,7 +34,7 @@
     shifted: m.upload_shifted,
   };
 
-  /** Only this line lists the students. The wrong file would otherwise make 400 lists of 400. */
+  /** The only line whose menu of students is rendered. A wrong file would otherwise render 400 menus of 400 students. */
   let choosing = $state<number | null>(null);
 
   const { changes, gaps } = $derived(plan);

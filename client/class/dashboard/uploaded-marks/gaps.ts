@@ -34,7 +34,7 @@ export function gapsIn(
   const rowsOf = grouped(matches, ({ student }) => (student ? [student.record] : []));
   const found = entries.flatMap(({ student, cell, keepsMark }) => {
     const gap = gapOf(rowsOf.get(student.record) ?? []);
-    // Saying nothing about a student is no reason to replace their mark, override or excuse.
+    // A blank or missing row never replaces an existing mark, override or excuse.
     const isSettled = keepsMark || cell?.state === 'overridden' || cell?.state === 'excused';
     return gap === null || (isSettled && gap.kind !== 'word') ? [] : [{ ...gap, student }];
   });
@@ -42,7 +42,7 @@ export function gapsIn(
   return [...grouped(found, ({ key }) => [key])]
     .map(([key, all]): Gap => {
       const { kind, written } = all[0] ?? UNLISTED;
-      // A sheet of corrections leaves everybody else as they are.
+      // When a column is updated, students who aren't in the sheet are left unchanged by default.
       const answer = answers[key] ?? (isUpdate && kind === 'unlisted' ? 'none' : undefined);
       return { key, kind, written, students: all.map(({ student }) => student), answer };
     })

@@ -22,7 +22,7 @@ export interface Score {
   readonly points: number;
   readonly outOf: number;
   readonly percent: number;
-  /** It brought its own maximum, so the column's scale doesn't apply. */
+  /** The cell states its own maximum, as in "17/20", so the column's scale doesn't apply. */
   readonly isAbsolute: boolean;
 }
 
@@ -54,7 +54,7 @@ export interface MarksSheet {
   readonly labels: Cells;
   /** -1 if the user has to choose. */
   readonly markColumn: number;
-  /** What the sheet says that all its marks are out of. Null unless it plainly says one thing. */
+  /** The maximum mark that the sheet states. Null unless it states exactly one, unambiguously. */
   readonly stated: number | null;
   readonly lines: readonly MarkLine[];
 }
@@ -68,10 +68,10 @@ const NO_MARK = /^([-‐‑‒–—―−]*|n\/?a|none|null|nan)$/i;
 /** What spreadsheets make of 8/10 or 7.5: 2026-08-10, 10-Aug, Aug-10, 07. Mai or 8月10日. */
 const DATE =
   /^(\d+[-/.]\d+[-/.]\d+([ T].*)?|\d\d?(-|\. )\p{L}{3,4}\.?(-\d+)?|\p{L}{3,4}\.?-\d\d?|(\d+年)?\d+月(\d+日)?)$/u;
-/** Without its format, a date of this century is a day's number between these. */
+/** An unformatted date in this century appears as a serial day number in this range. */
 const DAYS = { first: 36_526, last: 73_050 };
 
-/** "85%" and "17/20" bring their own maximum. "EX" is how Canvas writes an excuse. */
+/** Parses a mark. "85%" and "17/20" state their own maximum. "EX" is how Canvas writes an excuse. */
 export function markIn(written: string, scale: number | null): MarkLine['mark'] {
   const text = plainText(written).replace(/(\d) ?(pts?|points?|分)$/i, '$1');
   if (NO_MARK.test(text)) return 'blank';
@@ -163,7 +163,7 @@ function guessMarkColumn(head: Cells, grid: readonly Cells[]): number {
   return only === undefined || others.length > 0 ? -1 : only.i;
 }
 
-/** In the file of `grade`, a name is whatever the folder was called, so its looks must not decide. */
+/** Column roles for the output of the `grade` command. They go by heading alone, because a name there is any folder name. */
 function gradeRoles(head: Cells): readonly Role[] {
   const name = head.includes('name') ? 'name' : 'submission';
   return head.map((heading) =>
@@ -171,7 +171,10 @@ function gradeRoles(head: Cells): readonly Role[] {
   );
 }
 
-/** `grade` reports the number in a submission's name. Moodle's belongs to the assignment, and Canvas's is its own id. */
+/**
+ * The `grade` command reports the number in a submission's name as its id. From Moodle, that number is specific to the
+ * assignment and is dropped. From Canvas, it is the student's Canvas id.
+ */
 function withLmsId(line: Line, submission: string): Line {
   if (submission.includes('_assignsubmission_')) return { ...line, id: '' };
   const isCanvas = line.id !== '' && submission === `${line.name}_${line.id}`;

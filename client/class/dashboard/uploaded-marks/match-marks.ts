@@ -28,7 +28,7 @@ export function matchMarks(
   const find = finderOf(students);
   const matches = lines.flatMap((line): Match | [] => {
     const found = students.find(({ record }) => record === picked.get(line.line)) ?? find(line);
-    // A username such as `sum2` looks like the label of a total, so this is asked only of strangers.
+    // A username such as `sum2` looks like the label of a total, so only rows that match no student are checked.
     if (found === 'stranger' && isNoStudent(line)) return [];
     if (typeof found === 'string') return { ...line, student: null, problem: found };
     return { ...line, student: found, problem: isUsable(line.mark) ? null : line.mark };
@@ -69,7 +69,7 @@ function finderOf(students: Students): (line: Line) => RecordView | Unmatched {
   const loose = grouped(students, (one) => identifiersOf(one).map(unpadded));
   const inCanvas = grouped(students, ({ canvasId }) => [canvasId]);
   const identifiedBy = (text: string): Students => firstOf(exact.get(identifierKey(text)), loose.get(unpadded(text)));
-  // Anybody can type any name, so the roster's come first.
+  // Names on the roster take priority, because anybody can join under any name.
   const listedAs = nameIndex(students, ({ key, name }) => (key === undefined ? [] : [name]));
   const knownAs = nameIndex(students, ({ name, aliases }) => [name, ...aliases.map((alias) => alias.name)]);
 
@@ -90,7 +90,7 @@ function onlyOf([student, ...others]: Students): RecordView | Unmatched {
   return others.length > 0 ? 'ambiguous' : (student ?? 'mismatch');
 }
 
-/** None of the line's identifiers is known, so a student who has one of the same kind is only a namesake. */
+/** Called when none of the line's identifiers matched. A student with an identifier of the same kind then only shares the name. */
 function isSomebodyElse(student: RecordView, line: Line): boolean {
   return (
     line.id !== student.canvasId && [...IDENTIFIERS, 'canvasId' as const].some((field) => student[field] && line[field])

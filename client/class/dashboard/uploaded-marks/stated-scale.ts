@@ -1,6 +1,6 @@
 /**
- * What a sheet plainly says that its marks are out of. A number that could mean anything else is ignored, because the
- * instructor is then asked, whereas a wrong scale would look just like a right one. Headings are in lower case.
+ * Finds the maximum mark that a sheet states. An ambiguous number is ignored and the instructor is asked instead, because
+ * a wrong scale would look just like a right one. Headings are in lower case.
  */
 import { decimalIn } from '../../../../shared/engine/room/typed-text.ts';
 import type { Cells } from '../roster/roster-columns.ts';
@@ -24,13 +24,13 @@ const PERCENTAGE = /[([](%|percent(age)?)[)\]]$|^(\D* )?(%|percent(age)?)$/;
 
 export const isMaximumHeading = (heading: string): boolean => MAXIMUM_ALONE.test(heading) || MAXIMUM_OF.test(heading);
 
-/** A row headed "Max" or "Maximum" may be a student, or the best mark of the class. */
+/** Whether a row holds the maximum marks. "Max" and "Maximum" don't count: they may be a student, or the class's best mark. */
 export const isMaximumRow = (label: string): boolean =>
   /^(points possible|max points|out of|[满滿]分|可能的分[数數]|puntos posibles|points possibles|mögliche punkte)$/i.test(
     label,
   );
 
-/** The column with this column's maximum, or -1. One that names no column belongs to the sheet's main one. */
+/** The index of the column that holds this column's maximum, or -1. An unqualified maximum belongs to the main mark column. */
 export function maximumColumn(head: Cells, column: number, isMain: boolean): number {
   const heading = head[column] ?? '';
   const own = head.filter((one) => MAXIMUM_OF.exec(one)?.[1] === heading);
@@ -39,13 +39,13 @@ export function maximumColumn(head: Cells, column: number, isMain: boolean): num
   return only === undefined || others.length > 0 ? -1 : head.indexOf(only);
 }
 
-/** "1,000" may be 1 or 1000, so it states nothing. */
+/** Parses a maximum. "1,000" may be 1 or 1000, so it gives null. */
 export function maximumIn(cell = ''): number | null {
   const maximum = decimalIn(cell);
   return maximum > 0 && Number.isFinite(maximum) && !/^[1-9]\d{0,2}[.,]\d{3}$/.test(cell.trim()) ? maximum : null;
 }
 
-/** `marks`: the column's numbers. A spreadsheet stores 85% as 0.85, so under "%" such numbers leave the scale open. */
+/** The maxima that a heading states. Under "%", small `marks` leave the scale unknown, because a spreadsheet stores 85% as 0.85. */
 export function maximaInHeading(heading: string, marks: readonly number[]): readonly number[] {
   if (PERCENTAGE.test(heading)) return marks.some((mark) => mark > 2) ? [100] : [];
   return IN_HEADING.flatMap((pattern) => maximumIn(pattern.exec(heading)?.[1]) ?? []);

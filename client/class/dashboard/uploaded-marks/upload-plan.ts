@@ -24,7 +24,7 @@ export type Earlier = 'points' | 'percent' | 'remove';
 export interface Answers {
   bonus?: Bonus | undefined;
   earlier?: Earlier | undefined;
-  /** By the key of each gap. */
+  /** The instructor's answers, by gap key. */
   gaps?: Readonly<Record<string, GapAnswer>>;
 }
 
@@ -32,9 +32,9 @@ export interface Change {
   readonly student: GradebookRow;
   /** The student's cell as it is now. Null in a new column. */
   readonly cell: Cell | null;
-  /** They get a mark or an excuse, from their row or from the answer for their gap. */
+  /** True if the student gets a mark or an excuse, from their row or from the answer for their gap. */
   readonly isGiven: boolean;
-  /** Null if the mark isn't worked out anew. */
+  /** Null if the mark isn't recomputed. */
   readonly score: Score | null;
   readonly after: number | 'excused' | null;
 }
@@ -49,7 +49,7 @@ export interface UploadPlan {
   readonly earlier: number;
   /** Some of those earlier marks are on another scale. */
   readonly hasTwoScales: boolean;
-  /** The fields of the request. Null while a question is open. */
+  /** The fields of the upload request. Null while the instructor still has a question to answer. */
   readonly sheet: { readonly marks: readonly UploadedMark[]; readonly outOf: number; readonly bonus?: Bonus } | null;
 }
 
@@ -98,7 +98,7 @@ export function planUpload(
   const changes = rows.map((row) => ({ ...row, ...outcomeOf(row), isGiven: row.mark !== undefined }));
   const above = (limit: number): number => changes.filter(({ score }) => score && score.percent > limit).length;
   const [bonuses, tooHigh] = [above(100), above(HIGHEST_BONUS)];
-  // Removing a mark can leave a blank to be filled, which mustn't take the question about earlier marks away.
+  // Removing an earlier mark can leave a gap that is then filled. It still counts here, so the question about earlier marks stays.
   const kept = changes.filter(
     ({ student, isGiven, before }) =>
       before !== null && (!isGiven || (earlier === 'remove' && !given.has(student.record))),
