@@ -48,11 +48,11 @@ async function sharedFromBoard(): Promise<URL> {
   return urlOf((await screen.findByLabelText<HTMLInputElement>(m.share_link())).value);
 }
 
-test('a release with permanent links is recorded', () => {
+test('the fixtures include at least one release with permanent links', () => {
   expect(RELEASES).not.toEqual([]);
 });
 
-describe.each(RELEASES)('release $commit', ({ games, storage }) => {
+describe.each(RELEASES)('a replay link from release $commit', ({ games, storage }) => {
   describe.each(games)('$title', ({ fragment, played, lines, views }) => {
     test('has the same events', async () => {
       expect(await openGame(PROTOCOLS, urlOf(fragment))).toMatchObject({ session: { record: played } });
@@ -106,7 +106,7 @@ describe.each(RELEASES)('release $commit', ({ games, storage }) => {
     expect(page).toMatchObject({ lang: expect.stringContaining(options.language), dataset: { theme: options.theme } });
   });
 
-  test('the side lines that the browser has saved return with their game', async () => {
+  test('what-if variations that the browser has saved are restored with their game', async () => {
     visit(`/board${battle.fragment.replace(/~.*/, '')}`, storage);
     const opened = await openSelected(PROTOCOLS, await sharedFromBoard());
     expect(opened.lines.map(({ side }) => side.line)).toEqual(battle.lines);

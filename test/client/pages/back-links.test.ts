@@ -49,7 +49,7 @@ const afterNights = (count: number) => ({
   campaign: { length: 5, nights: Array.from({ length: count }, () => ({ players: [] })) } as never,
 });
 
-test('the two latest rooms and the class that is led from here are listed, the latest first', async () => {
+test('the two latest rooms and the instructor’s own class are listed, the latest first', async () => {
   await visit('ROOM22');
   await visit('ROOM33');
   wait(1000);
@@ -101,7 +101,7 @@ test('of solo games, only the latest unfinished campaign is listed', async () =>
   expect(links()).toEqual(['/room/0EARLY2']);
 });
 
-test('a student goes back through the class, and an attempt at homework is not listed', async () => {
+test('a student’s room is listed as a link to its class, and an attempt at homework is not listed', async () => {
   classCredentials.remember({ code: 'CLASS2', token: TOKEN });
   await visit('ROOM22', { class: 'CLASS2', attempt: 1 });
   expect(links()).toEqual([]);

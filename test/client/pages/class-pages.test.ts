@@ -173,7 +173,7 @@ test('the wrap-up shows the ticket’s mark and explains its last answer, instea
 });
 
 describe('waiting and being seated', () => {
-  test('whose place was opened elsewhere is told so, not that they were removed', async () => {
+  test('a student who joined from another browser is told so, and not that they were removed', async () => {
     await come(studentView());
     line().send('outOfClass', 'elsewhere');
     await flush();
@@ -181,7 +181,7 @@ describe('waiting and being seated', () => {
     expect(screen.queryByText(/removed/)).toBeNull();
   });
 
-  test('whoever waits sees how many wait, and moves on alone when seated', async () => {
+  test('a waiting student sees how many are waiting, and enters the room automatically when seated', async () => {
     await come(studentView({ waiting: 4 }));
     expect(screen.getByRole('heading', { name: 'You’re in' })).toBeTruthy();
     expect(screen.getByText(/^4 people are waiting for a seat, including you/)).toBeTruthy();
@@ -192,13 +192,13 @@ describe('waiting and being seated', () => {
     expect(screen.getByText(/your instructor to start the game/)).toBeTruthy();
   });
 
-  test('in a class nobody seats themselves, nor leaves the room', async () => {
+  test('a class’s room has no buttons to take a seat, leave it or leave the room', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom({ session: null, phase: 'lobby' }));
     expect(screen.queryByRole('button', { name: /Sit here|Leave seat|Take any seat|Leave room/ })).toBeNull();
   });
 
-  test('whoever the room has no place for can ask the class again, and enters when it has', async () => {
+  test('a student whom the room refuses can press “Try again”, and then enters it', async () => {
     await come(seatedView(ROOM));
     line().take('enter').answer(refused('bad-token'));
     await flush();
@@ -211,7 +211,7 @@ describe('waiting and being seated', () => {
     expect(screen.getByText(/your instructor to start the game/)).toBeTruthy();
   });
 
-  test('a seat without a person is called a bot, as on the wall', async () => {
+  test('an empty seat is labelled as a bot, as on the projector', async () => {
     await come(seatedView(ROOM));
     const seats = roomView().seats.map((one) => ({ ...one, bot: false }));
     await sit(inRoom({ session: null, phase: 'lobby', rest: { seats } }));
@@ -220,7 +220,7 @@ describe('waiting and being seated', () => {
     expect(document.body.textContent).not.toMatch(/empty|free seat/i);
   });
 
-  test('a new seat is said first, until its player has acted', async () => {
+  test('a new seat is announced until its player has made a move', async () => {
     await come(studentView());
     await show(seatedView(ROOM));
     await sit(inRoom());
@@ -245,7 +245,7 @@ describe('waiting and being seated', () => {
     expect(screen.queryByText(/from before you took this seat/)).toBeNull();
   });
 
-  test('that is still said after a reload, until it is closed', async () => {
+  test('the notice about taking over a seat survives a reload, until it is dismissed', async () => {
     const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
     const before = { seq: 1, at: 0, type: 'sent', letter } as unknown as PlayerEvent;
     const reload = async (): Promise<void> => {
@@ -280,7 +280,7 @@ describe('waiting and being seated', () => {
     expect(screen.queryByText(/You’re now/)).toBeNull();
   });
 
-  test('after a game it says what comes next', async () => {
+  test('after a game, the page says what comes next', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom({ session: null, phase: 'over' }));
     expect(screen.getByText(/Your instructor will start the next game/)).toBeTruthy();
@@ -290,7 +290,7 @@ describe('waiting and being seated', () => {
   });
 
   test.each([false, true])(
-    'leaving is asked twice, and gives the place up; deletion is requested: %s',
+    'leaving needs a confirmation and forgets the credentials; deletion is requested: %s',
     async (asks) => {
       await come(studentView());
       leaveSideLines();
@@ -319,7 +319,7 @@ describe('waiting and being seated', () => {
 });
 
 describe('while a game is on', () => {
-  test('going back puts the board away and says why, until the class returns', async () => {
+  test('when the instructor goes back a step, the board is hidden with a notice until the game resumes', async () => {
     await come(seatedView(ROOM, { activity: { kind: 'brief', games: 'paused' } }));
     await sit(inRoom());
     expect(screen.getByText(/so your game is paused/).closest('[role=status]')).toBeTruthy();
@@ -329,7 +329,7 @@ describe('while a game is on', () => {
     expect(canTap('Ask with #4')).toBe(true);
   });
 
-  test('a nudge is said in a live region until it is heeded, and the next one is said again', async () => {
+  test('a nudge is shown in a live region until it is dismissed, and the next one is shown again', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom());
     expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
@@ -343,7 +343,7 @@ describe('while a game is on', () => {
     expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
   });
 
-  test('a nudge goes once its student acts', async () => {
+  test('a nudge disappears once the student makes a move', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom({ seat: 'A1' }));
     line().send('nudged');
@@ -355,7 +355,7 @@ describe('while a game is on', () => {
     expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
   });
 
-  test('an instructor’s hint is the desk’s own, is not recorded as help, and goes with the next move', async () => {
+  test('an instructor’s hint shows the built-in hint, isn’t recorded as help, and ends with the next move', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom());
     expect(screen.queryByText('A hint from your instructor')).toBeNull();
@@ -370,7 +370,7 @@ describe('while a game is on', () => {
     expect(screen.getByText('A hint from your instructor')).toBeTruthy();
   });
 
-  test('a note alone comes without the desk’s hint, which the student may still ask for', async () => {
+  test('an instructor’s note can come without the built-in hint, which the student may still ask for', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom());
     await show(seatedView(ROOM, { hint: 7, hintNote: 'What comes first?', hintNoteOnly: true }));

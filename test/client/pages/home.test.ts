@@ -19,7 +19,7 @@ async function queryFor(code: string): Promise<unknown> {
   return opened.finally(line.disconnect);
 }
 
-test('the socket of a room names the room as its home, or the class that a look has told of', async () => {
+test('a room’s socket sends the room’s code as `home`, or its class’s code once a lookup has returned it', async () => {
   const code = 'RRRR22';
   expect(await queryFor(code)).toEqual({ home: code, version: WIRE_VERSION });
   const line = new FakeLine();

@@ -66,7 +66,7 @@ test('the code of a room joins it', async () => {
   expect([goToRoom.mock.calls, goToClass.mock.calls]).toEqual([[[CODE]], []]);
 });
 
-test('the code of a class attends it, and keeps the place', async () => {
+test('the code of a class joins it, and stores the credentials', async () => {
   await submit();
   const looking = await nextLine();
   looking.take('look').answer({ ok: true, home: 'K7Q4MX', class: { code: CODE, locked: false } });
@@ -78,7 +78,7 @@ test('the code of a class attends it, and keeps the place', async () => {
   expect(classCredentials.recall(CODE)?.token).toBe(TOKEN);
 });
 
-test('whoever has a place in the class under this name goes on to it', async () => {
+test('a student who has already joined under this name returns to the class, even if it is locked', async () => {
   classCredentials.remember({ code: CODE, token: TOKEN });
   await submit();
   const looking = await nextLine();
@@ -101,7 +101,7 @@ test('a code that is neither a room’s nor a class’s says so', async () => {
 test.each([
   ['class-locked', 'Room or class code'],
   ['not-on-roster', 'Your name'],
-] as const)('%s is said at the field “%s”', async (code, label) => {
+] as const)('the refusal %s is shown at the field “%s”', async (code, label) => {
   await submit();
   const looking = await nextLine();
   looking.take('look').answer({ ok: true, home: 'K7Q4MX', class: { code: CODE, locked: true } });
@@ -113,7 +113,7 @@ test.each([
   expect(screen.getAllByRole('alert')).toHaveLength(1);
 });
 
-test('where many join at once it waits, and joins by itself', async () => {
+test('when many join at once, the form shows a waiting notice and retries automatically', async () => {
   await submit();
   for (const many of [true, false]) {
     const looking = await nextLine();
@@ -128,7 +128,7 @@ test('where many join at once it waits, and joins by itself', async () => {
   expect(goToRoom).toHaveBeenCalledWith(CODE);
 });
 
-test('where the host opens the door, it asks at once, says so, and goes in by itself', async () => {
+test('when the host must admit players, the form asks automatically, waits, and enters once admitted', async () => {
   await submit();
   const looking = await nextLine();
   looking.take('look').answer({ ok: true, home: 'K7Q4MX', room: { ...ROOM, phase: 'playing' } });

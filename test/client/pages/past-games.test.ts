@@ -117,7 +117,7 @@ describe('an imported game', () => {
     expect(headings(3)).toEqual(['a.jsonl']);
   });
 
-  test('joins the game that this browser has, whole or from one seat, but not one that only shares its id', async () => {
+  test('is merged with this browser’s full or one-seat copy, but not with a game that only shares its id', async () => {
     await keep(recordOf('g1'));
     for (const id of ['g2', 'g3']) await keepSeat(id, 'A1');
     await open();
@@ -138,7 +138,7 @@ describe('an imported game', () => {
   });
 });
 
-describe('a class', () => {
+describe('a class’s games', () => {
   const game = (session: string, rest: object) => ({ session, room: 'ROOM22', at: Date.now(), lesson: null, ...rest });
   const games = [game('g1', { assignment: 1 }), game('g2', { meeting: 3, roomNumber: 2, battle: 1 })];
 
@@ -152,7 +152,7 @@ describe('a class', () => {
     );
   }
 
-  test('that is taught has its games listed and opened, and none is stored', async () => {
+  test('are listed and opened for its instructor, without being stored in the browser', async () => {
     rememberOwnClass(CLASS);
     serve();
     inView();
@@ -164,7 +164,7 @@ describe('a class', () => {
     expect(await library.list()).toEqual([]);
   });
 
-  test('that is taught is searched by student, time, trick and result, and Back returns to the search', async () => {
+  test('can be searched by student, time, trick and result, and Back returns to the search', async () => {
     rememberOwnClass(CLASS);
     const about = {
       trick: 'capture',
@@ -194,7 +194,7 @@ describe('a class', () => {
     await waitFor(() => expect([screen.getByLabelText('Search').value, links()]).toEqual(['broken', ['/replay/g2']]));
   });
 
-  test('that is attended adds no second card for a stored game, and drops one that it can’t show', async () => {
+  test('give a student no second card for a stored game, and no card for a withheld one', async () => {
     classCredentials.remember(CLASS);
     await keepSeat('g2', 'A3', { origin: 'class', name: 'ROOM22', codes: ['ROOM22', CLASS.code] });
     serve(() => refusal('record-closed'));
@@ -208,7 +208,7 @@ describe('a class', () => {
   test.each([
     ['bad-token', false],
     ['offline', true],
-  ])('that answers %s leaves the stored games', async (code, isTold) => {
+  ])('stay listed from the browser’s storage when the request fails with %s', async (code, isTold) => {
     rememberOwnClass(CLASS);
     await keep(recordOf('g2'), { origin: 'class', name: 'ROOM22', codes: ['ROOM22', CLASS.code] });
     vi.spyOn(http, 'post').mockResolvedValue(refusal(code));

@@ -124,7 +124,7 @@ describe('the Practice page', () => {
   test.each([
     ['Start 5 questions', 'paxos'],
     ['Two-phase commit: 5 mixed questions', 'two-phase-commit'],
-  ])('“%s” keeps to %s, and so does the next set', async (name, protocol) => {
+  ])('“%s” asks only about %s, and so does the next set', async (name, protocol) => {
     progress.answered('chosen', false);
     progress.answered('blocking', false);
     const answered = vi.spyOn(progress, 'answered');

@@ -62,21 +62,21 @@ const result = () => screen.queryByRole('heading', { name: HEADLINE });
 const film = () => screen.queryByRole('region', { name: 'Dawn' });
 const caption = () => film()?.querySelector('.caption')?.textContent.trim();
 
-test('whoever may have the record reads of a mistake once, and finds the rest and the downloads in the replay', async () => {
+test('a player with the record sees a mistake described once, and no details or downloads', async () => {
   await giveRecord(await over(roomView({ seat: 'P2', phase: 'over', rest: { record: true } })));
   await screen.findByRole('table');
   expect(screen.getAllByText(/highest-numbered report/)).toHaveLength(1);
   expect(screen.queryByText(/Download|Everyone|Your mistakes|Turning points/)).toBeNull();
 });
 
-test('a player without the record reads of an own violation once, and is led nowhere', async () => {
+test('a player without the record sees their own violation once, with no replay link or download', async () => {
   await over(roomView({ seat: 'P1', phase: 'over' }));
   expect(screen.queryByRole('button', { name: 'event 48' })).toBeNull();
   expect(screen.getAllByText(/but not the one with the highest number/)).toHaveLength(1);
   expect(screen.queryByText(/Download/)).toBeNull();
 });
 
-test('without the record the game ends as the verdict says, in sentences', async () => {
+test('without the record, the cause and the stars are taken from the verdict', async () => {
   await over(roomView({ seat: 'P2', phase: 'over' }));
   expect(result()).toBeTruthy();
   expect(document.querySelector('.cause')?.textContent).toContain(
@@ -143,7 +143,7 @@ describe('the film', () => {
     expect((await screen.findByRole('region', { name: 'Turning points' })).querySelectorAll('li')).toHaveLength(6);
   });
 
-  test('is joined in step by a page that loads late, and is over for one that loads later', async () => {
+  test('starts part-way on a page that loads late, and is skipped on one that loads after its end', async () => {
     withClock();
     await giveRecord(await over(night(20_500)));
     await opened();
@@ -163,7 +163,7 @@ describe('the film', () => {
     expect(result()).toBeTruthy();
   });
 
-  test('in a campaign, leads to the night’s names, even after a reload', async () => {
+  test('in a campaign, is followed by a result that names that night’s players, even after a reload', async () => {
     const players = [{ member: 'm9', name: 'Cy', place: 'P1' }];
     await over(night(null, { nights: [{ session: 'g1', number: 1, stars: null, open: true, players }] }));
     expect(document.querySelector('.cause')?.textContent).toMatch(/Cy/);
@@ -234,7 +234,7 @@ describe('a battle of a set', () => {
     expect(screen.queryByText(score)).not.toBeNull();
   });
 
-  test('that is the last leads to the score and the tables, less one whose record is closed', async () => {
+  test('that is the last leads to the final score, with a table for each battle whose record is open', async () => {
     const line = await over(inSet(['blue', null, 'blue', 'red']));
     await fireEvent.click(screen.getByRole('button', { name: 'See the final score' }));
     await settled();
@@ -248,7 +248,7 @@ describe('a battle of a set', () => {
   test.each([
     [600_000, false],
     [10_000, true],
-  ])('in a class, %i ms before the next, has gone to its result: %s', async (nextIn, isResting) => {
+  ])('in a class, %i ms before the next battle, skips to its result: %s', async (nextIn, isResting) => {
     const room = inSet(['red'], { class: 'CLASS', series: { number: 1, ready: [], nextIn }, sinceDawn: 0 });
     await over(room, room.seats);
     expect(result() !== null).toBe(isResting);

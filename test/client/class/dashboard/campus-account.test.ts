@@ -48,7 +48,7 @@ function comeBack(): void {
   history.replaceState(null, '', '/sign-in?code=a');
 }
 
-test('after an hour, a class starts untied only if the instructor chooses that, each time', async () => {
+test('with a stale sign-in, a class starts untied to the account only if the instructor chooses so each time', async () => {
   rememberAccount({ label: 'prof', proof: 'old', classes: [], started: [] });
   render(OpenClass);
   for (const times of [1, 2]) {
@@ -62,7 +62,7 @@ test('after an hour, a class starts untied only if the instructor chooses that, 
   }
 });
 
-test('so does a copy or a class from a file, where Enter doesn’t make that choice', async () => {
+test('with a stale sign-in, Enter in the copy dialog doesn’t default to “Start without tying it”', async () => {
   rememberAccount({ label: 'prof', proof: 'old', classes: [], started: [] });
   const file = { material: { meetings: [], homework: [], lessons: [] }, pictures: {} };
   render(NewClassDialog, { title: 'Copy', file, onclose: () => undefined });
@@ -92,10 +92,13 @@ test.each([SIGN_OUT, undefined])('signing out offers the provider’s own page, 
   expect(Object.values(localStorage).join()).toBe('on');
 });
 
-test.each(['old-login', 'other-tenant'])('a sign-in that is refused as %s offers it too', async (code) => {
-  comeBack();
-  render(SignInPage);
-  await answer('finishSignIn', refused(code, { signOut: SIGN_OUT }));
-  await screen.findByRole('heading', { name: 'You aren’t signed in' });
-  expect(signOutLink()).toBe(SIGN_OUT);
-});
+test.each(['old-login', 'other-tenant'])(
+  'a sign-in that is refused as %s offers the provider’s sign-out page',
+  async (code) => {
+    comeBack();
+    render(SignInPage);
+    await answer('finishSignIn', refused(code, { signOut: SIGN_OUT }));
+    await screen.findByRole('heading', { name: 'You aren’t signed in' });
+    expect(signOutLink()).toBe(SIGN_OUT);
+  },
+);

@@ -18,18 +18,21 @@ test.each([
   [undefined, /Ann is asking to rejoin. No one is connected under this name/],
   ['connected', /Ann is asking to rejoin. Someone is already connected under this name/],
   ['contested', /Ann is asking to rejoin. Conflict: two devices/],
-])('a single request is answered with one press, and shows its doubt: %s', async (doubt, words) => {
-  const request = dashboardWith([{ claim: 4, student: 's1', since: 3, doubt }]);
-  const notice = screen.getByText(words).closest('p');
-  await fireEvent.click(within(notice).getByRole('button', { name: 'Let them in' }));
-  await fireEvent.click(within(notice).getByRole('button', { name: 'Decline' }));
-  expect(request.mock.calls).toEqual([
-    ['answerClaim', { claim: 4, admit: true }],
-    ['answerClaim', { claim: 4, admit: false }],
-  ]);
-});
+])(
+  'a single request to rejoin is answered with one press, and shows any reason to doubt it: %s',
+  async (doubt, words) => {
+    const request = dashboardWith([{ claim: 4, student: 's1', since: 3, doubt }]);
+    const notice = screen.getByText(words).closest('p');
+    await fireEvent.click(within(notice).getByRole('button', { name: 'Let them in' }));
+    await fireEvent.click(within(notice).getByRole('button', { name: 'Decline' }));
+    expect(request.mock.calls).toEqual([
+      ['answerClaim', { claim: 4, admit: true }],
+      ['answerClaim', { claim: 4, admit: false }],
+    ]);
+  },
+);
 
-test('several requests make one list, whose button sends only those without a doubt', async () => {
+test('several requests to rejoin are listed together, and “Let all in” skips the doubtful ones', async () => {
   const doubts = [undefined, 'contested', undefined, 'personal'];
   const request = dashboardWith(doubts.map((doubt, i) => ({ claim: i + 1, student: `s${i + 1}`, since: 0, doubt })));
   expect(screen.getAllByRole('button')).toHaveLength(1);
@@ -45,7 +48,7 @@ test('several requests make one list, whose button sends only those without a do
   ]);
 });
 
-test('where nobody waits there is nothing', () => {
+test('no button is shown when nobody has asked to rejoin', () => {
   const view = deskView();
   render(DashboardNotices, { view, model: fakeModel(view).model });
   expect(screen.queryByRole('button')).toBeNull();

@@ -47,7 +47,7 @@ test('the top bar says who is online', async () => {
   expect(onlost).not.toHaveBeenCalled();
 });
 
-test('a class without a name leads to Settings, where a live meeting offers the way back', async () => {
+test('“Name this class” opens Settings, which links back to the agenda once a meeting is live', async () => {
   await enter();
   expect(screen.queryByRole('region', { name: 'Agenda' })).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: 'Name this class' }));
@@ -60,7 +60,7 @@ test('a class without a name leads to Settings, where a live meeting offers the 
   await screen.findByRole('region', { name: 'Agenda' });
 });
 
-test('a server that cannot write, and no connection, are said', async () => {
+test('shows an error when the server can’t save or the connection is lost', async () => {
   await enter();
   line.send('class', { ...EMPTY, stalled: true });
   await line.flush();
@@ -70,7 +70,7 @@ test('a server that cannot write, and no connection, are said', async () => {
   expect(screen.getByText(/^Connection lost\. .* while we reconnect/)).toBeTruthy();
 });
 
-test('rooms that cannot be read are said, by their numbers', async () => {
+test('a notice lists the numbers of the rooms whose records are damaged', async () => {
   await enter();
   for (const [unreadable, words] of [
     [['R00M02'], /^The record of room 2 is damaged/],
@@ -82,7 +82,7 @@ test('rooms that cannot be read are said, by their numbers', async () => {
   }
 });
 
-test('a link that was replaced elsewhere leaves the form that gets the class back', async () => {
+test('the recovery form appears when the instructor link is replaced elsewhere', async () => {
   await enter();
   line.send('outOfClass', 'removed');
   await line.flush();
@@ -94,7 +94,7 @@ test('a link that was replaced elsewhere leaves the form that gets the class bac
 test.each([
   ['bad-token', 1],
   ['unknown-class', 0],
-] as const)('who is refused for %s has lost the link: %i', async (code, times) => {
+] as const)('entering the class refused with %s shows the recovery form %i time(s)', async (code, times) => {
   line.take('enterClass').answer(refused(code));
   await line.flush();
   await tick();
@@ -102,7 +102,7 @@ test.each([
   expect(screen.queryAllByRole('form', { name: 'Recover class' })).toHaveLength(times);
 });
 
-test('a room is opened in full in one step that goes back', async () => {
+test('opening a room and closing it again updates the address, and stays on the Teach tab', async () => {
   const where = new DashboardAddress(PLACE.code);
   where.room = 'R00M01';
   await waitFor(() => expect([where.tab, where.room]).toEqual(['teach', 'R00M01']));

@@ -39,7 +39,7 @@ describe('the lessons of a class', () => {
     expect(screen.getByText('Saved to the class: Our own.')).toBeTruthy();
   });
 
-  test('one is dropped from the class when it is pressed twice', async () => {
+  test('a lesson is deleted from the class only after a confirmation', async () => {
     const { taught } = await opened(deskView({ lessons: [{ id: OWN.id, title: OWN.title }] }));
     await press('Delete: Our own');
     expect(taught).toEqual([]);
@@ -48,7 +48,7 @@ describe('the lessons of a class', () => {
   });
 });
 
-test('a game is called by its lesson’s title: of the class, of the game, else by the id', () => {
+test('a game’s title comes from the class’s lesson or a built-in one, and falls back to the lesson’s id', () => {
   expect(titleWith([paxos], OWN.id, [OWN])).toBe('Our own');
   expect(titleWith([paxos], crossing.id, [])).toBe('Two officers at the same time');
   expect(titleWith([paxos], 'gone', [])).toBe('gone');

@@ -43,11 +43,11 @@ test.each([
   ['[::1]:3000', ['192.168.1.5'], ['192.168.1.5:3000']],
   ['localhost', ['192.168.1.5'], ['192.168.1.5']],
   ['localhost:3000', [], ['localhost:3000']],
-])('students reach %s, in the network %j, at %j', (host, lan, hosts) => {
+])('a page at %s with the LAN addresses %j invites students to %j', (host, lan, hosts) => {
   expect(addressesFor(lan, here(host))).toEqual(hosts.map((one) => `http://${one}`));
 });
 
-test('the address that was chosen counts, as long as there is one like it', () => {
+test('invitations use the chosen address for as long as the server still has it', () => {
   chooseAddress(`http://10.0.0.1:${location.port}`);
   expect(inviteAddress(['192.168.1.5', '10.0.0.1'])).toBe(`http://10.0.0.1:${location.port}`);
   expect(inviteAddress(['192.168.1.5'])).toBe(`http://192.168.1.5:${location.port}`);
@@ -94,7 +94,7 @@ test('a room on the server’s own machine has a link that others can open, in t
   expect(copied).toHaveBeenCalledWith(link());
 });
 
-test('arrows go from tab to tab, and round', async () => {
+test('the arrow keys, Home and End move between tabs, and wrap around', async () => {
   render(DashboardTabs, { tab: 'teach', panel: 'panel' });
   const tab = (name: string) => screen.getByRole('tab', { name });
   const chosen = () => screen.getAllByRole('tab').filter((one) => one.getAttribute('aria-selected') === 'true');
@@ -130,7 +130,7 @@ async function upload() {
   await press('Upload roster');
 }
 
-test('the roster is handed in without what was remarked on', async () => {
+test('a pasted roster is uploaded without the empty line that it warned about', async () => {
   const view = deskView({
     roster: listed('Ann', 'Zoe'),
     rosterOnly: true,
@@ -182,7 +182,7 @@ test('a student who has dropped is left out, and comes off the roster only on re
   expect(request).toHaveBeenLastCalledWith('roster', { students, only: false, seen: 'digest', mode: 'replace' });
 });
 
-test('a file’s columns are shown as they are taken, and may be taken for something else', async () => {
+test('a roster file’s columns show their detected roles, which the instructor can change', async () => {
   const { model, request } = previewing(deskView());
   render(RosterCard, { view: deskView(), model });
   // In GBK.
@@ -213,7 +213,7 @@ test('an unsupported file is named, and rounded ids get a warning with the cause
   expect(screen.getByRole('status').textContent).toMatch(/Found 1 name: Ann.*spreadsheet has rounded.*Ann \(line 2\)/s);
 });
 
-test('no empty roster is handed in by mistake; it is taken away when asked twice', async () => {
+test('an empty roster is not uploaded, and removing the roster needs a confirmation', async () => {
   const view = deskView({ roster: listed('Ann') });
   const { model, request } = fakeModel(view);
   render(RosterCard, { view, model });
@@ -224,7 +224,7 @@ test('no empty roster is handed in by mistake; it is taken away when asked twice
   expect(request).toHaveBeenCalledWith('roster', { students: [], only: false, mode: 'replace' });
 });
 
-test('the class isn’t secured until this link has been downloaded', async () => {
+test('the class shows “Not secured yet” until its current instructor link has been downloaded', async () => {
   vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:link');
   // A real click would take the page, which later test files share, to the blob's address.
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
@@ -257,7 +257,7 @@ test('a passphrase is sent only once it is long enough', async () => {
   expect(await screen.findByText(/^Passphrase saved/)).toBeTruthy();
 });
 
-test('the link is replaced when asked twice, and the class goes on with the new one', async () => {
+test('the instructor link is replaced after a confirmation, and the browser stores the new one', async () => {
   rememberOwnClass(PLACE);
   const view = deskView();
   const { model, request } = fakeModel(view);
@@ -274,7 +274,7 @@ test('the link is replaced when asked twice, and the class goes on with the new 
   expect(recallOwnClass(PLACE.code)?.token).toBe(asked?.token);
 });
 
-test('a link that was not replaced stays, and the same new one is asked for again', async () => {
+test('a refused replacement keeps the old instructor link, and the retry sends the same new token', async () => {
   rememberOwnClass(PLACE);
   const view = deskView();
   const { model, request } = fakeModel(view);
@@ -299,7 +299,7 @@ test('the projector shows who has come', () => {
 
 const access = createRawSnippet(() => ({ render: () => '<p></p>' }));
 
-test('the wrap-up gives the projector’s count, and tells it apart from those who can still answer', () => {
+test('the wrap-up counts students who finished the exit ticket apart from those still answering', () => {
   const view = deskView({ ticket: { ...deskView().ticket, students: 3, finished: 1, finishing: 1 } });
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({ ok: true, marks: {}, diagnosis: [] });

@@ -79,7 +79,7 @@ test('everyone is listed once, by room and seat, and namesakes show their identi
   expect(screen.getByText('No students found.')).toBeTruthy();
 });
 
-test('students are absent only once the meeting has begun, and are called as their record is', async () => {
+test('once the meeting has begun, absent students are listed, and everyone has the name on their record', async () => {
   const view = deskView({ students: [student('s1', 'eva')], rooms: [] });
   const records = [record('rs1', 'Eva García López'), record('r9', 'Zoe')];
   await board({ ...view, agenda: { ...view.agenda, at: 1, elapsed: 0 } }, records);

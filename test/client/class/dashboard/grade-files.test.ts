@@ -78,7 +78,7 @@ describe('for Moodle', () => {
 });
 
 describe('for Canvas', () => {
-  test('it has the points possible, only the roster, and EX for excused work', () => {
+  test('the file has a Points Possible row, only students on the roster, and EX for excused work', () => {
     expect(cells(fileOf('canvas', TERM, { columns: ['meeting_2'], title: 'Week 3 (12)' }).text)).toEqual([
       ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', 'Week 3 12'],
       ['    Points Possible', '', '', '', '', '100'],
@@ -87,7 +87,7 @@ describe('for Canvas', () => {
     ]);
   });
 
-  test('namesakes get back the identifiers that came in, and one without any cannot be mistaken for another', () => {
+  test('namesakes are exported with their imported identifiers, and marked “(?)” if they have no Canvas ID', () => {
     const rows = [
       { canvasId: '7', section: 'A' },
       { canvasId: '8', section: '=B' },
@@ -188,7 +188,7 @@ describe('as a spreadsheet', () => {
     expect(Object.entries(one).at(-1)).toEqual(['section', 'Lab A']);
   });
 
-  test('the term has everyone, with the average, both marks, the states and the notes', () => {
+  test('the term’s export lists every student with the average, both marks, statuses and notes', () => {
     expect(records(fileOf('spreadsheet', TERM).text)).toMatchObject([
       { name: 'Zoe', meeting_1: '0', meeting_1_understanding: '', meeting_1_status: 'missing' },
       {
@@ -207,7 +207,7 @@ describe('as a spreadsheet', () => {
     return records(fileOf('spreadsheet', book, { columns: [book.columns[0]?.id], details }).text);
   }
 
-  test('one meeting has the gradebook’s marks, the concepts, and how the earlier rule counts its games', async () => {
+  test('a meeting’s export has the gradebook’s marks, scores by concept, and the old marking scheme’s points', async () => {
     const byConcept = { choosing: { asked: 4, right: 3, wrong: 1, helped: 0 } };
     const marks = {
       s1: { ...marksOf(PROTOCOLS), activities: { done: 1, offered: 1 }, byConcept, weakest: ['choosing'] },
@@ -238,8 +238,8 @@ describe('as a spreadsheet', () => {
   });
 });
 
-describe.runIf(isInstalled('LibreOffice'))('a spreadsheet finds the same cells', () => {
-  test('in all three', () => {
+describe.runIf(isInstalled('LibreOffice'))('opening the exports in LibreOffice', () => {
+  test('the Moodle, Canvas and spreadsheet files keep every cell unchanged', () => {
     const folder = temporaryFolder();
     const names = ['王小明', 'Ann "Q", Smith', '=1+1'];
     const book = bookOf(

@@ -75,7 +75,7 @@ test('a student’s section is beside their name, and can be searched for', asyn
   expect(table().map(([name]) => name)).toEqual([NAMES, 'Ann Lab A']);
 });
 
-test('what counts is a number and what doesn’t is a word, below the class’s means', async () => {
+test('cells show a number if they count and a status if they don’t, and a filter doesn’t change the means', async () => {
   await open();
   expect(table()).toEqual([
     [NAMES, 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
@@ -114,7 +114,7 @@ test('looking at participation changes no average', async () => {
   expect(taught).toEqual([]);
 });
 
-test('a student and a mark open on the marks, the attendance and the weakest concept', async () => {
+test('a student’s dialog shows average and attendance, a cell’s shows both marks, and both the weakest concept', async () => {
   const sittings = [
     [1, 'A'],
     [1, 'B'],
@@ -215,7 +215,7 @@ describe('a meeting that is still running', () => {
     ]);
   });
 
-  test('is named to another section’s assistant, who can’t end it', async () => {
+  test('the export warns another section’s assistant about it, without offering to end it', async () => {
     await open(BOOK, viewAt(2, { otherSection: true, you: { id: 't1', role: 'assistant', sections: ['A'] } }));
     expect(means()[0]).toBe('Mean of A');
     await press('Export grades');
@@ -226,7 +226,7 @@ describe('a meeting that is still running', () => {
   });
 });
 
-test('it is one tab stop, the arrow keys move through it, and a filter finds names, aliases and IDs', async () => {
+test('the table is one tab stop with arrow-key navigation, and the filter finds names, aliases and IDs', async () => {
   await open();
   at(1, 0).focus();
   for (const key of ['ArrowRight', 'ArrowDown', 'End', 'PageDown', 'ArrowLeft'])
@@ -291,7 +291,7 @@ test('a large class is shown a hundred at a time, and the filter searches all of
   expect(table().map(([name]) => name)).toEqual([NAMES, 'No 77']);
 });
 
-test('a heading opens its column by concept, with the evidence and the choice to leave it out', async () => {
+test('a column’s heading opens its results by concept, with evidence and an option to leave it out', async () => {
   const { taught, sent } = await open();
   await press('Meeting 1');
   await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: 1 of 2 right/ }));
@@ -464,7 +464,7 @@ describe('a cell’s dialog', () => {
   });
 });
 
-test('it follows changes at a limited pace, and a deadline, but only while it is shown', async () => {
+test('the gradebook refetches after changes (throttled) and at a deadline, but only while it is visible', async () => {
   vi.useFakeTimers();
   const { sent, change, unmount } = await open({ ...TERM, staleIn: 60_000 });
   const after = async (ms: number) => (await vi.advanceTimersByTimeAsync(ms), sent('gradebook').length);
@@ -507,7 +507,7 @@ describe('the export dialog', () => {
     ['Moodle', 'moodle', ',Three Armies K7Q4MX meeting 1 participation,', ',Three Armies K7Q4MX meeting 1,'],
     ['Canvas', 'canvas', ',Three Armies K7Q4MX meeting 1 participation,', ',Three Armies K7Q4MX meeting 1,'],
   ])(
-    '%s: the names say which mark was exported, unless the earlier ones are chosen',
+    '%s: file and column names include the exported mark, unless the instructor opts out',
     async (format, file, ...names) => {
       const { taught } = await open();
       await press('Export grades');
@@ -545,7 +545,7 @@ describe('the export dialog', () => {
     screen.getByText(/“\(\?\)”.*: Li Na · a@x.edu, Li Na · b@x.edu$/);
   });
 
-  test('students who share their only identifier are said to share it', async () => {
+  test('students who share their only identifier are listed as left out for that reason', async () => {
     await open(bookOf(['Ann', 'Bo'].map((name) => row(name, { id: '7001' }))));
     await press('Export grades');
     await tick('Moodle');

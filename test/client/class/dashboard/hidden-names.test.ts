@@ -29,7 +29,7 @@ test.each([
   ['a damaged record', DamagedRecords, { damaged }, /Ann/],
   ['the students who need practice', AssignDialog, { diagnosis, onclose: vi.fn() }, /Ann/],
   ['the way to the accounts that wait', DashboardNotices, { view: deskView({ waitingAccounts: 1 }) }, /aria-haspopup/],
-])('“Show names” stands in for %s', async (_, component, props, secret) => {
+])('the dashboard hides %s until “Show names” is pressed', async (_, component, props, secret) => {
   const view = deskView({ records: { changes: 0, requests: 0, unlisted: 0 } });
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({ ok: true, records });
@@ -40,7 +40,7 @@ test.each([
   await waitFor(() => expect(document.body.innerHTML).toMatch(secret));
 });
 
-test('a room’s headline has no names to tell, whoever played its night', () => {
+test('with names hidden, a room’s view names no player, partner, watcher or red army, past or present', () => {
   const someone = (member: string) => ({ member, name: 'Ann', here: true });
   const nights = [{ session: 'g-ROOM01', players: [{ ...someone('gone'), place: 'red' }] }];
   const room = hostedRoom('ROOM01', {

@@ -78,7 +78,7 @@ test('a link works without its last character', async () => {
 test.each([
   ['replaced link', refused('bad-token')],
   ['student’s link', { ok: true, class: { role: 'student' } }],
-])('a %s does not displace the one that works', async (_, reply) => {
+])('a %s does not overwrite the working link that the browser has stored', async (_, reply) => {
   rememberOwnClass({ code, token: OTHER });
   open(`#${TOKEN}`);
   await press('Continue as the instructor');
@@ -87,7 +87,7 @@ test.each([
   expect(recallOwnClass(code)?.token).toBe(OTHER);
 });
 
-test('a link that was cut short is called damaged', () => {
+test('a truncated link is reported as damaged, and removed from the address bar', () => {
   open(`#${TOKEN.slice(0, 12)}`);
   expect(screen.getByText(/^This instructor link is incomplete or damaged/)).toBeTruthy();
   expect(location.hash).toBe('');

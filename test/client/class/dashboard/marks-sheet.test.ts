@@ -27,48 +27,51 @@ const outcome = (text, { students = STUDENTS, picked, ...chosen } = {}) =>
     .map(({ problem, student, mark }) => problem ?? `${student.record} ${mark.percent ?? mark}`)
     .join(', ');
 
-describe.each([[['acceptor']], [['acceptor', 'proposer']], [['raft']]])('the file of `grade` for %j', (roleNames) => {
-  const roles = roleNames.map(roleNamed);
-  /** Each submission earns a fifth less than the one before. */
-  function graded(names, submitters = null) {
-    const entries = names.map((name) => ({ name, isFolder: !name.endsWith('.py') }));
-    const data = layoutOf(entries, submitters).submissions.flatMap((submission, i) => {
-      const scores = Object.fromEntries(Object.keys(roles[0].areas).map((area, at) => [area, Number(at >= i)]));
-      const marks = roles.map((role) => ({ role, status: 'failed', reason: 'No, "never"; sorry', scores }));
-      return rowsOf({ submission, marks }, '1', String);
+describe.each([[['acceptor']], [['acceptor', 'proposer']], [['raft']]])(
+  'importing the CSV that the `grade` command writes for %j',
+  (roleNames) => {
+    const roles = roleNames.map(roleNamed);
+    /** Each submission earns a fifth less than the one before. */
+    function graded(names, submitters = null) {
+      const entries = names.map((name) => ({ name, isFolder: !name.endsWith('.py') }));
+      const data = layoutOf(entries, submitters).submissions.flatMap((submission, i) => {
+        const scores = Object.fromEntries(Object.keys(roles[0].areas).map((area, at) => [area, Number(at >= i)]));
+        const marks = roles.map((role) => ({ role, status: 'failed', reason: 'No, "never"; sorry', scores }));
+        return rowsOf({ submission, marks }, '1', String);
+      });
+      return Papa.unparse({ fields: columnsFor(roles), data });
+    }
+
+    test('Moodle’s participant number is not taken for a student’s id', () => {
+      const names = ['Mara van Holt_4410', 'Zoe ODell_7', '王伟_20240003', 'Team A_9140'];
+      expect(outcome(graded(names.map((name) => `${name}_assignsubmission_file`)))).toBe(
+        'mara 100, zoe 80, ambiguous, stranger',
+      );
     });
-    return Papa.unparse({ fields: columnsFor(roles), data });
-  }
 
-  test('Moodle’s participant number is not taken for a student’s id', () => {
-    const names = ['Mara van Holt_4410', 'Zoe ODell_7', '王伟_20240003', 'Team A_9140'];
-    expect(outcome(graded(names.map((name) => `${name}_assignsubmission_file`)))).toBe(
-      'mara 100, zoe 80, ambiguous, stranger',
-    );
-  });
+    test('a Canvas submission is matched by its Canvas ID, or else by the name in its file name', () => {
+      const text = graded(['vanholtmara_4410_991_a.py', 'odellzoe_LATE_4411_992_a.py', '4413_993_a.py']);
+      expect(outcome(text)).toBe('mara 100, zoe 80, wei2 60');
+      expect(outcome(text.replace(/.*/, (head) => head.toUpperCase()))).toBe(outcome(text));
+      const students = STUDENTS.map((one) => ({ ...one, canvasId: undefined }));
+      expect(outcome(text, { students })).toBe('mara 100, zoe 80, stranger');
+    });
 
-  test('Canvas’s id decides, or else its shortened name', () => {
-    const text = graded(['vanholtmara_4410_991_a.py', 'odellzoe_LATE_4411_992_a.py', '4413_993_a.py']);
-    expect(outcome(text)).toBe('mara 100, zoe 80, wei2 60');
-    expect(outcome(text.replace(/.*/, (head) => head.toUpperCase()))).toBe(outcome(text));
-    const students = STUDENTS.map((one) => ({ ...one, canvasId: undefined }));
-    expect(outcome(text, { students })).toBe('mara 100, zoe 80, stranger');
-  });
+    test('every member of a Gradescope group gets its mark', () => {
+      const group = [
+        { name: 'Wei Wang', id: '20240004', email: '' },
+        { name: 'Z', id: '', email: 'ZOE@x.edu' },
+      ];
+      expect(outcome(graded(['submission_1'], new Map([['submission_1', group]])))).toBe('wei2 100, zoe 100');
+    });
 
-  test('every member of a Gradescope group gets its mark', () => {
-    const group = [
-      { name: 'Wei Wang', id: '20240004', email: '' },
-      { name: 'Z', id: '', email: 'ZOE@x.edu' },
-    ];
-    expect(outcome(graded(['submission_1'], new Map([['submission_1', group]])))).toBe('wei2 100, zoe 100');
-  });
-
-  test('a folder may have a name or any identifier', () => {
-    expect(outcome(graded(['20240003', '20240004', '4410', 'mara_van_holt', '=1+1']))).toBe(
-      'wei1 100, wei2 80, zoe 60, mara 40, stranger',
-    );
-  });
-});
+    test('a submission’s folder is matched by the student’s name or any identifier', () => {
+      expect(outcome(graded(['20240003', '20240004', '4410', 'mara_van_holt', '=1+1']))).toBe(
+        'wei1 100, wei2 80, zoe 60, mara 40, stranger',
+      );
+    });
+  },
+);
 
 test.each([
   ['7,5', 'zoe 37.5'],
@@ -104,7 +107,7 @@ test.each([
   ['Gradescope’s scores', 'SID,Total Score,Max Points,Q1 (2 pts)\n009140,3.0,4.0,1\n4410,4.0,4.0,2'],
   ['Chinese headings', '学号，成绩（满分40）\n009140，30\n4410，40分'],
   ['unknown headings', 'Kürzel;Punkte\nmara;75,0\nzoe;100,0', 100],
-])('a sheet with %s', (_, text, outOf) => {
+])('marks are read from a sheet with %s', (_, text, outOf) => {
   expect(outcome(text, { outOf })).toBe('mara 75, zoe 100');
 });
 
@@ -128,7 +131,7 @@ test.each([
   ['Moodle', 'Name,Department,ID number,Lab /10', 'Range,,,0–10\nGroup average,,,6\nOverall average,,,7'],
   ['Blackboard', 'Name,Username,Student ID,Lab [Total Pts: 10 Score] |44', 'Wu_PreviewUser,wu_previewuser,,9'],
   ['Brightspace', 'Name,Username,OrgDefinedId,Lab /10', 'ZZDemo ZZStudent,#demo.77,#demo.77,9'],
-])('the rows that %s adds are no students', (_, head, rows) => {
+])('the extra rows that %s adds are not read as students', (_, head, rows) => {
   expect(outcome(`${head}\n${rows}\nZoë O’Dell,,4410,7`)).toBe('zoe 70');
 });
 
@@ -147,7 +150,7 @@ test('an unquoted decimal comma is not cut off', () => {
   expect(outcome('login,mark /100,comment\nzoe,7,5,\nmara,"7,5",\nwei1,7,5,Good')).toBe('shifted, mara 7.5, shifted');
 });
 
-test('what the sheet leaves open is asked', () => {
+test('with several possible columns of marks, none is guessed and the instructor’s choice is used', () => {
   expect(readMarks('login,Lab 1,Lab 2\nzoe,7,8').markColumn).toBe(-1);
   expect(outcome('login,Lab 1,Lab 2\nzoe,7,8', { markColumn: 2, outOf: 10 })).toBe('zoe 80');
 });
@@ -164,7 +167,7 @@ test.each([
     'Week 5 points',
   ],
   ...['Quiz 2 out of 5', 'Lab (max 3 attempts)', 'Lab (10%)', 'Percentile', '测验 (30分钟)', 'Mark', 'Lab (5 pts) /20'],
-])('the heading "%s" states no scale, so the instructor does', (heading) => {
+])('the heading "%s" gives no maximum, so the instructor must enter one', (heading) => {
   const text = `login,${heading}\nzoe,45\nmara,EX`;
   expect(outcome(text)).toBe('no-scale, mara excused');
   expect(outcome(text, { outOf: 60 })).toBe('zoe 75, mara excused');

@@ -103,7 +103,7 @@ test.each([
   expect(stored('b').steps).toEqual(STEPS);
 });
 
-test('a topic that a colleague has just changed is replaced only on purpose', async () => {
+test('a topic that a colleague has just changed is overwritten on submit, but not on leaving the field', async () => {
   const { teach, stored } = await open('a', [add('a')]);
   await type('Topic', 'Mine');
   await teach({ type: 'set-topic', meeting: 'a', topic: 'Theirs' });
@@ -130,7 +130,7 @@ test('a meeting keeps its length through changes of protocol, and says when it c
   expect([stored('a').protocol, minutesOf(stored('a').steps)]).toEqual(['paxos', 90]);
 });
 
-test('a past meeting shows its slides and expired games, and its plan brings its protocol', async () => {
+test('a past meeting shows its slides and expired games, and reusing its plan also sets its protocol', async () => {
   const played = [{ room: 'MQJFBX', session: 'x', meeting: 1, section: 'Mon', roomNumber: 1, night: 2, gone: true }];
   const { stored } = await open(1, [next(1), add('a', 'raft', STEPS.slice(0, 1)), next(2)], { played });
   await soon(() => screen.getByText('Any two overlap'));
@@ -144,7 +144,7 @@ test('a past meeting shows its slides and expired games, and its plan brings its
   expect([stored(3).protocol, stored(3).steps.at(-1).slides]).toEqual(['paxos', SLIDE.slides]);
 });
 
-test('teaching a prepared meeting first swaps everything, unsaved edits included', async () => {
+test('“Teach this first” swaps two meetings’ topics, protocols, steps and unsaved edits', async () => {
   const steps = [{ ...SLIDE, slides: ['Terms'] }, STEPS[0]];
   const { stored, state } = await open('a', [add('a', 'raft', steps), { type: 'set-topic', meeting: 1, topic: 'One' }]);
   const edits = (key) => storedEdits(deskView().code, key);
@@ -197,7 +197,7 @@ test.each([
   expect(await teach({ type: 'swap-meeting', meeting: 'b', current: 1, ...seen })).toMatchObject({ code });
 });
 
-test('an empty diagnosis says what it leaves out', async () => {
+test('an empty list of weak concepts explains that questions without a concept are left out', async () => {
   await open(1, []);
   expect((await soon(() => screen.getByText(/^No concepts/))).textContent).toContain('questions without a concept');
 });
@@ -234,7 +234,7 @@ test('the list adds and moves meetings', async () => {
   expect(state()).toMatchObject({ upcoming: [{ topic: null }, { topic: 'a' }] });
 });
 
-test('an earlier release’s draft goes to the current meeting, and a rehearsal’s to the one rehearsed', () => {
+test('an old release’s draft plan goes to the current meeting, and a rehearsal’s edits to the rehearsed one', () => {
   localStorage.setItem('plan-draft/REAL', JSON.stringify({ base: STEPS, steps: [SLIDE] }));
   adoptEarlierDraft('REAL', 2);
   [rehearsedSteps('TRIAL').value, rehearsedMeeting('TRIAL').value] = [STEPS, 'a'];
@@ -243,7 +243,7 @@ test('an earlier release’s draft goes to the current meeting, and a rehearsal�
 });
 
 test.each(['accept-everything', 'two-leaders'])(
-  'the past puzzle %s tells solvers from those who tried',
+  'a past meeting’s puzzle %s lists who solved it and who only tried',
   async (puzzle) => {
     vi.stubGlobal(
       'IntersectionObserver',
@@ -273,7 +273,7 @@ test('a past meeting’s briefing unfolds to show its slides', async () => {
   await soon(() => expect(details.querySelectorAll('h2')).toHaveLength(6));
 });
 
-test('a copy is said to have weights only for uploaded columns', async () => {
+test('the note on copying a class says that it includes the weights of uploaded columns', async () => {
   await open(null, []);
   screen.getByText(/which columns count, and the weights of uploaded columns/);
 });
@@ -287,7 +287,7 @@ test('a meeting on Multi-Paxos isn’t called Paxos, in the list or on its page'
   await soon(() => screen.getByText('Multi-Paxos', { selector: 'p.bold' }));
 });
 
-test('one date fills the term, and an unfinished year isn’t saved', async () => {
+test('the first meeting’s date fills in the others weekly, and an incomplete year isn’t saved', async () => {
   const { state } = await open(null, [add('a'), add('b')]);
   await press('Set dates');
   await type('Meeting 1', '0027-01-11');
@@ -316,7 +316,7 @@ test('a later meeting that is started from its menu becomes the next one', async
   await soon(() => expect([stored('b').number, stored('a').number]).toEqual([2, null]));
 });
 
-test('a term that outlasts its games is offered a longer period', async () => {
+test('longer retention is offered when games would expire before the term ends', async () => {
   const { state, teach } = await open(null, [add('a'), add('b')]);
   expect(screen.queryByText(/gone before the term is over/)).toBeNull();
   await teach(add('c'));

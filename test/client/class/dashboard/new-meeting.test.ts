@@ -26,7 +26,7 @@ const button = (name: RegExp | string) => screen.getByRole('button', { name });
 const click = (name: RegExp | string) => fireEvent.click(button(name));
 const kindsOf = ({ steps }) => steps.map(({ kind }) => kind);
 
-describe('just playing', () => {
+describe('starting a game from the arrival step', () => {
   test.each([
     ['Start a battle', BATTLE],
     [/^Play the story/, { ...BATTLE, story: true }],
@@ -55,7 +55,7 @@ describe('just playing', () => {
         ],
       },
     ],
-  ])('a plan that %s loses nothing', async (_, steps, rest) => {
+  ])('a plan that %s keeps all its steps when a battle is inserted', async (_, steps, rest) => {
     const { taught, view } = arrive(steps, rest);
     await click('Start a battle');
     expect(taught[0].steps[1]).toMatchObject(BATTLE);
@@ -95,7 +95,7 @@ describe('just playing', () => {
 });
 
 describe('teaching a meeting', () => {
-  test('a new class leads with its plan', () => {
+  test('in a new class, the only primary button is “Start briefing”', () => {
     arrive();
     expect([...document.querySelectorAll('.primary')].map((one) => one.textContent.trim())).toEqual(['Start briefing']);
   });
@@ -129,7 +129,7 @@ describe('teaching a meeting', () => {
     expect(taught).toEqual([GO]);
   });
 
-  test('the offers are gone once students have finished a step', async () => {
+  test('the ready-made plans and “Start a battle” disappear once students have finished a step', async () => {
     arrive(undefined, { agenda: agenda({ finished: ['0'] }) });
     await screen.findByRole('heading', { name: 'Arrival' });
     expect(screen.queryByRole('button', { name: /90 min|Start a battle/ })).toBeNull();

@@ -45,7 +45,7 @@ afterEach(() => {
   vi.clearAllMocks();
 });
 
-test('whoever opens a class again, because nobody answered, asks with the same token; the next time with another', async () => {
+test('an unanswered request to open a class is retried with the same token, and the next class gets a new one', async () => {
   const ask = async (answered: boolean): Promise<string> => {
     const reply = openClass('');
     const line = await answering();
@@ -64,7 +64,7 @@ test('whoever opens a class again, because nobody answered, asks with the same t
   expect(await ask(true)).not.toBe(first);
 });
 
-test('the password is asked for once the server wants one, and then the class is gone to', async () => {
+test('the server password is asked for only after a refusal, and then the dashboard opens', async () => {
   render(OpenClass);
   expect(screen.queryByLabelText('Server password')).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: 'Start a class' }));
@@ -85,12 +85,12 @@ test('the password is asked for once the server wants one, and then the class is
   expect(recallOwnClass(CODE)?.token).toBe(TOKEN);
 });
 
-test('the link that is copied opens what it was copied from', () => {
+test('the instructor link contains the class’s code and token', () => {
   const link = new URL(linkOf({ code: CODE, token: TOKEN }));
   expect([link.pathname, secretIn(link.hash)]).toEqual([`/desk/${CODE}`, TOKEN]);
 });
 
-test('the next token is one, however often it is asked for, and then the class’s own', () => {
+test('nextToken returns the same pending token until takeNext makes it the class’s token', () => {
   rememberOwnClass({ code: CODE, token: TOKEN });
   const next = nextToken(CODE);
   expect(nextToken(CODE)).toBe(next);
@@ -100,13 +100,13 @@ test('the next token is one, however often it is asked for, and then the class�
   expect(takeNext(CODE)).toBeNull();
 });
 
-test('another tab’s new link is the one that counts', () => {
+test('a token that another tab stores replaces the one that this tab remembers', () => {
   rememberOwnClass({ code: CODE, token: TOKEN });
   localStorage.setItem(`desk/${CODE}`, NEW);
   expect(recallOwnClass(CODE)?.token).toBe(NEW);
 });
 
-test('a lost link is had again with the passphrase', async () => {
+test('a lost instructor link is recovered with the class’s passphrase', async () => {
   const onrecovered = vi.fn();
   render(NoLink, { code: CODE, onrecovered });
   const again = () => fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
@@ -127,7 +127,7 @@ test('a lost link is had again with the passphrase', async () => {
   expect(recallOwnClass(CODE)?.token).toBe(request.token);
 });
 
-test('a code that no class has is said of at the code', async () => {
+test('a malformed class code marks the code field as invalid, and not the passphrase', async () => {
   render(NoLink, { code: CODE, onrecovered: () => undefined });
   await fireEvent.input(screen.getByLabelText('Class code'), { target: { value: 'abc' } });
   await fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
@@ -136,7 +136,7 @@ test('a code that no class has is said of at the code', async () => {
   expect(screen.getByLabelText('Class passphrase').getAttribute('aria-invalid')).toBe('false');
 });
 
-test('a browser leads back to the classes that it opened, the latest first, and forgets one that is no more', () => {
+test('the browser links to the classes that it opened, lists the latest first, and can forget one', () => {
   const links = () => screen.queryAllByRole('link', { name: /class/ }).map((one) => one.getAttribute('href'));
   render(BackLinks);
   expect(links()).toEqual([]);
@@ -154,7 +154,7 @@ test('a browser leads back to the classes that it opened, the latest first, and 
   expect(ownClasses()).toEqual(['CLASS2']);
 });
 
-test('the page of all desks lists them, and gets one back that this browser does not lead', async () => {
+test('the list of classes links to this browser’s classes, and has a form to recover another', async () => {
   render(DesksPage);
   expect(screen.getByRole('button', { name: 'Start a class' })).toBeTruthy();
   cleanup();

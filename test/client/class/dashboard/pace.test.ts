@@ -82,7 +82,7 @@ describe('two presses in a row', () => {
     expect(taught).toEqual([go(5, 4)]);
   });
 
-  test('its second half does not press another button', async () => {
+  test('the second click of a double click is ignored on other buttons too', async () => {
     const { taught } = barAt({ at: 2 });
     await click(/^Next/);
     await click('Join code', 2);
@@ -111,7 +111,7 @@ describe('two presses in a row', () => {
     expect(teach).toHaveBeenCalledOnce();
   });
 
-  test('slides can be turned three times a second, but that does not run on into the next step', async () => {
+  test('slides can be turned three times a second, but fast presses stop at the last slide', async () => {
     const { taught, moveTo } = barAt({ at: 1 });
     for (const slide of [1, 5, 5]) {
       await key('PageDown');
@@ -123,7 +123,7 @@ describe('two presses in a row', () => {
 });
 
 describe('ending the games', () => {
-  test('Next says so, waits for five seconds, and can be undone until then', async () => {
+  test('Next warns that it ends the games, waits for five seconds, and can be undone until then', async () => {
     const { taught } = barAt(MISSIONS);
     await click(/^Next: Start discussion Ends the/);
     await wait(4000);
@@ -145,7 +145,7 @@ describe('ending the games', () => {
     expect(taught).toEqual([]);
   });
 
-  test('there is no warning or delay once they are over', async () => {
+  test('there is no warning or delay once the games are over', async () => {
     const { taught } = barAt(MISSIONS, PLANS[50], 'over');
     expect(button(/^Next/).textContent).not.toContain('Ends');
     await click(/^Next/);
@@ -197,7 +197,7 @@ test('Page Down is left to a text field', async () => {
   expect(taught).toEqual([]);
 });
 
-test('after the last step the same button ends the meeting, which can be undone and which no clicker does', async () => {
+test('after the last step, Next becomes “End the meeting”, which can be undone and ignores Page Down', async () => {
   const { moveTo, taught } = barAt({ at: 5 }, PLANS[50], 'over');
   const next = button(/^Next/);
   await moveTo({ at: 6 });
@@ -227,7 +227,7 @@ describe.each([
     ['is hidden', hide],
     ['is closed', () => dispatchEvent(new Event('pagehide'))],
     ['gives way to another', cleanup],
-  ])('a page that %s sends the press at once, and only once', async (_, leave) => {
+  ])('a page that %s sends the delayed command at once, and only once', async (_, leave) => {
     const { taught } = barAt(position);
     await click(name);
     leave();
@@ -266,16 +266,19 @@ describe.each([
     expect(taught).toEqual([]);
   });
 
-  test.each([true, false])('the question of who is meeting has already been asked (answered: %s)', async (answers) => {
-    const { model, taught } = barAt(position);
-    const askSitting = vi.fn(() => Promise.resolve(answers));
-    Object.assign(model, { needsSittingFor: () => true, askSitting });
-    await click(name);
-    await wait(0);
-    expect(askSitting).toHaveBeenCalledOnce();
-    cleanup();
-    expect(taught).toEqual(answers ? [command] : []);
-  });
+  test.each([true, false])(
+    'the prompt for which section is meeting comes first, and decides whether to send (answered: %s)',
+    async (answers) => {
+      const { model, taught } = barAt(position);
+      const askSitting = vi.fn(() => Promise.resolve(answers));
+      Object.assign(model, { needsSittingFor: () => true, askSitting });
+      await click(name);
+      await wait(0);
+      expect(askSitting).toHaveBeenCalledOnce();
+      cleanup();
+      expect(taught).toEqual(answers ? [command] : []);
+    },
+  );
 });
 
 test('between two meetings, a clicker starts nothing', async () => {
@@ -309,7 +312,7 @@ describe('the steps', () => {
   });
 });
 
-test('a hidden bar takes the clicker’s keys, and appears while their press can be undone', async () => {
+test('a hidden bar still handles a clicker’s keys, and appears only while it offers Undo', async () => {
   const { rerender } = barAt(MISSIONS);
   await rerender({ isHidden: true });
   expect(screen.queryByRole('region')).toBeNull();
@@ -318,7 +321,7 @@ test('a hidden bar takes the clicker’s keys, and appears while their press can
   expect(screen.queryByRole('region')).toBeNull();
 });
 
-test('the notes follow the slide, and open in full from their line', async () => {
+test('“Your notes” opens the full speaker notes of the current slide', async () => {
   barAt({ at: 1, slide: SLIDES.indexOf('failure') });
   await click('Your notes');
   expect(screen.getByRole('group', { name: 'Your notes' }).textContent).toMatch(/why a later officer can’t change/);

@@ -35,7 +35,7 @@ test('a line opens its choices in place, and a pick or Escape returns the focus 
   expect([screen.queryByRole('group'), document.activeElement]).toEqual([null, accepts]);
 });
 
-test('a single unlocked line is open, and a phone shows the other lines on request', async () => {
+test('the only editable line starts open, and a phone shows the other lines on request', async () => {
   vi.spyOn(window, 'matchMedia').mockReturnValue(
     Object.assign(new EventTarget(), { matches: false }) as MediaQueryList,
   );

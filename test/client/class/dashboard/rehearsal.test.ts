@@ -25,7 +25,7 @@ test('projectors at both addresses show the rehearsal for as long as its dashboa
 test.each([
   ['is closed', () => dispatchEvent(new Event('pagehide')), 5000],
   ['crashes', () => undefined, 100_000],
-])('they return soon after its tab %s', (_, end, ms) => {
+])('projectors return to the real class soon after the rehearsal’s tab %s', (_, end, ms) => {
   const stop = leadProjector('FIRST2', 'REAL22');
   end();
   vi.clearAllTimers();
@@ -35,7 +35,7 @@ test.each([
   stop();
 });
 
-test('of two rehearsals they show the later, and then the other', () => {
+test('with two rehearsals open, projectors show the later one, and the earlier one once that closes', () => {
   const stops = [leadProjector('FIRST2', 'REAL22')];
   vi.advanceTimersByTime(500);
   stops.push(leadProjector('SECOND', 'REAL22'));
@@ -47,6 +47,6 @@ test('of two rehearsals they show the later, and then the other', () => {
   stops.pop()?.();
 });
 
-test('a rehearsal that an earlier release stored in this browser is still one', () => {
+test('a rehearsal that an earlier release stored in this browser is still recognised as a rehearsal', () => {
   expect([rehearsalOf({ code: 'FIRST2' }), rehearsalOf({ code: 'REAL22' })]).toEqual(['on', undefined]);
 });

@@ -15,7 +15,7 @@ function open(keeping = KEEPING) {
 
 const choose = (label: string) => fireEvent.click(screen.getByLabelText(label));
 
-test('it says when games are deleted, and offers no period beyond the server’s limit', () => {
+test('the setting says when games are deleted, and offers no period beyond the server’s limit', () => {
   open({ ...KEEPING, most: 100 });
   expect(screen.getByText(/^A finished game is deleted 30 days after it ends/)).toBeTruthy();
   expect(screen.getByText('An unfinished game is deleted after 7 days without a move.')).toBeTruthy();

@@ -19,7 +19,7 @@ async function read(content: Uint8Array | string, encoding?: Encoding) {
 }
 
 describe('xlsx', () => {
-  test('a workbook that LibreOffice saved, with a cover sheet, a title and an id formatted as 000000', async () => {
+  test('reads a LibreOffice workbook with a cover sheet, a title and an id formatted as 000000', async () => {
     const bytes = readFileSync(path.join(import.meta.dirname, 'rosters', 'libreoffice.xlsx'));
     expect(await read(bytes)).toEqual({
       encoding: null,
@@ -98,13 +98,13 @@ describe('unusual workbooks', () => {
     expect(await read(workbookOf([rows], parts))).toMatchObject({ students: ['Ida Moss 7001'] });
   });
 
-  test('a rare Chinese character that is written as a reference', async () => {
+  test('decodes a rare Chinese character that is written as an XML character reference', async () => {
     expect(await read(workbookOf([`<row>${text('&#x20BB7;&#30000;')}</row>`]))).toMatchObject({
       students: ['𠮷田 null'],
     });
   });
 
-  test('a name among very many shared strings', async () => {
+  test('finds a name among 40,000 shared strings', async () => {
     const strings = `<sst>${'<si><t>x</t></si>'.repeat(40_000)}<si><t>Ida</t></si></sst>`;
     const book = workbookOf(['<row><c t="s"><v>40000</v></c></row>'], { 'xl/sharedStrings.xml': strings });
     expect(await read(book)).toMatchObject({ students: ['Ida null'] });
@@ -135,11 +135,11 @@ describe('unusual workbooks', () => {
       'a web page of merged cells',
       `<table><tr>${'<td colspan="100" rowspan="999"></td>'.repeat(300)}</tr>${'<tr><td></td></tr>'.repeat(99)}</table>`,
     ],
-  ])('%s would expand too much', async (_, content) => {
+  ])('a file with %s is refused as too large when unpacked', async (_, content) => {
     expect(await read(content)).toEqual({ refused: 'unpacks-too-large' });
   });
 
-  test('a sheet that is cut off is damaged', async () => {
+  test('a truncated sheet is refused as damaged', async () => {
     expect(await read(workbookOf([''], { 'xl/worksheets/0.xml': SHEET.slice(0, -40) }))).toEqual({
       refused: 'damaged',
     });
@@ -149,12 +149,12 @@ describe('unusual workbooks', () => {
 describe('text', () => {
   const STUDENTS = ['Zoë Moss 7001', '陈静 7002'];
 
-  test('Blackboard’s “xls” is UTF-16 with tabs', async () => {
+  test('reads Blackboard’s “xls” as tab-separated UTF-16', async () => {
     const text = '\uFEFF"Last Name"\t"First Name"\t"Student ID"\n"Moss"\t"Zoë"\t"7001"\n"陈"\t"静"\t"7002"\n';
     expect(await read(Buffer.from(text, 'utf16le'))).toMatchObject({ encoding: 'utf-16le', students: STUDENTS });
   });
 
-  test('a web page saved as “xls”, with merged cells', async () => {
+  test('reads a web page saved as “xls”, with merged cells', async () => {
     const page = `<html><body><table><tr><td colspan="3">Class list</td></tr>
       <tr><th>Group</th><th>Name</th><th>ID</th></tr>
       <tr><td rowspan="2">A</td><td style="color:blue"><b>Zo&euml;</b><br>Moss</td><td>7001&nbsp;</td></tr>
@@ -179,7 +179,7 @@ describe('text', () => {
     ['windows-1256', 'محمد علي', 'e3cde3cf20dae1ed'],
     ['windows-1257', 'Jānis Bērziņš', '4ae26e69732042e7727a69f2f0'],
     ['macintosh', 'Jörg Müller', '4a9a7267204d9f6c6c6572'],
-  ])('%s: %s', async (encoding, name, hex) => {
+  ])('detects the encoding %s and reads the name %s', async (encoding, name, hex) => {
     const bytes = Buffer.concat([Buffer.from(hex, 'hex'), Buffer.from(',7001\r\n')]);
     expect(await read(bytes)).toMatchObject({ encoding, students: [`${name} 7001`] });
   });
@@ -206,7 +206,7 @@ describe('refusals', () => {
     ['RTF', '{\\rtf1 Ida}'],
     ['JSON', '[[{"firstname":"Ida"}]]'],
     ['XML', '<?xml version="1.0"?><Workbook><Table/></Workbook>'],
-  ])('%s is named', async (format, content) => {
+  ])('a file in the unsupported format %s is refused, and the format is named', async (format, content) => {
     expect(await read(content)).toEqual({ refused: 'format', format });
   });
 

@@ -27,12 +27,12 @@ test.each([
   ],
   [['Logs and Locks 1 and Logs and Locks 2'], ['Logs and Locks 2'], ['Logs and Locks 2']],
   [[LONG.join(' and ')], [LONG[3]], [LONG[3]]],
-])('the cells %j wait for the instructor’s ticks', (cells, ticked, sections) => {
+])('with the group cells %j, the instructor must tick which groups are sections', (cells, ticked, sections) => {
   expect(read(fileOf(cells))).toMatchObject({ needsTicks: true, students: null });
   expect(read(fileOf(cells), ticked).students.map(sectionIn)).toEqual(sections);
 });
 
-test('one group for each student needs no ticks, unless the instructor passed over it before', () => {
+test('a student’s only group becomes their section, unless the instructor left it unticked before', () => {
   expect(read(fileOf(['A', 'B (Tue, 10:00)', ''])).students.map(sectionIn)).toEqual(['A', 'B (Tue, 10:00)', null]);
   const { students } = read(fileOf(['CS425 and Lab 1']), ['Lab 1']);
   expect(read(fileOf(['CS425', 'Lab 1', 'Lab 2']), [], students).students.map(sectionIn)).toEqual([
@@ -51,20 +51,23 @@ test('a student in two ticked groups needs a choice, which the next upload remem
   expect(read(file, [], students).students).toEqual(students);
 });
 
-test.each(['Name,ID,Section\n', ''])('a row for each enrolment gives a student all their groups, under %j', (head) => {
-  const rows = 'Ada Holt,5001,Lecture\nAda Holt,5001,Lab A\nBo Lee,5002,Lab B\nBo Lee,5002,Lecture';
-  expect(parseRoster(head + rows, { chosen: new Map([[2, 'section']]) })).toMatchObject({
-    students: [
-      { name: 'Ada Holt', id: '5001' },
-      { name: 'Bo Lee', id: '5002' },
-    ],
-    groupCells: [
-      ['Lab A', 'Lecture'],
-      ['Lab B', 'Lecture'],
-    ],
-    remarks: [],
-  });
-});
+test.each(['Name,ID,Section\n', ''])(
+  'a student with one row per enrolment gets all their groups, with the header %j',
+  (head) => {
+    const rows = 'Ada Holt,5001,Lecture\nAda Holt,5001,Lab A\nBo Lee,5002,Lab B\nBo Lee,5002,Lecture';
+    expect(parseRoster(head + rows, { chosen: new Map([[2, 'section']]) })).toMatchObject({
+      students: [
+        { name: 'Ada Holt', id: '5001' },
+        { name: 'Bo Lee', id: '5002' },
+      ],
+      groupCells: [
+        ['Lab A', 'Lecture'],
+        ['Lab B', 'Lecture'],
+      ],
+      remarks: [],
+    });
+  },
+);
 
 test('rows without identifiers are one student only if the instructor says so', () => {
   const file = 'Name,Groups\nAda Holt,"A; B"\nAda Holt,"C; D"';
@@ -72,7 +75,7 @@ test('rows without identifiers are one student only if the instructor says so', 
   expect(parseRoster(file, { byName: true }).groupCells).toEqual([['A; B', 'C; D']]);
 });
 
-test('whatever is left out of a student’s rows gets a remark', () => {
+test('overlong groups, conflicting emails and ambiguous rows each get a warning', () => {
   expect(parseRoster(fileOf(['x'.repeat(101)])).doubts).toMatchObject([{ what: 'long-group' }]);
   expect(parseRoster('Name,ID,Email\nAda,5001,a@x.edu\nAda,5001,b@x.edu')).toMatchObject({
     students: [{ email: null }],

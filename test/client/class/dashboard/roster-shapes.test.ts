@@ -282,7 +282,7 @@ describe('a heading is read by its words', () => {
   ]);
 });
 
-describe('half of a name gets a remark', () => {
+describe('warnings about a missing first or last name', () => {
   const BOTH = '2 half-name; 3 half-name';
   reads([
     ['only last names', 'Learner Last,First Term / Moss,Fall / Rao,Spring', 'Moss; Rao', '', BOTH],
@@ -294,7 +294,7 @@ describe('half of a name gets a remark', () => {
     ['but not a list of short names', 'Name,ID / Ida,7001 / Raj,7002', 'Ida 7001; Raj 7002'],
   ]);
 
-  test('choosing the other column gives whole names, and ends the remark', () => {
+  test('choosing the column of first names gives whole names, and clears the warning', () => {
     const roster = parseRoster('Surname,Etunimi\nMoss,Ida\nRao,Raj', { chosen: new Map([[1, 'first']]) });
     expect([summary(roster), told(roster.doubts)]).toEqual([NAMES, '']);
   });

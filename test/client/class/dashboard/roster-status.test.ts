@@ -55,7 +55,7 @@ test.each([
   ['Current Status', 'Active', 'Inactive'],
   ['Academic Status', 'Good standing', 'Inactive'],
   ['Participant Status', '', 'Not enrolled'],
-])('under %s, %j stays and %j is left out', (heading, ann, bo) => {
+])('in the column %s, a student with %j stays and one with %j is left out', (heading, ann, bo) => {
   const { students, flagged } = read(table(heading, ann, bo));
   expect(students).toEqual(['Ann Wu', 'Cy Ray']);
   expect(flagged).toEqual([[expect.stringContaining(heading), 'Bo Lee', true]]);
@@ -67,7 +67,7 @@ test.each([
   ...['Waiting for payment', 'Hold removed', 'Not confirmed', 'Not yet registered', 'Not enrolled in lab'],
   ...['Drop petition not approved', 'Withdrawn - request pending', 'Withdraw request', '申请退课未通过'],
   ...['退课申请中', '退学警告', '取消退课', '取消考试资格', '转学生', '未注册'],
-])('the status %j is named, and the student stays', (status) => {
+])('the status %j is flagged, but the student stays on the roster', (status) => {
   expect(read(table('Status', 'Enrolled', status))).toEqual({
     students: ['Ann Wu', 'Bo Lee', 'Cy Ray'],
     flagged: [[`Status: ${status || '—'}`, 'Bo Lee', false]],
@@ -84,7 +84,7 @@ test.each([
   ['Status Update [Total Pts: 10 Letter] |61', 'B', 'W'],
   ['Status Report Points Grade <Numeric MaxPoints:10>', '10', ''],
   ['是否重修', '是', '否'],
-])('%s is no status', (heading, ann, bo) => {
+])('the column %s is not read as an enrolment status', (heading, ann, bo) => {
   expect(read(table(heading, ann, bo)).flagged).toEqual([]);
 });
 
@@ -105,9 +105,12 @@ test.each([
   ['Financial Aid Status', 'Active', 'Cancelled'],
   ['Two-factor', 'Enabled', 'Disabled'],
   ['是否注册', '是', '否'],
-])('under %s, beside %j, %j may be about something else, so the student is named and stays', (heading, ann, bo) => {
-  expect(read(table(heading, ann, bo)).flagged).toEqual([[`${heading}: ${bo}`, 'Bo Lee', false]]);
-});
+])(
+  'in the column %s, beside %j, the ambiguous value %j flags the student without removing them',
+  (heading, ann, bo) => {
+    expect(read(table(heading, ann, bo)).flagged).toEqual([[`${heading}: ${bo}`, 'Bo Lee', false]]);
+  },
+);
 
 test('the instructor can keep those who left, and leave out hidden rows', () => {
   const text = table('Status', 'Enrolled', 'Dropped');

@@ -8,7 +8,7 @@ const names = (text: string) => parseRoster(text).students.map(({ name }) => nam
 /** As short as it can be said: name, id, e-mail. */
 const entries = (text: string) => parseRoster(text).students.map(({ name, id, email }) => [name, id, email]);
 
-test('names are one a line, without the blanks around and within them', () => {
+test('reads one name per line, and trims and collapses whitespace', () => {
   expect(parseRoster('Ann\r\n  Bob   Lee \n王伟\n')).toMatchObject({
     students: [
       { name: 'Ann', id: null, email: null, username: null },
@@ -36,17 +36,17 @@ test('a long name is taken whole, in one column or in two', () => {
   expect(names('First name,Last name\nMaria del Carmen,Fernández-Rodríguez')).toEqual([name]);
 });
 
-test('a name is as long as the letters that are seen', () => {
+test('a name’s length is counted in visible characters, not UTF-16 units', () => {
   expect(names('😀'.repeat(60))).toHaveLength(1);
 });
 
-test('what has neither letters nor digits is nobody’s name; what shows nothing is not part of one', () => {
+test('a line without letters or digits is unreadable, and invisible characters are stripped from names', () => {
   const { students, remarks } = parseRoster('---\nAnn\u200B');
   expect(students).toMatchObject([{ name: 'Ann' }]);
   expect(remarks.map(({ line, what, name }) => [line, what, name])).toEqual([[1, 'unreadable', '---']]);
 });
 
-test('nothing pasted is nothing to remark on', () => {
+test('blank input gives no students and no warnings', () => {
   expect(parseRoster('\n \n')).toMatchObject({ students: [], remarks: [] });
 });
 
@@ -118,7 +118,7 @@ describe('columns', () => {
     expect(entries(text)).toEqual(found);
   });
 
-  test('another choice counts, and what was taken for the same before is not used', () => {
+  test('choosing another column for a role overrides the guess, and the guessed column is ignored', () => {
     const text = 'Name,Nick,No\nAnn Smith,Ann,7001';
     expect(parseRoster(text).roles).toEqual(['name', 'none', 'id']);
     const { roles, students } = parseRoster(text, { chosen: new Map([[1, 'name']]) });
@@ -126,7 +126,7 @@ describe('columns', () => {
     expect(students).toEqual([{ name: 'Ann', id: '7001', email: null, username: null }]);
   });
 
-  test('lines of a table are counted with its heading', () => {
+  test('line numbers in warnings count the header row', () => {
     expect(
       parseRoster('Name,Mail\nAnn,a@x.y\n,b@x.y\nAnn,A@x.y').remarks.map(({ line, what }) => [line, what]),
     ).toEqual([
@@ -205,7 +205,7 @@ describe('files', () => {
     expect(entries(decodeText(bytes, encoding))).toEqual(found);
   });
 
-  test('UTF-16 is known without its mark, either way round', () => {
+  test('UTF-16 is detected without a byte order mark, in either byte order', () => {
     const bytes = read('utf-16.txt').slice(2);
     expect(guessEncoding(bytes)).toBe('utf-16le');
     const turned = bytes.map((_, i) => bytes[i % 2 === 0 ? i + 1 : i - 1] ?? 0);

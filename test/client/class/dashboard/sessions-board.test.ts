@@ -36,7 +36,7 @@ afterEach(end);
 describe('a game', () => {
   const game = { room: 'K7Q4MX', at: null, lesson: 'one-officer', gone: false, round: 1, session: 'g1' } as const;
 
-  test('says how it went, and its debrief begins at its turning point', async () => {
+  test('shows its result, and its debrief begins at its turning point', async () => {
     const onlead = vi.fn();
     openLeading(desk({ played: [game] }), onlead);
     await answerAll();
@@ -79,13 +79,13 @@ describe('a game', () => {
 });
 
 describe('the list of games', () => {
-  test('says so while there is none', () => {
+  test('shows “No finished games yet” and no download while it is empty', () => {
     open(desk());
     expect(screen.getByText(/^No finished games yet/)).toBeTruthy();
     expect(screen.queryByRole('button', { name: /ZIP/ })).toBeNull();
   });
 
-  test('has the newest first, and asks for one at a time, each once', async () => {
+  test('fetches the newest game first, one at a time, and each only once', async () => {
     const { rerender } = open(desk({ played: played(3) }));
     await settled();
     expect(asked.map(({ name, request }) => [name, sessionIn(request)])).toEqual([['session', 'g3']]);
@@ -95,7 +95,7 @@ describe('the list of games', () => {
     expect(asked).toEqual([]);
   });
 
-  test('each says when it was played, in the language of the page', async () => {
+  test('shows when each game was played, in the language of the page', async () => {
     open(desk({ played: played(1).map((game) => ({ ...game, at: MORNING.begun })) }));
     await answerAll();
     screen.getByText('Mar 9, 2026, 10:03 AM');
@@ -104,7 +104,7 @@ describe('the list of games', () => {
     screen.getByText('2026年3月9日 10:03');
   });
 
-  test('earlier ones are fetched when they are asked for', async () => {
+  test('fetches older games when “Show earlier games” is pressed', async () => {
     open(desk({ played: played(14) }));
     await answerAll();
     expect(rows()).toHaveLength(12);
@@ -114,7 +114,7 @@ describe('the list of games', () => {
     expect(rows()).toHaveLength(14);
   });
 
-  test('a game that is on is not asked for, and has nothing to save or delete', async () => {
+  test('a game in progress is not fetched, and can’t be saved or deleted', async () => {
     open(desk({ played: played(2) }), roomView({ session: 'g2' }));
     await answerAll(({ request }) => {
       expect(sessionIn(request)).toBe('g1');
@@ -125,7 +125,7 @@ describe('the list of games', () => {
     expect(button('Delete: Meeting 1, room 1')).toBeTruthy();
   });
 
-  test('a game that is not judged yet is asked for again, and then on demand', async () => {
+  test('a game without a verdict is fetched five times, and then only on “Try again”', async () => {
     vi.useFakeTimers();
     open(desk({ played: played(1) }));
     await settled();
@@ -143,7 +143,7 @@ describe('the list of games', () => {
     expect(button(/^Replay/)).toBeTruthy();
   });
 
-  test('asked faster than it may, it waits as long as it is told; another refusal is said', async () => {
+  test('a rate-limited fetch is retried after the given delay, and any other failure offers “Try again”', async () => {
     vi.useFakeTimers();
     open(desk({ played: played(1) }));
     await settled();
@@ -160,7 +160,7 @@ describe('the list of games', () => {
 });
 
 describe('saving', () => {
-  test('one game: its record as it came, and its acts', async () => {
+  test('one game downloads as its unchanged record, and as a CSV of its moves', async () => {
     open(desk({ played: played(1) }));
     await answerAll();
     await press(/^Record: /);
@@ -169,7 +169,7 @@ describe('saving', () => {
     expect(await saved[0]?.blob.text()).toBe(TEXT);
   });
 
-  test('all games: also those that were not on the list; it says how far it is, and what could not be had', async () => {
+  test('the ZIP includes games not yet listed, shows its progress, and names those that failed to load', async () => {
     open(desk({ played: played(14) }));
     await answerAll();
     await press('Everything (ZIP)');
@@ -186,7 +186,7 @@ describe('saving', () => {
     expect(Object.keys(files)).toHaveLength(2 * 13 + 1);
   });
 
-  test('names stand in the CSV only when the box is ticked', async () => {
+  test('the CSV includes names only when the box is ticked', async () => {
     const sat = { seq: 1, at: 0, type: 'seated', seat: 'P1', player: 'm2', bot: false };
     const text = [header, sat, ...events.map((event) => ({ ...event, seq: event.seq + 1 }))]
       .map((line) => `${JSON.stringify(line)}\n`)
@@ -215,7 +215,7 @@ describe('saving', () => {
   });
 });
 
-test('all of it is there in Chinese', async () => {
+test('the ZIP button is translated into Chinese', async () => {
   language.choose('zh');
   open(desk({ played: played(1), students: [student('s1', 'Ada')] }));
   await answerAll();

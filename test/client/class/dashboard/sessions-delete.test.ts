@@ -22,7 +22,7 @@ beforeEach(begin);
 afterEach(end);
 
 describe('how long games are kept', () => {
-  test('a game that is gone says so, is not asked for, and is in no file', async () => {
+  test('an expired game is counted as deleted, and is neither fetched nor exported', async () => {
     const [one, two] = played(2);
     if (one === undefined || two === undefined) throw new Error('no game');
     open(desk({ played: [{ ...one, gone: true }, two] }));
@@ -39,7 +39,7 @@ describe('how long games are kept', () => {
 });
 
 describe('deleting', () => {
-  test('a game goes only when the button is pressed a second time, and not by a double click or after it was left', async () => {
+  test('a game is deleted only after a confirmation, which a double click doesn’t give and a blur cancels', async () => {
     open(desk({ played: played(2) }));
     await answerAll();
     await press('Delete: Meeting 2, room 1');
@@ -53,7 +53,7 @@ describe('deleting', () => {
     expect(statuses()).toContain('Deleted 1 game.');
   });
 
-  test('all that are over go one after another; what stays is told', async () => {
+  test('“Delete all” deletes finished games one by one, and names any that it couldn’t delete', async () => {
     const { rerender } = open(desk({ played: played(4) }), roomView({ session: 'g4' }));
     await answerAll();
     await press('Delete all');
@@ -69,7 +69,7 @@ describe('deleting', () => {
     expect(statuses()).toContain('Deleted 2 games.');
   });
 
-  test('a refusal is said', async () => {
+  test('a failed deletion shows an error', async () => {
     open(desk({ played: played(1) }));
     await answerAll();
     await press(/^Delete: /);

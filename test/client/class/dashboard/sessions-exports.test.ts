@@ -34,8 +34,8 @@ function game(session = 'abc', seed = 'keep'): JudgedGame {
   return { game: { ...GAME, session }, text: writeRecord(record), verdict: judgeRecord(record), players: {} };
 }
 
-describe('the acts as CSV', () => {
-  test('a row says when, who, what, the notebook after it, and what it broke', () => {
+describe('the CSV of moves', () => {
+  test('a row has a move’s time, player and letter, the notebook after it, and the rules that it broke', () => {
     const broken = [
       { rule: 'G3', root: true },
       { rule: 'G4', root: false },
@@ -72,26 +72,29 @@ describe('the acts as CSV', () => {
     ]);
   });
 
-  test('an order to hold is not an order without a word', () => {
+  test('an order to hold is exported as “hold”, and not as an empty value', () => {
     expect(cells(csvOfRows([{ ...WROTE, event: { type: 'ordered', value: null } }]))[0]).toMatchObject({
       value: 'hold',
     });
     expect(cells(csvOfRows([WROTE]))[0]).toMatchObject({ value: '' });
   });
 
-  test('begins with the mark by which Excel knows UTF-8, and only once', () => {
+  test('begins with exactly one UTF-8 byte order mark, for Excel', () => {
     const csv = csvOfRows([WROTE]);
     expect(csv.startsWith('\uFEFFround,')).toBe(true);
     expect(csv.lastIndexOf('\uFEFF')).toBe(0);
   });
 
-  test.each(['Ada', '王小明', 'a, "b"\nc', ' =1+1', "'=1", '', '🦊', 'x\r\ny'])('%j comes back as it was', (name) => {
-    expect(cells(csvOfRows([{ ...WROTE, player: name }]))[0]?.['player']).toBe(name);
-    expect(cells(csvOfRows([WROTE], named({ s7: name })))[0]?.['name']).toBe(name);
-  });
+  test.each(['Ada', '王小明', 'a, "b"\nc', ' =1+1', "'=1", '', '🦊', 'x\r\ny'])(
+    'the name %j survives a round trip through the CSV',
+    (name) => {
+      expect(cells(csvOfRows([{ ...WROTE, player: name }]))[0]?.['player']).toBe(name);
+      expect(cells(csvOfRows([WROTE], named({ s7: name })))[0]?.['name']).toBe(name);
+    },
+  );
 
   test.each(['=1+1', '+1', '-1', '@SUM(A1)', '\t=1', '\r=1', '\n=1', '＝1', '＋1', '－1', '＠a', '=1,"2"', '-x\r\n=1'])(
-    '%j is a text and no formula, in every field that others can fill in',
+    '%j is escaped so that it can’t run as a formula, in every field that users can fill in',
     (evil) => {
       const letter = { id: evil, from: 'A2', to: 'P1', kind: 'accepted', n: 1, value: evil, re: evil } as const;
       const row: ActRow = {
@@ -131,14 +134,14 @@ describe('the acts as CSV', () => {
     expect(csvOfRows([WROTE])).toContain('\r\n2,K7Q4MX,abc,,7,1.5,A2,m3,s7,no,wrote,');
   });
 
-  test('names are in it only when they are asked for', () => {
+  test('includes names only on request', () => {
     expect(cells(csvOfRows([WROTE]))[0]).not.toHaveProperty('name');
     expect(csvOfRows([WROTE])).not.toContain('name');
     const csv = csvOfRows([WROTE, { ...WROTE, player: null }], named({ s7: 'name of s7' }));
     expect(cells(csv).map(({ name }) => name)).toEqual(['name of s7', '']);
   });
 
-  test('whole games come back row by row', () => {
+  test('exports several games, with one row for each move in order', () => {
     const one = game();
     const { header, events } = playWithBots(newPlay(headerFor('keep')), { until: 60_000 });
     const rows = actRows({ header, events }, one.verdict.violations);
@@ -169,7 +172,7 @@ describe('the archive', () => {
   });
 
   test.each(['../../etc/passwd', 'a/b', 'C:\\x', 'con:', '"<|>', `..\u0000`])(
-    'a game whose id is %j has a folder of its own and leads nowhere else',
+    'a game whose id is %j gets a safe folder name, without path traversal',
     (session) => {
       const name = nameFor({ ...GAME, session });
       expect(name).toMatch(/^round-2-K7Q4MX-[\w.-]*$/);
@@ -184,7 +187,7 @@ describe('who acted', () => {
     cells(csv).map(({ room, seat, player, student, name, bot }) => [room, seat, player, student, name, bot]);
   const students = named({ s1: 'Ada', s2: null });
 
-  test('is the student on whose seat it was done, in whichever room, round and seat, and nobody for a bot', () => {
+  test('a move is attributed to the student in that seat, in any room or round, and a bot’s to nobody', () => {
     const first = { round: 1, room: 'OLD', session: 'a', lesson: null, players: { m2: 's1', m3: 's2', m4: 's9' } };
     const second = { round: 2, room: 'NEW', session: 'b', lesson: null, players: { m2: 's2', m3: 's1' } };
     const row = (seat: ActRow['seat'], player: string | null, bot = false): ActRow => ({ ...WROTE, seat, player, bot });
@@ -210,7 +213,7 @@ describe('who acted', () => {
     ]);
   });
 
-  test('whoever comes to a seat in the middle of a game has done what was done from then on', () => {
+  test('a student who takes over a seat during a game is credited with its moves from then on', () => {
     const { header, events } = playWithBots(newPlay(headerFor('keep')), { until: 60_000 });
     const half = Math.floor(events.length / 2);
     const seated = (player: string) => ({ at: 0, type: 'seated', seat: 'P1', player, bot: false });

@@ -64,7 +64,7 @@ test.each([
   expect((await screen.findByLabelText(/another encoding|encoding is a guess/)).closest('details').open).toBe(isOpen);
 });
 
-test('a workbook’s hidden rows are named, and stay so while the text is edited', async () => {
+test('a workbook’s hidden rows are listed, and once left out stay out while the text is edited', async () => {
   const { field, onchange } = show();
   const rows = ROW + ROW.replace('<row', '<row hidden="1"').replace('Ann', 'Bo') + ROW.replace('Ann', 'Cy');
   const input = screen.getByLabelText(/^Choose a file/);

@@ -66,7 +66,7 @@ describe('a mark’s dialog', () => {
     return { server, tell };
   }
 
-  test('saves a note without erasing an override that it never heard of', async () => {
+  test('saves a note without erasing an override that was made after the dialog opened', async () => {
     const { server } = await open();
     await type(/^Note/, 'Was ill');
     server.adjustment = { understanding: 85 };
@@ -87,7 +87,7 @@ describe('a mark’s dialog', () => {
     await waitFor(() => expect(server.adjustment).toEqual({ understanding: 70, note: 'Regraded' }));
   });
 
-  test('follows the record into a merge with what was typed', async () => {
+  test('saves what was typed to the merged record if the student is merged meanwhile', async () => {
     const { server, tell } = await open();
     await type(/^Note/, 'Was ill');
     server.rows = (ann) => [{ ...ann, record: 'r1', name: 'Ann Wu', merged: [{ record: ann.record, name: 'Ann' }] }];
@@ -155,7 +155,7 @@ test('a student’s record says before a merge what will stop counting, and can 
   expect(request).toHaveBeenCalledWith('records', { command: { type: 'restart', record: 'r-Leo D', assignment: 1 } });
 });
 
-test('a deadline follows a colleague until it is edited, and then replaces theirs only on a second save', async () => {
+test('the deadline field shows a colleague’s change until edited, and overwrites it only on a second save', async () => {
   const view = deskView();
   const { model, taught, refusals } = fakeModel(view);
   const props = { model, view, assignment: ASSIGNMENT, onresults: vi.fn(), onclose: vi.fn() };
@@ -175,7 +175,7 @@ test('a deadline follows a colleague until it is edited, and then replaces their
   );
 });
 
-test('the roster’s option keeps its tick while the class changes', async () => {
+test('the roster-only checkbox keeps its unsaved tick when the class’s view updates', async () => {
   const view = deskView();
   const { container, rerender } = render(RosterCard, { model: fakeModel(view).model, view });
   const box = within(container).getByLabelText<HTMLInputElement>(/^Only allow/);
@@ -184,7 +184,7 @@ test('the roster’s option keeps its tick while the class changes', async () =>
   expect(box.checked).toBe(true);
 });
 
-test('the roster’s option is saved at once if the class has a roster', async () => {
+test('the roster-only checkbox is saved at once if the class has a roster', async () => {
   const view = deskView({ roster: [{ name: 'Ann', id: null, email: null }] });
   const { model, request } = fakeModel(view);
   const { container } = render(RosterCard, { model, view });

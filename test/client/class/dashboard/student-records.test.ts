@@ -54,7 +54,7 @@ test.each([
   ['Zoe Muller', ['Zoë Müller']],
   ['2024002', ['王伟']],
   ['x@example.edu', []],
-])('%s is likely to be %j', (name, expected) => {
+])('the likely matches for the name %s are %j', (name, expected) => {
   const others = ['Ann Lee', 'Robert Lee', '王伟', 'Zoë Müller'].map((one, i) =>
     record(`r${i}`, one, { id: `202400${i}`, email: `u${i}@example.edu` }),
   );
@@ -121,7 +121,7 @@ test('the list shows each student’s section, and the search finds a section', 
   expect(await shown()).toEqual(['Robert Lee Lab B']);
 });
 
-test('students off the roster can be ignored until there are more, but a deletion request cannot', async () => {
+test('the notice of students off the roster can be ignored until there are more, but not a deletion request', async () => {
   const onreview = vi.fn();
   const counts = (requests: number, unlisted: number) => deskView({ records: { changes: 0, requests, unlisted } });
   const { rerender } = render(RecordNotices, { model: desk().model, view: counts(0, 2), onreview });
@@ -227,7 +227,7 @@ test('exported links have an address that students can reach, and names are neve
   expect(taught).toEqual([{ type: 'require-links', on: true }]);
 });
 
-test('a damaged record is named, with the steps to restore it and what is left of it', async () => {
+test('a damaged record’s notice names the student, and shows how to restore it and the remaining data', async () => {
   const { model, request } = desk();
   render(DamagedRecords, { model, damaged: [{ record: 'r2', name: 'Robert Lee', remains: '"understanding":90' }] });
   expect(screen.getByRole('status').textContent).toContain('The stored record of Robert Lee is damaged');

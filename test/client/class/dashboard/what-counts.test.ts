@@ -17,13 +17,16 @@ test.each([
   [{ counts: false, marksFinishers: true, countsIn: 0 }, 'Exit ticket', true],
   [{ counts: true }, 'Exit ticket', true],
   [{ counts: false }, 'Exit ticket', false],
-])('with %j, a ticket’s box is empty only if it marks nobody', async (counting, name, checked) => {
-  const taught = ask({ kind: 'ticket', activity: 'ticket', ...counting });
-  await fireEvent.click(screen.getByRole('checkbox', { name, checked }));
-  expect(taught).toEqual([{ type: 'count-activity', activity: 'ticket', on: !checked }]);
-});
+])(
+  'with %j, an exit ticket’s checkbox is unticked only if the ticket counts for nobody',
+  async (counting, name, checked) => {
+    const taught = ask({ kind: 'ticket', activity: 'ticket', ...counting });
+    await fireEvent.click(screen.getByRole('checkbox', { name, checked }));
+    expect(taught).toEqual([{ type: 'count-activity', activity: 'ticket', on: !checked }]);
+  },
+);
 
-test('two steps of battles can be told apart, and a short ticket can be counted for everyone', async () => {
+test('two battle steps get distinct labels, and a ticket that marks only finishers can count for everyone', async () => {
   const taught = ask(
     { kind: 'play', activity: 'play a', counts: true },
     { kind: 'play', activity: 'play b', counts: false },

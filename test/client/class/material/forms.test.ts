@@ -55,7 +55,7 @@ test.each([
 
 const inAWeek = () => new Date(weekAfter(Date.now())).getTime();
 
-test.each([null, 60_000])('a draft whose deadline is %s is given a week', async (until) => {
+test.each([null, 60_000])('a draft whose deadline is missing or past (%s) is due in a week', async (until) => {
   const { taught } = await openDraft({ ...terms, task, until });
   await press('Assign');
   await press('Assign homework: Week 2');
@@ -65,7 +65,7 @@ test.each([null, 60_000])('a draft whose deadline is %s is given a week', async 
 test.each([
   [{}, ['majorities', 'promising', 'accepting', 'reporting', 'choosing']],
   [{ concepts: ['chosen', 'knowing'] }, ['chosen', 'knowing']],
-])('one press, or two, assigns the concepts of the ticket %j once', async (ticket, concepts) => {
+])('homework on the concepts of the ticket %j is assigned once, even after two presses', async (ticket, concepts) => {
   const view = deskView({ agenda: agenda({}, [{ kind: 'ticket', minutes: 6, ...ticket }]) });
   const { model, taught } = fakeModel(view);
   render(HomeworkOffer, { model, view, meeting: 1 });
@@ -74,7 +74,7 @@ test.each([
   await waitFor(() => expect(taught).toMatchObject([{ task: { concepts }, until: inAWeek(), meeting: 1, after: 0 }]));
 });
 
-test('a press on a draft that has gone shows its refusal only until a view has new homework', async () => {
+test('the error from assigning a draft that no longer exists is cleared once new homework appears', async () => {
   const { model, request, taught } = offerDraft(null);
   request.mockResolvedValue(refused('changed-meanwhile'));
   const withdrawal = vi.spyOn(model, 'withdrawRefusalIf');
@@ -168,7 +168,7 @@ test('the wrap-up offers its own meeting’s draft, and not another’s', () => 
   expect(screen.getByRole('button', { name: /^Assign/ }).getAttribute('aria-label')).toBe('Assign homework: Today');
 });
 
-test('a new class doesn’t take the name of one that this browser leads', async () => {
+test('a new class gets “(copy)” added to its name if this browser already has a class of that name', async () => {
   rememberOwnClass({ code: 'ABC234', token: 'token' });
   noteClass('ABC234', 'CS 425', 180);
   load('arrive');

@@ -29,7 +29,7 @@ test.each([
   expect(startingOn(saved, day).homework).toEqual([{ until: Date.parse(expected) }, { until: null }]);
 });
 
-test('a class that never met is moved by its first deadline', () => {
+test('without meetings, a class’s first day is that of its earliest deadline', () => {
   expect(firstDay({ meetings: [], homework: [{ until: '2027-02-01T09:00' }, { until: '2027-01-04T09:00' }] })).toBe(
     '2027-01-04',
   );
@@ -73,17 +73,20 @@ test.each(ZONES)('in %s, a meeting is shown, saved and copied on the day that wa
   ]);
 });
 
-test.each(['Asia/Shanghai', 'America/Los_Angeles'])('in %s, times without a day stay in step with the days', (zone) => {
-  vi.stubEnv('TZ', zone);
-  const saved = inLocalTime({
-    start: Date.parse('2027-03-01T10:00-08:00'),
-    meetings: [{}, ...MONDAYS.map((date) => ({ dates: [date] }))],
-    homework: ['2027-03-07T23:59-08:00', '2027-03-14T23:59-07:00'].map((time) => ({ until: Date.parse(time) })),
-  });
-  const { meetings, homework } = startingOn(saved, '2027-08-30');
-  expect(meetings.slice(1).map(({ dates }) => dates[0].day)).toEqual(['2027-09-06', '2027-09-13']);
-  expect(homework.map(({ until }) => localTime(until))).toEqual(['2027-09-05T23:59', '2027-09-12T23:59']);
-});
+test.each(['Asia/Shanghai', 'America/Los_Angeles'])(
+  'in %s, deadlines move to the new term by as many days as the meetings',
+  (zone) => {
+    vi.stubEnv('TZ', zone);
+    const saved = inLocalTime({
+      start: Date.parse('2027-03-01T10:00-08:00'),
+      meetings: [{}, ...MONDAYS.map((date) => ({ dates: [date] }))],
+      homework: ['2027-03-07T23:59-08:00', '2027-03-14T23:59-07:00'].map((time) => ({ until: Date.parse(time) })),
+    });
+    const { meetings, homework } = startingOn(saved, '2027-08-30');
+    expect(meetings.slice(1).map(({ dates }) => dates[0].day)).toEqual(['2027-09-06', '2027-09-13']);
+    expect(homework.map(({ until }) => localTime(until))).toEqual(['2027-09-05T23:59', '2027-09-12T23:59']);
+  },
+);
 
 test('a date without a day, and a meeting that was held on another day, are read in the reader’s zone', () => {
   vi.stubEnv('TZ', 'Asia/Shanghai');
@@ -92,7 +95,7 @@ test('a date without a day, and a meeting that was held on another day, are read
   expect(shown(heldTime(Date.parse('2027-03-09T09:00-08:00'), MONDAYS))).toBe('2027-03-10');
 });
 
-test('a file’s day counts instead of the one in its time', () => {
+test('a date’s `day` field in a file takes precedence over its timestamp', () => {
   const file = { meetings: [{ dates: [{ section: null, at: '2027-03-09T04:00', day: '2027-03-08' }] }], homework: [] };
   expect(firstDay(file)).toBe('2027-03-08');
   expect(startingOn(file, null).meetings[0].dates[0].day).toBe('2027-03-08');
@@ -114,7 +117,7 @@ test.each([
     '2027-01-04',
     ['2027-01-04', '2027-02-01', '2027-02-08'],
   ],
-])('later days %s', (_, days, index, day, expected) => {
+])('when one meeting’s date is set, the later dates %s', (_, days, index, day, expected) => {
   expect(withLaterDays(days, index, day)).toEqual(expected);
 });
 
@@ -127,7 +130,7 @@ test.each([
   ['[Marks](/desk/PB2QNH?tab=marks)', ['/desk/PB2QNH']],
   ['The code is pb2 qnh.', ['pb2 qnh']],
   ['See https://example.edu/class/syllabus and https://armies.example.edu/lab', []],
-])('a copy points out what leads to a class in %j', (text, expected) => {
+])('copying a class finds any class links and codes in the text %j', (text, expected) => {
   const material = {
     meetings: [{ steps: [] }, { steps: [{ kind: 'arrive' }, { kind: 'slides', slides: ['Hello', text] }] }],
     homework: [{ title: 'Quiz', task: { questions: [{ explanation: text }] } }],

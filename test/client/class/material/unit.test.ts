@@ -57,14 +57,14 @@ describe.each(['en', 'zh'])('the five-week unit in %s', (locale) => {
     expect(repeatsIn([...taught, ...set.flat()])).toEqual([]);
   });
 
-  test('opens and closes each meeting with its own words', () => {
+  test('gives each meeting its own opening, key points and wrap-up', () => {
     const scripts = scriptsOf(unit().meetings);
     expect(repeatsIn(scripts.flatMap(({ opening, wrapUp, points }) => [opening, wrapUp, ...points]))).toEqual([]);
     for (const { arrival, opening } of scripts) expect(arrival).toContain(opening);
     expect(scripts[2].wrapUp).toContain('Multi-Paxos');
   });
 
-  test('shares Paxos’s concepts between two tickets, and asks only about Multi-Paxos in its week', () => {
+  test('splits Paxos’s concepts between two exit tickets, and asks only about Multi-Paxos in week 3', () => {
     const { meetings, homework } = unit();
     const [first, second, third] = meetings.map(ticketIn);
     expect([...first.concepts, ...second.concepts]).toEqual(conceptsOf(paxos.outline));
@@ -79,7 +79,7 @@ describe.each(['en', 'zh'])('the five-week unit in %s', (locale) => {
 });
 
 test.each(['paxos', 'raft', 'two-phase-commit'])(
-  'a further meeting on %s doesn’t repeat the briefing, and opens anew',
+  'a further meeting on %s skips the briefing, and opens with “Welcome back”',
   (protocol) => {
     const { outline } = protocolIn(PROTOCOLS, { protocol });
     const meetings = [];

@@ -80,12 +80,12 @@ afterEach(() => {
 });
 
 describe('being in a class', () => {
-  test('whoever waits is in the class and in no room', async () => {
+  test('a student without a seat enters the class but no room', async () => {
     expect(await enterClass(studentView())).toEqual(PLACE);
     expect([model.view?.role, codes(), line.asked]).toEqual(['student', [], []]);
   });
 
-  test('a student who is seated enters that room with the same token, beside the class', async () => {
+  test('a seated student also enters their room, with the same token', async () => {
     await enterClass(studentView());
     await show(seatedView('ROOM22'));
     expect(await enterRoom('ROOM22')).toEqual({
@@ -113,7 +113,7 @@ describe('being in a class', () => {
     expect([line.connected, line.asked]).toEqual([true, []]);
   });
 
-  test('a room that had no place for the student is entered anew when the class says that it has', async () => {
+  test('a student removed from a room enters it again when the class seats them there again', async () => {
     await enterClass(seatedView('ROOM22'));
     await enterRoom('ROOM22');
     line.send('out', 'removed', 'ROOM22');
@@ -124,7 +124,7 @@ describe('being in a class', () => {
     expect(model.rooms.get('ROOM22')?.trouble).toBeNull();
   });
 
-  test('the instructor has every room of the class, and each takes only what is its own', async () => {
+  test('the instructor enters every room of the class, and each room’s model takes only its own updates', async () => {
     await enterClass(deskView(['ROOM22', 'ROOM33']));
     await enterRoom('ROOM22', 'g2');
     await enterRoom('ROOM33', 'g3');
@@ -139,7 +139,7 @@ describe('being in a class', () => {
     expect([codes(), line.asked]).toEqual([['ROOM33', 'ROOM44'], ['enter']]);
   });
 
-  test('what is arranged in a room of the class names that room', async () => {
+  test('a command sent from a room of the class carries that room’s code', async () => {
     await enterClass(deskView(['ROOM22', 'ROOM33']));
     await enterRoom('ROOM22', 'g2');
     await enterRoom('ROOM33', 'g3');
@@ -149,7 +149,7 @@ describe('being in a class', () => {
     expect(line.take('act').request).toMatchObject({ room: 'ROOM22', command: { type: 'pause' } });
   });
 
-  test('whoever is back online enters the class and the room again', async () => {
+  test('after reconnecting, the model enters the class and the room again', async () => {
     await enterClass(seatedView('ROOM22'));
     await enterRoom('ROOM22', 'g2');
     line.drop();
@@ -158,7 +158,7 @@ describe('being in a class', () => {
     expect(line.asked).toEqual(['enterClass', 'enter']);
   });
 
-  test('a nudge is counted', async () => {
+  test('the model counts the nudges that it receives', async () => {
     await enterClass(seatedView('ROOM22'));
     line.send('nudged');
     line.send('nudged');
@@ -166,7 +166,7 @@ describe('being in a class', () => {
     expect(model.nudges).toBe(2);
   });
 
-  test('a page that is left asks for nothing more', async () => {
+  test('closing the model disconnects, and leaves no timers or rooms', async () => {
     await enterClass(seatedView('ROOM22'));
     await enterRoom('ROOM22', 'g2');
     model.close();
@@ -175,8 +175,8 @@ describe('being in a class', () => {
   });
 });
 
-describe('being out of it', () => {
-  test('a class that has moved is entered again; the room stays', async () => {
+describe('losing access to the class', () => {
+  test('after a “moved” event, the model enters the class again but not the room', async () => {
     await enterClass(seatedView('ROOM22'));
     await enterRoom('ROOM22');
     line.send('outOfClass', 'moved');
@@ -186,7 +186,7 @@ describe('being out of it', () => {
     expect(line.asked).toEqual([]);
   });
 
-  test('whoever is removed is told, and nothing is tried again', async () => {
+  test('a removed student gets the error “removed”, and the model disconnects without retrying', async () => {
     await enterClass(seatedView('ROOM22'));
     await enterRoom('ROOM22');
     line.send('outOfClass', 'removed');
@@ -195,7 +195,7 @@ describe('being out of it', () => {
     expect([model.trouble, line.connected, line.asked]).toEqual(['removed', false, []]);
   });
 
-  test('a token that opens nothing ends in trouble', async () => {
+  test('an invalid token puts the model in the error state “bad-token”', async () => {
     line.take('enterClass').answer(refused('bad-token'));
     await line.flush();
     expect(model.trouble).toMatchObject({ code: 'bad-token' });
@@ -205,17 +205,20 @@ describe('being out of it', () => {
     ['store-down', {}, 1000],
     ['moved', {}, 1000],
     ['too-fast', { seconds: 4 }, 4000],
-  ] as const)('after %s the class is entered again, not sooner than it asks for', async (code, params, wait) => {
-    line.take('enterClass').answer(refused(code, params));
-    await line.flush();
-    await vi.advanceTimersByTimeAsync(wait - 1);
-    expect(line.asked).toEqual([]);
-    await vi.advanceTimersByTimeAsync(1);
-    expect(line.asked).toEqual(['enterClass']);
-  });
+  ] as const)(
+    'after the refusal %s, entering the class is retried only after the required delay',
+    async (code, params, wait) => {
+      line.take('enterClass').answer(refused(code, params));
+      await line.flush();
+      await vi.advanceTimersByTimeAsync(wait - 1);
+      expect(line.asked).toEqual([]);
+      await vi.advanceTimersByTimeAsync(1);
+      expect(line.asked).toEqual(['enterClass']);
+    },
+  );
 });
 
-describe('asking the class', () => {
+describe('sending commands to the class', () => {
   const asked = seatedView('ROOM22', { discussion: studentDiscussion(QUESTION) });
 
   /** The student is asked something, and answers; what was sent for it. */
@@ -226,7 +229,7 @@ describe('asking the class', () => {
     return line.take('study').request;
   }
 
-  test('an answer that is lost brings the same id again', async () => {
+  test('a command whose reply was lost is resent with the same id', async () => {
     const done = vi.fn();
     const first = await guess(done);
     line.drop();
@@ -241,7 +244,7 @@ describe('asking the class', () => {
     expect(done).toHaveBeenCalledExactlyOnceWith(null);
   });
 
-  test('a reload sends it once more, under the same id', async () => {
+  test('a pending command is resent with the same id after a reload', async () => {
     const first = await guess();
     await reload();
     await enterClass(asked);
@@ -259,7 +262,7 @@ describe('asking the class', () => {
     expect(model.pendingVote).toBeUndefined();
   });
 
-  test('leaving is meant whatever is asked', async () => {
+  test('a pending “leave” command is resent unchanged, although the question on show has changed', async () => {
     await enterClass(asked);
     await enterRoom('ROOM22');
     void model.study({ type: 'leave' });
@@ -271,7 +274,7 @@ describe('asking the class', () => {
     expect(line.take('study').request).toEqual(first);
   });
 
-  test('what the instructor wants waits as long as the server asks, and goes again', async () => {
+  test('a rate-limited instructor’s command is resent after the delay that the server gives', async () => {
     await enterClass(deskView([]));
     const done = vi.fn();
     void model.teach({ type: 'seat', all: false }).then(done);
@@ -290,13 +293,13 @@ describe('asking the class', () => {
   test.each([
     [{ type: 'go', from: 0, to: 1 }, { tracksRules: true }],
     [{ type: 'assign', lesson: 'first-battle', own: false, title: null, until: null }, {}],
-  ])('%j asks for today’s marking scheme', async (command, more) => {
+  ])('the command %j is sent with the current marking scheme, 2', async (command, more) => {
     await enterClass(deskView([]));
     void model.teach(command);
     expect(line.take('teach').request.command).toEqual({ ...command, ...more, scheme: 2 });
   });
 
-  test('a refusal is told, and shown until the next thing is asked', async () => {
+  test('a refusal is returned to the caller, and shown until the next command', async () => {
     await enterClass(deskView([]));
     const done = vi.fn();
     void model.teach({ type: 'seat', all: false }).then(done);
@@ -331,11 +334,14 @@ describe('an instructor’s late presses', () => {
     ['starts a meeting before any step', null, { section: null }, true],
     ['starts a meeting during another', 5000, { section: null }, undefined],
     ['ends a sitting', null, { recess: true }, undefined],
-  ])('a press that %s is marked as unbegun only if it must end nothing', async (_, elapsed, fields, unbegun) => {
-    await enterClass(desk(elapsed));
-    void model.teach({ type: 'hold-meeting', from: 1, meeting: 1, ...fields });
-    expect(line.take('teach').request.command.unbegun).toBe(unbegun);
-  });
+  ])(
+    'a command that %s carries `unbegun` only if it starts a meeting while none is running',
+    async (_, elapsed, fields, unbegun) => {
+      await enterClass(desk(elapsed));
+      void model.teach({ type: 'hold-meeting', from: 1, meeting: 1, ...fields });
+      expect(line.take('teach').request.command.unbegun).toBe(unbegun);
+    },
+  );
 
   test('a refusal is withdrawn once a view shows the result, and a later refusal stays', async () => {
     await enterClass(desk(null));

@@ -22,7 +22,7 @@ describe.each(
     { width, height, what: 'some long ones', sixty: sixtyOf([...NAMES, LONG]), readable: READABLE * 0.75 },
   ]),
 )('at $width × $height, $what', ({ width, height, sixty, readable }) => {
-  test('as those who have come', () => {
+  test('sixty names in the list of arrivals are all large enough to read', () => {
     const area = { width: width * 0.53, height: height * 0.82 };
     const cell = cellsFor(sixty, area.width, area.height);
     const least = Math.min(
@@ -32,7 +32,7 @@ describe.each(
   });
 });
 
-test('a long name stands the larger the higher its cell is', () => {
+test('a long name gets a larger font in a taller cell', () => {
   const sizes = [30, 60, 120].map((height) => nameSize('Maria del Carmen de la Fuente Ortega', 180, height, 60));
   expect(sizes).toEqual(sizes.toSorted((a, b) => a - b));
   expect(Math.min(...sizes.map((size, i) => size / (sizes[i - 1] ?? 1)))).toBeGreaterThan(1.1);

@@ -28,12 +28,12 @@ function shown(last, { phase = 'over', session = 'now', result = {} } = {}) {
   });
 }
 
-test('a running battle stays in the fog', () => {
+test('the projector shows no result for a battle that is still running', () => {
   expect(shown('07:00', { phase: 'playing' })).toMatchObject({ title: 'The echo', dawn: null });
   expect(shown('07:00', { session: 'before' }).dawn).toBeNull();
 });
 
-test('at dawn, it shows the charge without saying who erred', () => {
+test('at dawn, the projector shows the result without saying who erred', () => {
   expect(shown('06:00').dawn).toMatchObject({ words: 'Victory at 06:00', battle: { won: true } });
   expect(shown('07:00').dawn).toMatchObject({ words: 'The armies split', battle: { won: false } });
 });
@@ -65,7 +65,7 @@ test('the class’s score stands above the rooms, and a pause is shown', async (
   expect(screen.getByRole('status').textContent).toBe('Paused');
 });
 
-test('67 rooms have only their wins and losses', async () => {
+test('with 67 rooms, the projector shows only each room’s wins and losses', async () => {
   expect(await wall(67)).not.toMatch(/NP1|slow road/);
   expect(screen.getAllByRole('listitem').at(-1).textContent).toMatch(/^Room 67.*3–1$/s);
 });

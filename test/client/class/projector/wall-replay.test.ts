@@ -13,7 +13,7 @@ fakeJudge('at once');
 
 afterEach(cleanup);
 
-test('the wall tells what a player did only when it has happened', async () => {
+test('the projector doesn’t reveal a player’s move before the replay reaches it', async () => {
   const session = exampleSession('break-o3');
   const debrief = new DebriefFollow(() => new Promise(() => undefined));
   const stand = async (seq: number) => {
@@ -36,7 +36,7 @@ test('the wall tells what a player did only when it has happened', async () => {
   expect(document.body.textContent).not.toMatch(/\b[PA]\d\b/);
 });
 
-test('a clicker goes through the debrief on the wall, and only then on in the plan', async () => {
+test('a clicker steps through the debrief on the projector, and leaves it only at the game’s end', async () => {
   const session = exampleSession('break-o3');
   const sent: unknown[] = [];
   const debrief = new DebriefFollow((_name, request) => new Promise(() => sent.push(request)));
@@ -53,7 +53,7 @@ test('a clicker goes through the debrief on the wall, and only then on in the pl
   expect(debrief.goesOn).toBe(false);
 });
 
-test('the desk goes along with the clicker, and takes over by a press', async () => {
+test('the dashboard follows the clicker through a debrief, and takes the lead when a button is pressed', async () => {
   const { record, text } = exampleSession('break-o3');
   const session = record.header.id;
   const debrief = new DebriefFollow((_name, _request, take) => {
@@ -71,7 +71,7 @@ test('the desk goes along with the clicker, and takes over by a press', async ()
   expect(debrief.leading).toBe(true);
 });
 
-test('only the last picture says that it is the last', async () => {
+test('only the debrief’s last position shows “End of the game”', async () => {
   const session = exampleSession('story-sequential');
   const debrief = new DebriefFollow(() => new Promise(() => undefined));
   const stand = async (place?: DebriefPlace) => {

@@ -77,7 +77,7 @@ test.each([
   await waitFor(() => expect(container.textContent).toMatch(words));
 });
 
-test('a move that an earlier release stored is not said to have been stopped', () => {
+test('a move that an earlier release stored as stopped is described as “objected to”', () => {
   render(EvidenceList, { evidence: [item('choosing', { ...PROPOSAL, stopped: true, held: undefined })] });
   expect(screen.getByText(/The referee objected to this move/)).toBeTruthy();
 });

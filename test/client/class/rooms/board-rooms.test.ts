@@ -80,7 +80,7 @@ const student = (rest: Partial<StudentOfClass> = {}): StudentOfClass => ({
 });
 
 describe('the cards', () => {
-  test('say what became of each room, and follow its log within a second', async () => {
+  test('show each room’s status, and update within a second of a new event', async () => {
     const [one, two] = [await deskRoom('ROOM01', { people: { P1: {} } }), await deskRoom('ROOM02', { phase: 'lobby' })];
     await board([one, two]);
     expect(within(card(1)).getByText('Nothing chosen')).toBeTruthy();
@@ -92,7 +92,7 @@ describe('the cards', () => {
     expect(within(card(1)).getByText(SLIPPED)).toBeTruthy();
   });
 
-  test('a time that is chosen is heard as well', async () => {
+  test('announce a chosen time, and show each general’s notebook', async () => {
     const one = await deskRoom('ROOM01', { events: [accept] });
     await board([one]);
     const vote = (seq: number, by: 'A1' | 'A2', re: string): GameEvent => ({
@@ -140,7 +140,7 @@ describe('the cards', () => {
     expect(card(2).textContent).not.toMatch(/no promise|help/);
   });
 
-  test('flag a room whose student has been away for 15 seconds, as long as the class has missed them', async () => {
+  test('flag a room once a student has been offline for 15 seconds by the class’s count', async () => {
     const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
     await board([one, await deskRoom('ROOM02')], { students: [student({ is: 'away', awayFor: 13 })] });
     expect(within(card(1)).getByText('general 2: NA2, away')).toBeTruthy();
@@ -174,7 +174,7 @@ describe('the cards', () => {
 });
 
 describe('running rooms', () => {
-  test('an action is done in all rooms where it can be', async () => {
+  test('“Pause all” is sent only to rooms with a running game', async () => {
     const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { phase: 'lobby' })];
     await board([one, two]);
     await fireEvent.click(button('Pause all'));
@@ -213,7 +213,7 @@ describe('running rooms', () => {
     expect(screen.queryByRole('button', { name: /End now|Last orders/ })).toBeNull();
   });
 
-  test('games end only when it is said twice', async () => {
+  test('“End now” ends the games only after a confirmation', async () => {
     const one = await deskRoom('ROOM01');
     await board([one]);
     await openMenu();
@@ -223,7 +223,7 @@ describe('running rooms', () => {
     expect(await done(one, 'act')).toEqual({ type: 'end' });
   });
 
-  test('last orders are called for as long as each room allows, and only once', async () => {
+  test('“Last orders” uses each room’s own time limit, and skips rooms where they were already called', async () => {
     const [quick, slow] = [
       await deskRoom('ROOM01', { rest: { settings: { ...ROOM_DEFAULTS, dawn: 30_000 } } }),
       await deskRoom('ROOM02', { events: [{ seq: 1, at: 0, type: 'dawn', ends: 60_000 }] }),
@@ -236,7 +236,7 @@ describe('running rooms', () => {
   });
 });
 
-describe('one room in full', () => {
+describe('a room’s detail view', () => {
   test('leads to the next room, and after Escape its card has the focus', async () => {
     const all = [await deskRoom('ROOM01', { events: [accept] }), await deskRoom('ROOM02')];
     await inFull(all, 'ROOM02');
@@ -304,7 +304,7 @@ describe('a room whose game is over', () => {
   };
   const over = { phase: 'over', running: false, events: [accept, walking, { seq: 3, at: 9, type: 'ended' }] } as const;
 
-  test('in full: nobody lays hands on its messengers or its clock, and the way back into it is there', async () => {
+  test('its detail view has no controls for messengers or the clock, and offers the debrief', async () => {
     const one = await deskRoom('ROOM01', {
       ...over,
       rest: { record: true, you: { ...hostedRoom('ROOM01', {}).you, host: true } },
@@ -325,14 +325,14 @@ describe('a room whose game is over', () => {
     expect(onlead).toHaveBeenCalledExactlyOnceWith('g-ROOM01');
   });
 
-  test('on its card: says so, and marks who made a mistake', async () => {
+  test('its card shows “Finished”, and marks who made a mistake', async () => {
     await board([await deskRoom('ROOM01', { ...over, people: { P1: {} } })]);
     expect(within(card(1)).getByText('Finished')).toBeTruthy();
     expect(within(card(1)).getByText(SLIPPED)).toBeTruthy();
   });
 });
 
-test('a room in which two times are chosen names the fort, and opens at it', async () => {
+test('on the march, a room’s card names the fort where agreement broke, and its detail view opens there', async () => {
   const night = playedNight('road', { forgetful: true });
   const events = night.lines.slice(1, -1).map((line) => JSON.parse(line));
   const game = { ...hostedRoom('ROOM01', {}).game, header: night.views.P1.header };

@@ -22,7 +22,7 @@ describe('missionAdvice', () => {
     [[5, 4], null, { kind: 'may' }],
     [[6, 5], 1000, { kind: 'done' }],
     [[1], 0, { kind: 'time' }],
-  ])('with %j missions finished and %j ms left is %j', (counts, left, advice) => {
+  ])('with %j missions finished and %j ms left, the advice is %j', (counts, left, advice) => {
     const progress = counts.map((finished, i) => ({ room: i + 1, mission: finished + 1, finished }));
     expect(missionAdvice(outline, progress, left)).toEqual(advice);
   });

@@ -65,7 +65,7 @@ async function board(all: readonly DeskRoom[], students: readonly StudentOfClass
   return one;
 }
 
-test('while everybody has something to do, or waits as they should, nobody is hurried', async () => {
+test('the help list is empty while no student is overdue', async () => {
   await board(
     [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
     // Cy waits for a seat, and so needs something.
@@ -113,7 +113,7 @@ test('an entry opens on its student’s own seat, and a hint sends only the word
   expect(listedNames()).toEqual([]);
 });
 
-test('a general whose letter is held isn’t stuck, and a press on the card shows that they haven’t seen it', async () => {
+test('a general whose letter is held isn’t listed as stuck, and their seat shows that it hasn’t arrived', async () => {
   const held = { seq: 2, at: 0, type: 'departed', letter: 'L1', copy: 1, due: null, fate: 'arrive', until: null };
   await board(
     [await deskRoom('ROOM01', { events: [LETTER[0], held], people: { A2: {} }, rest: BATTLE })],
@@ -126,7 +126,7 @@ test('a general whose letter is held isn’t stuck, and a press on the card show
   expect(screen.getByRole('dialog').textContent).toContain('Waiting for a letter');
 });
 
-test('an officer’s seat offers their own time, which only the record has', async () => {
+test('the instructor’s view of an officer’s seat offers that officer’s own time to propose', async () => {
   const reply = { id: 'L2', from: 'A2', to: 'P1', kind: 'promise', n: 1, accepted: null, re: 'L1' };
   const events = [
     ...LETTER,
@@ -188,27 +188,30 @@ test.each([
   ['during a night', {}, 'Is offline, so a bot has taken over.'],
   ['in a pause', { running: false }, 'Is offline, so a bot has taken over.'],
   ['between nights', { phase: 'over' }, 'Is offline.'],
-])('%s, covered players are listed as offline or idle, and partners only as offline', async (_, shape, offline) => {
-  const people = { P1: { bot: true, here: false }, A2: { bot: true } };
-  const rest = { mission: { number: 2, finished: false, nextIn: null } };
-  const place = { room: 'ROOM01', seat: 'A2', role: 'partner' } as const;
-  await board(
-    [await deskRoom('ROOM01', { ...shape, people, rest })],
-    [
-      student('Ada', 'ROOM01', 'P1', { is: 'away', awayFor: 6 }),
-      student('Bo', 'ROOM01', 'A2'),
-      student('Cy', 'ROOM01', 'A2', { place }),
-      student('Di', 'ROOM01', 'A2', { place, is: 'away', awayFor: 20 }),
-    ],
-  );
-  const rowOf = (name: string) => entry(name).textContent;
-  expect(rowOf('Ada')).toContain(offline);
-  expect(rowOf('Bo')).toContain('Is idle, so a bot has taken over.');
-  expect(rowOf('Di')).toContain('Is offline.');
-  expect(list().queryByRole('button', { name: /^Add a bot/ })).toBeNull();
-});
+])(
+  '%s, players replaced by bots are listed as offline or idle, and partners only as offline',
+  async (_, shape, offline) => {
+    const people = { P1: { bot: true, here: false }, A2: { bot: true } };
+    const rest = { mission: { number: 2, finished: false, nextIn: null } };
+    const place = { room: 'ROOM01', seat: 'A2', role: 'partner' } as const;
+    await board(
+      [await deskRoom('ROOM01', { ...shape, people, rest })],
+      [
+        student('Ada', 'ROOM01', 'P1', { is: 'away', awayFor: 6 }),
+        student('Bo', 'ROOM01', 'A2'),
+        student('Cy', 'ROOM01', 'A2', { place }),
+        student('Di', 'ROOM01', 'A2', { place, is: 'away', awayFor: 20 }),
+      ],
+    );
+    const rowOf = (name: string) => entry(name).textContent;
+    expect(rowOf('Ada')).toContain(offline);
+    expect(rowOf('Bo')).toContain('Is idle, so a bot has taken over.');
+    expect(rowOf('Di')).toContain('Is offline.');
+    expect(list().queryByRole('button', { name: /^Add a bot/ })).toBeNull();
+  },
+);
 
-test('eight are named, and the rest on request', async () => {
+test('the help list shows eight students, and the rest on request', async () => {
   const all: DeskRoom[] = [];
   for (let i = 1; i <= 5; i += 1) all.push(await deskRoom(`ROOM0${i}`, { people: { P1: {}, P2: {} } }));
   await board(
@@ -232,7 +235,7 @@ const weak = (weakness: number) => ({
   },
 });
 
-test('whoever holds up a room comes first, and then the weakest who are here, with their reasons', async () => {
+test('the help list puts students who hold up a room first, then the weakest present, with reasons', async () => {
   await board(
     [await deskRoom('ROOM01', { events: LETTER, people: { A2: {} } })],
     [
@@ -263,7 +266,7 @@ test('a failed ticket comes before any other weakness', async () => {
   expect(screen.getByRole('dialog').textContent).toContain('Exit ticket: 1 of 9 right, 2 unanswered');
 });
 
-test('a mistake is told once, as what the student did', async () => {
+test('a mistake is described once, by what the student did and not by the rule', async () => {
   const events = [{ ...LETTER[0], letter: { id: 'L1', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' } }];
   const struggle = { ...weak(50).struggle, rule: 'O1' };
   await board(
@@ -274,7 +277,7 @@ test('a mistake is told once, as what the student did', async () => {
   expect(document.body.textContent).not.toMatch(/O1|Get promises from/);
 });
 
-test('a lesson that lets an officer rest asks nothing of it', async () => {
+test('an officer whom the lesson lets rest is not listed as needing help', async () => {
   const stage = { ...{}, P2: { then: 'rest' }, P3: { then: 'rest' } } as const;
   const settings = { ...ROOM_DEFAULTS, stage };
   await board(

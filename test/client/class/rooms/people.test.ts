@@ -77,13 +77,13 @@ const PROMISED = [
 const RESTING: Stage = { P2: { then: 'rest' }, P3: { then: 'rest' } };
 
 describe('a student needs help', () => {
-  test('with a letter that is not answered', () => {
+  test('when a letter has waited too long for their answer', () => {
     const all = people([sent(0, 'a', 'P1', 'A1', 1), arrives(3000, 'a')], { stage: RESTING });
     expect(troubles(all)).toEqual([['A1', 'letter', LATE - 3000]]);
     expect(at('A1', all)?.doing).toBe('reads');
   });
 
-  test('who is an officer and has not written anything, while letters of another are on their way', () => {
+  test('as an officer who has sent nothing, even while another officer’s letters are under way', () => {
     const all = people([sent(0, 'a', 'P1', 'A1', 1), walks('a')], { now: 4 * STILL_MS });
     expect(troubles(all)).toEqual([
       ['P2', 'first', 4 * STILL_MS],
@@ -92,7 +92,7 @@ describe('a student needs help', () => {
     expect(at('P2', all)?.doing).toBe('writes');
   });
 
-  test('with answers from a majority and no time written, since the last one that it took', () => {
+  test('as an officer with a majority of promises and no proposal, timed from the last promise', () => {
     expect(troubles(people(PROMISED, { stage: RESTING }))).toEqual([['P1', 'accept', LATE - 4000]]);
     expect(troubles(people(PROMISED, { stage: RESTING, now: 4000 + OVERDUE_MS - 1 }))).toEqual([]);
   });
@@ -106,7 +106,7 @@ describe('a student needs help', () => {
     ]);
   });
 
-  test('who is an idle officer, although the general has given the order', () => {
+  test('as an idle officer, even if their general has given the order', () => {
     const ordered = (by: Seat): GameEvent => ({ ...numbered(5000), type: 'ordered', army: 1, by, value: '06:00' });
     const idle = (events: readonly GameEvent[]) => troubles(people(events, { stage: RESTING })).map(([, todo]) => todo);
     expect(idle([ordered('A1')])).toEqual(['first']);
@@ -114,14 +114,14 @@ describe('a student needs help', () => {
     expect(idle([ordered('P1')])).toEqual([]);
   });
 
-  test('who has taken over from a bot, only 40 seconds after that', () => {
+  test('no sooner than 40 seconds after taking over from a bot', () => {
     const seated: GameEvent = { ...numbered(LATE), type: 'seated', seat: 'A1', player: 'm9', bot: false };
     const events = [sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a'), seated];
     const after = (ms: number) => troubles(people(events, { stage: RESTING, now: LATE + ms }));
     expect([after(OVERDUE_MS - 1), after(OVERDUE_MS)]).toEqual([[], [['A1', 'letter', OVERDUE_MS]]]);
   });
 
-  test('and no bot, who is away and asks to come back', () => {
+  test('but not while they are offline and have asked to rejoin', () => {
     const [game, events] = [{ stage: RESTING, away: 60, seats: { P1: { here: false } } }, PROMISED];
     const room = roomWith(events, game);
     const [student] = STUDENTS;
@@ -129,7 +129,7 @@ describe('a student needs help', () => {
     expect(peopleOf({ students: STUDENTS, claims }, [room])[0]?.trouble).toBeNull();
   });
 
-  test('whom a rule stops again and again, in this game', () => {
+  test('when the same rule keeps stopping their moves, but only in the current game', () => {
     const on = (session: string) => ({ session, rule: 'O4', since: 5000 }) as const;
     const room = roomWith(PROMISED, { stage: RESTING, now: 20_000 });
     const trouble = (session: string) =>
@@ -146,7 +146,7 @@ describe('a student needs help', () => {
     ]);
   });
 
-  test('and keeps the place in the list, though clocks differ by a moment', () => {
+  test('and keeps their place in the list despite small differences in timing', () => {
     const stuck = (student: string, ms: number) => {
       const [one] = people([]);
       if (one === undefined) throw new Error('nobody');
@@ -160,14 +160,14 @@ describe('a student needs help', () => {
     );
   });
 
-  test('longest first', () => {
+  test('and is listed before those who have been stuck for less time', () => {
     const events = [sent(0, 'a', 'P1', 'A2', 1), arrives(1000, 'a'), sent(0, 'b', 'P1', 'A1', 1), arrives(3000, 'b')];
     expect(needingHelp(people(events, { stage: RESTING })).map((one) => one.seat)).toEqual(['A2', 'A1']);
   });
 });
 
-describe('nobody hurries a student', () => {
-  test('whose letters are on their way, or lie before somebody else', () => {
+describe('a student doesn’t need help', () => {
+  test('while their letters are under way, or wait for somebody else’s answer', () => {
     const after = (now: number) =>
       at('P1', people([sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a')], { stage: RESTING, now }));
     expect(after(50_000)).toMatchObject({ doing: 'waits', trouble: null });
@@ -175,7 +175,7 @@ describe('nobody hurries a student', () => {
     expect(after(5 * STILL_MS)).toMatchObject({ doing: 'waits', trouble: null });
   });
 
-  test('whose part in the lesson has not come yet, or is over', () => {
+  test('before their part in the lesson begins, or after it ends', () => {
     const when = { type: 'delivered', letter: { from: 'P1', to: 'A1' } } as const;
     const stage: Stage = { ...RESTING, P2: { cues: [{ when, do: { type: 'prepare', to: ['A1'], n: 2 } }] } };
     const asked = [sent(0, 'a', 'P1', 'A1', 1)];
@@ -195,7 +195,7 @@ describe('nobody hurries a student', () => {
   });
 });
 
-test('a student without a seat waits for one, and a bot may play for another', () => {
+test('a student without a seat has no room or activity, and one replaced by a bot is shown as “bot”', () => {
   const [first, second] = STUDENTS;
   if (!first || !second) throw new Error('nobody');
   const gone = { ...first, place: null, is: 'gone' } as const;
@@ -208,7 +208,7 @@ test('a student without a seat waits for one, and a bot may play for another', (
   ]);
 });
 
-test('rules count for the seat that broke them', () => {
+test('a broken rule is attributed to the seat that broke it', () => {
   const accept: GameEvent = {
     ...{ ...numbered(0), type: 'sent' },
     letter: { id: 'x', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' },

@@ -64,8 +64,8 @@ const silent = (at: number, n: number): GameEvent => ({
   ...{ notebook: { promised: 0, accepted: null }, reply: null },
 });
 
-describe('what becomes of a game', () => {
-  test('bots that play to the end choose one time, and their knowing shows', () => {
+describe('a game’s outcome', () => {
+  test('a game that bots finish shows one chosen time, no mistakes, and who knows the time', () => {
     const play = playWithBots(newPlay(headerFor('board')));
     const told = summary(play.events, play.state.at, { phase: 'over' });
     expect(told.outcome).toEqual({ kind: 'chosen', value: [...play.state.referee.chosenValues][0] });
@@ -90,7 +90,7 @@ describe('what becomes of a game', () => {
     ]);
   });
 
-  test('what was taken in once is not counted again', () => {
+  test('following the log again doesn’t count earlier events twice', () => {
     const { witnessed, trace } = watched([prepare(0, 1)]);
     follow(paxos.dashboard.rooms, trace, witnessed);
     watchEvent(witnessed, prepare(0, 2));
@@ -98,7 +98,7 @@ describe('what becomes of a game', () => {
     expect([trace.read, summaryOf(hostedRoom('ROOM01', {}), witnessed, trace, 0).numbers]).toEqual([2, 2]);
   });
 
-  test('a room that plays without a game to be seen yet has no outcome', () => {
+  test('a playing room has no outcome until its game has loaded', () => {
     expect(summaryOf(hostedRoom('ROOM01', {}), null, newTrace(), 0)).toMatchObject({ phase: 'playing', outcome: null });
   });
 });
@@ -118,7 +118,7 @@ describe('a room is stuck', () => {
     expect([held.outcome?.kind, held.held]).toEqual(['stuck', 1]);
   });
 
-  test('when more numbers were tried since the last vote than each officer needs once', () => {
+  test('when more ballot numbers were tried since the last vote than there are officers', () => {
     const tried = [1, 2, 4, 5].map((n) => prepare(0, n));
     expect(summary(tried.slice(0, 3), 0).outcome).toEqual({ kind: 'undecided' });
     expect(summary(tried, 0).outcome).toEqual({ kind: 'stuck', since: 0, numbers: 4 });
@@ -135,18 +135,18 @@ describe('a room is stuck', () => {
     expect([voted.outcome, voted.votes]).toEqual([{ kind: 'undecided' }, { value: '06:00', count: 1 }]);
   });
 
-  test('no more once the game is over', () => {
+  test('but not once the game is over', () => {
     expect(summary([prepare(0, 1)], 10 * STILL_MS, { phase: 'over' }).outcome).toEqual({ kind: 'undecided' });
   });
 
-  test('the duel of the examples is one', () => {
+  test('in the example game “duel”', () => {
     const duel = example('duel').filter(({ type }) => type !== 'ended');
     expect(summary(duel, duel.at(-1)?.at ?? 0).outcome).toMatchObject({ kind: 'stuck' });
   });
 });
 
 describe('players', () => {
-  test('with a letter before them for 40 seconds are idle, however much else they do', () => {
+  test('who leave a letter unanswered for 40 seconds are idle, until they deal with it', () => {
     const events = [prepare(0, 1), arrives(0, 1)];
     const idle = (now: number, more: readonly GameEvent[] = []) =>
       summary([...events, ...more], now).idle.filter(({ seat }) => seat === 'A2');
@@ -169,7 +169,7 @@ describe('players', () => {
     expect(officers([order]).map(([seat]) => seat)).toEqual(['P2', 'P3']);
   });
 
-  test('an officer who never wrote is idle, whatever the others do; one who is to try again may wait for a letter under way', () => {
+  test('an officer who never wrote is idle, and one due to retry isn’t while their letter is under way', () => {
     const idle = (events: readonly GameEvent[], now = STILL_MS + 5000) =>
       summary(events, now).idle.map(({ seat, todo }) => [seat, todo]);
     const others = [
@@ -191,7 +191,7 @@ describe('players', () => {
     expect(summary([], STILL_MS, { ...shape, running: false }).idle).toMatchObject([{ seat: 'P3' }]);
   });
 
-  test('are away when a member has the room not open and no bot plays', () => {
+  test('are away when they are offline and no bot has taken their seat', () => {
     const told = summaryOf(
       hostedRoom('ROOM01', {
         phase: 'lobby',

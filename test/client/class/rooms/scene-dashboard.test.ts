@@ -51,7 +51,7 @@ function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
 }
 
 describe.each(['all-at-once', 'saboteur', 'vanished', 'lost-notebook'])('a full room that plays %s', (id) => {
-  test('is held up by exactly the students whose tables ask for a move', () => {
+  test('lists as idle exactly the students whose screens ask for a move', () => {
     const moments = [...dawdling(id)];
     expect(moments.length).toBeGreaterThan(8);
     for (const { asked, summary } of moments) {
@@ -63,13 +63,13 @@ describe.each(['all-at-once', 'saboteur', 'vanished', 'lost-notebook'])('a full 
   });
 });
 
-test('a raided officer and an officer without a turn rest, and the prologue’s time counts against nobody', () => {
+test('a raided officer and one without a turn aren’t idle, and the prologue doesn’t count as idle time', () => {
   const [first] = dawdling('vanished');
   expect(first?.summary).toMatchObject({ tasks: [{ seat: 'P2' }], idle: [{ seat: 'P2', todo: 'first' }] });
   expect(first?.sooner).toMatchObject({ idle: [], outcome: { kind: 'undecided' } });
 });
 
-test('ballot numbers that the scene asks for are no duel', () => {
+test('ballot numbers that the scene prescribes aren’t flagged as outbidding', () => {
   const moments = [...dawdling('duel')];
   expect(moments.at(-1)?.summary.numbers).toBeGreaterThanOrEqual(4);
   expect(moments.filter(({ summary }) => summary.outbidding !== null)).toEqual([]);

@@ -172,14 +172,14 @@ test('the total’s heading puts the fewest answers first, and the most mistakes
   expect(order()).toEqual(['Ada', 'Di', 'Bo', 'Cy', 'Ed']);
 });
 
-test('hidden names leave the grid', async () => {
+test('“Hide names” replaces the names in the grid with numbered students', async () => {
   await showTicket();
   await press('Hide names');
   expect(screen.getByRole('grid').outerHTML).not.toMatch(/\b(Ada|Bo|Cy|Di|Ed)\b/);
   expect(screen.getAllByRole('rowheader', { name: /^Student \d/ })).toHaveLength(5);
 });
 
-test('without names, a student may be in any row, whatever their name and time of arrival', () => {
+test('with names hidden, rows are shuffled regardless of name and order of arrival', () => {
   const order = (shuffle: string, all = students) =>
     rowsOf(all, () => [], { showsAnswers: true, shuffle }).map(({ student }) => student);
   const places = Array.from({ length: 40 }, (_, i) => order(`seed ${i}`).indexOf('s1'));

@@ -21,7 +21,7 @@ test.each([
   ],
   ['the move', { stage: 'revealed', film: film(0, AFTER) }, shot(null), shot(1)],
   ['the charge', { stage: 'revealed', film: film(1, AFTER) }, shot(0), shot(null)],
-])('Back and Next lead to the neighbours of %s', (_name, discussion, back, next) => {
+])('Back and Next go to the discussion’s stages before and after %s', (_name, discussion, back, next) => {
   const at = { view: { discussion: { number: 1, ...discussion } } } as never;
   expect([discuss.back?.(at)?.command, discuss.next?.(at)?.command]).toEqual([back, next]);
 });

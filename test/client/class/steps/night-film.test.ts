@@ -23,41 +23,44 @@ const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
   ),
 );
 
-test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', async (name) => {
-  const opened = await openSession(OFFERED, { kind: 'record', text: readFileSync(`examples/${name}`, 'utf8') });
-  if (!opened.ok || opened.session.kind !== 'record') throw new Error(`${name} is no record`);
-  const { record, index } = opened.session;
-  const header = { ...headerFor('seed'), ...record.header };
-  const protocol = protocolIn(CLASS_PROTOCOLS, header);
-  const verdict = protocolIn(PROTOCOLS, header).judge(record);
-  const cast = namedCast(protocol.cast);
-  const story = protocol.replay.story(protocol.replay.account(verdict, index), { cast });
-  const points = protocolIn(PROTOCOLS, header).teaching.discussing.pointsIn(record, verdict);
-  expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
+test.each(EXAMPLES)(
+  'the film of %s doesn’t give away the move under discussion before the answer is shown',
+  async (name) => {
+    const opened = await openSession(OFFERED, { kind: 'record', text: readFileSync(`examples/${name}`, 'utf8') });
+    if (!opened.ok || opened.session.kind !== 'record') throw new Error(`${name} is no record`);
+    const { record, index } = opened.session;
+    const header = { ...headerFor('seed'), ...record.header };
+    const protocol = protocolIn(CLASS_PROTOCOLS, header);
+    const verdict = protocolIn(PROTOCOLS, header).judge(record);
+    const cast = namedCast(protocol.cast);
+    const story = protocol.replay.story(protocol.replay.account(verdict, index), { cast });
+    const points = protocolIn(PROTOCOLS, header).teaching.discussing.pointsIn(record, verdict);
+    expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
 
-  const game = { session: name, room: name, header, events: index.events, verdict, students: new Map(), stopped: [] };
-  const origins = mostInstructive(
-    protocol,
-    [...questionsOn(protocol, candidatesIn(protocol, game), [], String)],
-    [],
-    String,
-  ).flatMap(({ origin }) => origin ?? []);
-  for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
-    const { before, after } = filmAround(origin, points);
-    const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words);
-    const later = trailsOf(index).flatMap(({ sent, letter }) => (sent > origin.seq ? letter.id : []));
-    expect(lead).toMatchObject({ charge: null, beats: { length: before.length - 1 } });
-    expect(lead.beats.flatMap(({ letters }) => letters).filter(({ id }) => later.includes(id))).toEqual([]);
-    expect(lead.beats.map(({ words, tone }) => `${words} ${tone}`).join()).not.toMatch(
-      /rule|chosen|know|proof|wait|warning/,
-    );
+    const game = { session: name, room: name, header, events: index.events, verdict, students: new Map(), stopped: [] };
+    const origins = mostInstructive(
+      protocol,
+      [...questionsOn(protocol, candidatesIn(protocol, game), [], String)],
+      [],
+      String,
+    ).flatMap(({ origin }) => origin ?? []);
+    for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
+      const { before, after } = filmAround(origin, points);
+      const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words);
+      const later = trailsOf(index).flatMap(({ sent, letter }) => (sent > origin.seq ? letter.id : []));
+      expect(lead).toMatchObject({ charge: null, beats: { length: before.length - 1 } });
+      expect(lead.beats.flatMap(({ letters }) => letters).filter(({ id }) => later.includes(id))).toEqual([]);
+      expect(lead.beats.map(({ words, tone }) => `${words} ${tone}`).join()).not.toMatch(
+        /rule|chosen|know|proof|wait|warning/,
+      );
 
-    const fogged = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words, true);
-    const shown = fogged.beats.flatMap(({ letters }) => letters);
-    expect(shown.filter(({ from, to }) => from !== origin.seat && to !== origin.seat)).toEqual([]);
+      const fogged = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words, true);
+      const shown = fogged.beats.flatMap(({ letters }) => letters);
+      expect(shown.filter(({ from, to }) => from !== origin.seat && to !== origin.seat)).toEqual([]);
 
-    const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, protocol.words);
-    expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
-    expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));
-  }
-});
+      const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, protocol.words);
+      expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
+      expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));
+    }
+  },
+);

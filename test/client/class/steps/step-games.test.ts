@@ -42,7 +42,7 @@ describe('the dashboard', () => {
     expect(teach).toHaveBeenCalledExactlyOnceWith(AGAIN);
   });
 
-  test('says that a finished step is idle, and plays on', async () => {
+  test('says that a step is finished, and offers “Play on”', async () => {
     const { at, teach, onroom } = await classWith('none', 'over');
     render(Missions, { ...at, step: MISSIONS, onroom });
     expect(screen.getByText(/This step is finished/)).toBeTruthy();

@@ -34,7 +34,7 @@ const cells = (csv: string) =>
   Papa.parse<Record<string, string>>(csv.replace(/^\uFEFF/, ''), { header: true, skipEmptyLines: true }).data;
 
 describe('attempts as CSV', () => {
-  test('a row says who, which attempt, when, what was reached, missed, broken and answered', () => {
+  test('a row has the student, attempt, times, goals reached and missed, rules broken and answers', () => {
     expect(cells(attemptsCsv(ASSIGNMENT, [attempt('p1', 1, RESULT, 'Li, "Ann"')], true))).toEqual([
       {
         ...{ assignment: '2', title: `'@Week "3", part 1`, lesson: 'one-officer', person: 'p1', name: 'Li, "Ann"' },
@@ -48,7 +48,7 @@ describe('attempts as CSV', () => {
     ]);
   });
 
-  test('one that was abandoned is listed as unfinished, and says nothing else of what came of it', () => {
+  test('an abandoned attempt is listed as unfinished, with its results left blank', () => {
     const [row] = cells(attemptsCsv(ASSIGNMENT, [attempt('p1', 1, null)], true));
     expect(row).toMatchObject({
       state: 'unfinished',
@@ -94,7 +94,7 @@ describe('the best attempt', () => {
     expect(best(null)).toEqual([]);
   });
 
-  test('pseudonyms of one record share one, under the record’s name and identifiers', () => {
+  test('is shared by all pseudonyms of one student record, which are exported under the record’s name and ID', () => {
     const ann = { record: 'r1', name: 'Ann Lee', id: '0012', email: null, username: null };
     const students = new Map(['p1', 'p3'].map((who) => [who, ann]));
     const all = [attempt('p1', 1, RESULT, 'Annie'), attempt('p2', 1, RESULT, 'Bo'), attempt('p3', 1, RESULT, '0012')];
@@ -105,7 +105,7 @@ describe('the best attempt', () => {
     ]);
   });
 
-  test('each person has their own', () => {
+  test('is chosen separately for each person', () => {
     const all = [attempt('p1', 1, RESULT), attempt('p2', 1, RESULT), attempt('p1', 2, null)];
     expect([...bestAttempts(all)]).toEqual([all[0], all[1]]);
   });

@@ -34,7 +34,7 @@ async function attended() {
   return request.attended;
 }
 
-test('opening the class attends it, and entering again names only that meeting, for an hour', async () => {
+test('opening the class records attendance, and a reconnect claims only that meeting, for up to an hour', async () => {
   load('navigate');
   expect(await attended()).toBeUndefined();
   model.again();
@@ -48,7 +48,7 @@ test.each([
   ['in a background tab', 'navigate', true],
   ['with a restored session', 'back_forward', false],
   ['after its tab was discarded', 'reload', false],
-])('a page that loads %s attends nothing until the student asks', async (_, type, hidden) => {
+])('a page that loads %s records no attendance until the student asks', async (_, type, hidden) => {
   load(type, hidden);
   expect(await attended()).toBe(0);
   model.attend();

@@ -74,7 +74,7 @@ async function enterAsAnn(): Promise<void> {
 test.each([
   [true, /This class is locked/],
   [false, /Your instructor will give you a seat/],
-])('it says whether the class is locked: %s', async (locked, words) => {
+])('the join page says whether the class is locked: %s', async (locked, words) => {
   await look(locked);
   expect(screen.getByText(words)).toBeTruthy();
 });
@@ -83,7 +83,7 @@ test.each([
   ['class-locked', /This class is locked/],
   ['class-full', /This class is full/],
   ['not-on-roster', /That name isn’t on/],
-] as const)('%s is said at the field of the name', async (code, words) => {
+] as const)('the refusal %s is shown at the name field, which gets the focus', async (code, words) => {
   await look(false);
   await enterAsAnn();
   line().open();
@@ -95,7 +95,7 @@ test.each([
   expect(document.activeElement).toBe(field);
 });
 
-test('a name that is taken is no error: it may be their own', async () => {
+test('a taken name shows a note about rejoining, and not an error', async () => {
   await look(false);
   await enterAsAnn();
   line().open();
@@ -107,7 +107,7 @@ test('a name that is taken is no error: it may be their own', async () => {
   expect(screen.getByLabelText('Your name').getAttribute('aria-invalid')).toBe('false');
 });
 
-test('where many come at once it says so calmly, and lets one in by itself, with the name as it was typed', async () => {
+test('when many join at once, the page shows a waiting notice and retries with the typed name', async () => {
   const entered = vi.fn();
   render(EnterByCode, { code: CODE, of: 'class', onentered: entered });
   line().open();
@@ -148,7 +148,7 @@ async function claim(again: boolean) {
   return taken;
 }
 
-test('whoever has lost their place asks for it with one press, and comes in by itself once the instructor agrees', async () => {
+test('a student asks to rejoin with one press, and enters automatically once the instructor agrees', async () => {
   const entered = vi.fn();
   await look(true, entered);
   await enterAsAnn();
@@ -178,7 +178,7 @@ test('whoever has lost their place asks for it with one press, and comes in by i
   expect(classCredentials.recall(CODE)?.token).toBe(first.request.token);
 });
 
-test('whoever is turned down is told so kindly, and asks anew with another secret', async () => {
+test('a declined student is told to talk to the instructor, and a new request uses a new token', async () => {
   await look(false);
   await enterAsAnn();
   line().open();
@@ -218,7 +218,7 @@ test.each([
   expect(screen.queryAllByText(/no longer active/)).toHaveLength(1 - times);
 });
 
-test('the code of a room that is no class goes on to the room', async () => {
+test('a room’s code entered as a class code redirects to the room', async () => {
   render(EnterByCode, { code: CODE, of: 'class', onentered: () => undefined });
   line().open();
   await settled();

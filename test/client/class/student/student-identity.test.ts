@@ -62,7 +62,7 @@ function open(fragment = ''): void {
   render(AssignmentPage);
 }
 
-test('a link leaves the address bar, and replaces the last student with their attempts', async () => {
+test('a personal link is removed from the address bar, and signing in clears the previous student’s data', async () => {
   keepPersonalLink({ code, token: ANN });
   rememberPlace({ code: 'ROOM22', token: ANN });
   rememberAttempt(code, 1, 'ROOM22');
@@ -88,7 +88,7 @@ test('a link leaves the address bar, and replaces the last student with their at
 test.each([
   [true, 'assignment'],
   [false, 'press'],
-])('on a device that has the link, with the student signed in: %s, the next thing is the %s', async (isIn) => {
+])('a stored link, with the student signed in: %s, leads straight to the %s', async (isIn) => {
   keepPersonalLink({ code, token: BO });
   open(`#${BO}`);
   await answer('signIn', { ...PREVIEW, in: isIn });
@@ -96,7 +96,7 @@ test.each([
   if (isIn) expect(await showCard()).toMatchObject({ as: BO });
 });
 
-test('a link that waits for its press survives a reload, and is gone once it is declined', async () => {
+test('an unconfirmed personal link survives a reload, and is forgotten once it is declined', async () => {
   open(`#${BO}`);
   cleanup();
   dispatchEvent(new Event('pagehide'));
@@ -130,7 +130,7 @@ test('a damaged or replaced link is explained, and leaves the browser as it was'
   expect(classCredentials.recall(code)?.token).toBe(ANN);
 });
 
-test('homework begins as the browser’s student, and asks somebody else for a name', async () => {
+test('homework opens as the student whom the browser remembers, and “Not you?” asks for a name', async () => {
   classCredentials.remember({ code, token: ANN });
   open();
   await showCard({ name: 'Ann' });
@@ -162,7 +162,7 @@ test.each([
   expect(document.body.textContent).not.toMatch(/finish/);
 });
 
-test('homework leads to a meeting that begins while it is open, until that is over', async () => {
+test('the homework page links to a meeting that starts while it is open, until the meeting ends', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const link = () => screen.queryByRole('link', { name: 'Join the meeting' });
   open();
@@ -176,7 +176,7 @@ test('homework leads to a meeting that begins while it is open, until that is ov
   expect(link()).toBeNull();
 });
 
-test('the page says who is asking whenever it checks for a meeting', async () => {
+test('the page sends the student’s token whenever it checks for a meeting', async () => {
   open(`#${BO}`);
   await answer('signIn', PREVIEW);
   await press('Sign in as Bo Lee');
@@ -220,7 +220,7 @@ describe('open questions', () => {
   test.each([
     ['a', 1],
     ['b', 0],
-  ])('say so if the stored answer %s came from another device', async (stored, notices) => {
+  ])('show a notice only if the stored answer %s came from another device', async (stored, notices) => {
     await pickTwo();
     await answer('worksheet', sheetWith(stored));
     expect(screen.queryAllByText(/already answered on another device/)).toHaveLength(notices);

@@ -69,7 +69,7 @@ const LIED = `${CHOSEN}P2 prepare 2 -> A1 A2
   A2 A3 accept
 `;
 
-describe('a game that stops at the proof', () => {
+describe('a game that ends once the chosen time is proven', () => {
   test.each([
     ['story-sequential', '06:00'],
     ['story-crossing', '07:00'],
@@ -82,14 +82,14 @@ describe('a game that stops at the proof', () => {
     expect(tell(example(name))).toMatchObject({ won: true, battle: null, stars: { agreed: false, clean: true } });
   });
 
-  test('is still the red army’s night in a campaign', () => {
+  test('still counts as a win for the red army in a campaign', () => {
     const story = tell(scene(PROVED, { header: { campaign: { catches: 3 } } }));
     expect([story.headline, asRed(story).headline.won]).toEqual([{ ...REACHED, tone: 'flawed' }, true]);
   });
 });
 
-describe('a break with several liars', () => {
-  test('names them all, excuses nobody, and shows the last lie', () => {
+describe('agreement broken by several false reports', () => {
+  test('names every liar, excuses nobody, and includes the last lie in the turning points', () => {
     const { cause, misses, points } = tell(scene(LIED));
     expect(cause).toEqual([
       'Al had accepted a time, but reported “nothing”.',
@@ -134,8 +134,8 @@ describe('a victory’s first sentence', () => {
   });
 });
 
-describe('the cause', () => {
-  test('of a break is the fatal slip, and not the harmless one before it', () => {
+describe('the explanation of the result', () => {
+  test('of a broken agreement blames the fatal mistake, and not the harmless one before it', () => {
     const { headline, cause, points, misses, credits } = tell(
       scene(`${CARELESS(CHOSEN)}
         P2 prepare 2 -> A2 A3
@@ -173,7 +173,7 @@ describe('the cause', () => {
     ['break-o1', 'Without that proposal, agreement would have held.'],
     ['break-o3', 'Had Pia proposed 06:00, as the rules required, agreement would have held.'],
     ['two-to-blame', 'Preventing that would have taken 2 corrections.'],
-  ])('of %s is told as what would have saved it, and the slip is on the board', (name, words) => {
+  ])('of %s says what would have prevented it, and the board shows the mistake', (name, words) => {
     const { cause, beats } = tell(example(name));
     expect(cause.at(-1)).toBe(words);
     expect(beats.filter(({ type }) => type === 'mistake')).not.toEqual([]);
@@ -240,13 +240,13 @@ describe('the cause', () => {
     expect(cause).toContain(words);
   });
 
-  test('keeps a guess apart from a proof, and both from never having heard', () => {
+  test('distinguishes armies that guessed from those that had proof or never heard the time', () => {
     const { misses, stars } = tell(example('battle-luck'));
     expect(stars).toEqual({ agreed: true, together: false, clean: false });
     expect(misses.together).toBe('Army 3 (Cy) attacked on a guess. Army 2 (Bo and Pia) never heard the time.');
   });
 
-  test('is not a victory if the armies only guessed alike', () => {
+  test('doesn’t call it a victory if the armies only guessed the same time', () => {
     const { headline, cause } = tell(scene('A1 orders attack 06:00\nA2 orders attack 06:00'));
     expect(headline).toEqual({ words: 'No consensus: no time was chosen', won: false, tone: 'mistaken' });
     expect(cause[0]).toBe('armies 1 and 2 attacked at 06:00 on a guess.');
@@ -300,7 +300,7 @@ describe('credits', () => {
     expect(Object.keys(tell(scene(WON), { seat: 'P1' }).credits)).toEqual(['P1', 'A1', 'A2']);
   });
 
-  test('go to the report that carried a time, and to the officer who gave up their own', () => {
+  test('go to the general who reported a time, and to the officer who gave up their own for it', () => {
     const record = scene(
       `${PROMISED}P1 accept 1 06:00 -> A2
       deliver accept 1
@@ -327,7 +327,7 @@ describe('credits', () => {
 });
 
 describe('the red army', () => {
-  test('wins if the armies don’t, and reads what its catches did', () => {
+  test('wins if the armies don’t, and is told which letters it captured', () => {
     const game = new AnyGame(headerOf('paxos', 'red'));
     expect(game.act({ type: 'prepare', n: 1, to: ['A1', 'A2'] }, player('P1'))).toBeNull();
     for (const { letter, copy } of game.state.messengers.values()) game.act({ type: 'capture', letter, copy }, RED);
@@ -345,14 +345,14 @@ describe('the red army', () => {
     return readRecord(BUILT_IN, [header, ...marked].map((line) => `${JSON.stringify(line)}\n`).join('')).record;
   }
 
-  test.each(['Rex', null])('under a commander (%s) gets no credit for the valley’s losses', (red) => {
+  test.each(['Rex', null])('under a commander (%s) gets no credit for letters that were lost by chance', (red) => {
     const story = tell(night('P1 prepare 1 -> A1 A2\ncapture prepare 1', false), { red });
     expect(story.cause).toEqual(['“prepare #1” went astray on its way from Ann to Al.']);
     expect(story.points).toContain('A letter from Ann to Al went astray.');
     expect(asRed(story).headline).toEqual({ words: 'You win: they fell short', won: true });
   });
 
-  test('is beaten by name, and its catch is a turning point', () => {
+  test('is named in the armies’ victory, and its capture is a turning point', () => {
     const moves = `P1 prepare 1 -> A3\ncapture prepare 1\n${WON}A3 orders attack 06:00`;
     const { cause, points } = tell(night(moves, true), { red: 'Rex' });
     expect(cause[0]).toBe('Every army attacked at 06:00, though Rex captured a letter.');
@@ -362,11 +362,11 @@ describe('the red army', () => {
   test.each([
     [['a', 'b', 'c'], 'You captured 3 letters: a, b and c.'],
     [['a', 'b', 'c', 'd'], 'You captured 4 letters, including a, b and c.'],
-  ])('says “including” only if it leaves a catch out: %j', (catches, words) => {
+  ])('is told “including” only if the list leaves a capture out: %j', (catches, words) => {
     expect(asRed({ ...tell(scene(WON)), catches }).cause[1]).toBe(words);
   });
 
-  test('never reads its defeat as a victory', () => {
+  test('is never shown a victory when it has lost', () => {
     expect(asRed(tell(scene(WON))).headline).toEqual({ words: 'You couldn’t stop them', won: false });
   });
 });
@@ -416,10 +416,10 @@ describe('two-phase commit', () => {
   });
 });
 
-describe('chosen, known and attacked', () => {
+describe('the chosen time, who knew it, and who attacked', () => {
   const story = () => tell(scene(CHOSEN + ATTACK('07:00')));
 
-  test('stay apart when the armies guess another time than the chosen one', () => {
+  test('are reported separately when the armies guess a time other than the chosen one', () => {
     const { headline, cause, facts, stars } = story();
     expect(headline).toEqual({ words: 'The wrong time: 06:00 was chosen, not 07:00', won: false, tone: 'mistaken' });
     expect(cause.at(-1)).toBe('armies 1, 2 and 3 attacked at 07:00 on a guess.');
@@ -431,13 +431,13 @@ describe('chosen, known and attacked', () => {
     expect(stars.agreed).toBe(false);
   });
 
-  test('an army that attacked alone is part of the cause, and its order stands with the player who gave it', () => {
+  test('an army that attacked alone is named in the cause, and its order is attributed to who gave it', () => {
     const { cause, battle } = tell(scene(`${PROMISED}A2 orders attack 06:00`));
     expect(cause[0]).toBe('army 2 attacked alone at 06:00, and was lost.');
     expect(battle.orders[1]).toMatchObject({ by: 'A2', fate: 'repelled' });
   });
 
-  test('and no letter is credited for a defeat', () => {
+  test('nobody gets credit in a defeat', () => {
     expect(story().credits).toEqual({});
     expect(tell(scene(PROVED, AT_DAWN)).credits).toEqual({});
   });
@@ -494,7 +494,7 @@ describe('the turning points', () => {
   });
 });
 
-describe('a move belongs to the player who made it', () => {
+describe('credit after a seat changes hands', () => {
   /** Bo promises, and then `next` takes the seat and accepts. */
   function handedOver(next) {
     const { header, events } = scene(WON);
@@ -508,7 +508,7 @@ describe('a move belongs to the player who made it', () => {
   const creditsOf = ({ credited }) =>
     credited.filter(({ seat }) => seat === 'A2').map(({ who, isOwn, words }) => [who, isOwn, words]);
 
-  test('so a bot that covered gets its own credit', () => {
+  test('a bot that covered for a player is credited with its own moves', () => {
     const story = tell(handedOver({ player: 'bo', bot: true }), { seat: 'A2' });
     expect(creditsOf(story)).toEqual([
       ['Bo', true, 'gave a promise that counted'],
@@ -517,7 +517,7 @@ describe('a move belongs to the player who made it', () => {
     expect(story.points).toContain('Al and general 2 (bot) accepted #1 06:00, so it was chosen.');
   });
 
-  test('and so does a person who left the seat to another', () => {
+  test('a player who left the seat keeps the credit for their earlier moves', () => {
     const people = new Map([['bo', 'Bea']]);
     expect(creditsOf(tell(handedOver({ player: 'later', bot: false }), { seat: 'A2', people }))).toEqual([
       ['Bo', true, 'joined the deciding majority'],

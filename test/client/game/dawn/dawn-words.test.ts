@@ -93,12 +93,12 @@ describe('a battle that is won', () => {
     ['Al reported 06:00, so Pia adopted it.', BEGUN + round('P2', 2, ALL) + proposal('P2', 2, '06:00', 'A1 A2')],
     ['#1 06:00 never got a majority, which left #2 free to choose 07:00.', BEGUN + OVERTAKING],
     ['A majority accepted 06:00 under one number, so no other time can be chosen.', ONE_ROUND],
-  ])('can rest on “%s”', (rest, moves) => {
+  ])('can have the summary “%s”', (rest, moves) => {
     const [, officer, time] = [...moves.matchAll(/(P\d) accept \d (\S+)/g)].at(-1);
     expect(tell(scene(moves + obeyed(officer, time, ALL)), null).rest).toBe(rest);
   });
 
-  test('prefers the rule on which the player slipped, and then one that they haven’t been shown', () => {
+  test('highlights a rule that the player has broken, or else one that they haven’t been shown', () => {
     const kindOf = (seat, experience) => tell(CROSSED, seat, experience).part.move.kind;
     expect([[], ['refused'], ['refused', 'reported']].map((shown) => kindOf('A2', { shown }))).toEqual([
       'refused',
@@ -109,7 +109,7 @@ describe('a battle that is won', () => {
     expect(tell(CROSSED, 'A2', { slips: ['G3'] }).rest).toMatch(/^You kept your promise and refused #1/);
   });
 
-  test('counts a warning about older promises as a slip in waiting', () => {
+  test('highlights waiting for promises after a warning about using older ones (O2)', () => {
     const hurried = `${round('P1', 1, 'A2')}P1 prepare 4 -> A1 A2\ndeliver prepare 4\nA1 A2 promise
       deliver A1 promise 4\nA3 orders hold\nA3 orders hold\nA3 orders hold\ndeliver A2 promise 4\n`;
     const record = scene(hurried + proposal('P1', 4, '06:00', 'A1 A2') + obeyed('P1', '06:00', ALL));
@@ -123,7 +123,7 @@ describe('a battle that is won', () => {
       'P2',
       'You gave up 07:00 for the reported 06:00. Giving way is how the team wins.',
     ],
-  ])('rests on the player’s own move after their first battle (%#)', (record, seat, rest) => {
+  ])('is summed up by the player’s own move after their first battle (%#)', (record, seat, rest) => {
     expect(tell(record, seat, { shown: ['refused'] }).rest).toBe(rest);
   });
 
@@ -135,7 +135,7 @@ describe('a battle that is won', () => {
     expect(beats[0]).toBe('General 2 (bot) and Cy accepted #2 07:00, so it was chosen.');
   });
 
-  test('by luck tells the mistake, and what it could have cost', () => {
+  test('by luck describes the mistake, and what it could have cost', () => {
     const early = 'P1 claims 1 06:00\nP1 announce 06:00 -> P3\n';
     const record = scene(BEGUN + early + proposal('P1', 1, '06:00', 'A2') + obeyed('P1', '06:00', ALL));
     expect(tell(record, 'P1')).toMatchObject({
@@ -173,7 +173,7 @@ describe('a battle that goes wrong', () => {
     ]);
   });
 
-  test('by several mistakes tells each, and rests on the reader’s own', () => {
+  test('by several mistakes lists each, and is summed up by the reader’s own', () => {
     const hid = (general) => `${general} answers P2 prepare 2 with [2 | 1 06:00] promise nothing\n`;
     const lies = round('P2', 2, 'A1 A2').replace('A1 A2 promise\n', hid('A1') + hid('A2'));
     const { beats, rest } = tell(scene(ONE_ROUND + lies + proposal('P2', 2, '07:00', 'A2 A3')), 'A2');
@@ -192,7 +192,7 @@ describe('a battle that goes wrong', () => {
     expect(told.beats.at(-1)).toBe('Officer 3 told army 1 to attack at 06:00. Pia told army 3 to attack at 07:00.');
   });
 
-  test('by one hasty tap tells one mistake, and corrects its order too', () => {
+  test('by one hasty tap counts it as one mistake, and the what-if corrects its attack order too', () => {
     const tap = 'P1 claims 1 06:00\nP1 announce 06:00 -> A3\nP1 orders attack 06:00\n';
     const { beats, whatIf, table } = tell(scene(BEGUN + tap + OVERTAKING + obeyed('P2', '07:00', 'A2 A3')), 'P1');
     expect(beats.filter((beat) => beat.startsWith('You'))).toEqual(['You called 06:00 chosen, but it never was.']);
@@ -224,7 +224,7 @@ describe('a battle that goes wrong', () => {
     expect(rest).toBe('No time was chosen.');
   });
 
-  test('by rain blames nobody', () => {
+  test('by rain erasing a notebook blames nobody', () => {
     const { header, events } = example('lost-notebook');
     const rained = {
       header,
@@ -255,7 +255,7 @@ describe('a battle that goes wrong', () => {
   });
 });
 
-test('any battle has one story, rests on at most 32 words, and reads correctly with “you” in it', () => {
+test('any battle has a consistent result, a summary of at most 32 words, and correct grammar with “you”', () => {
   let addressed = 0;
   for (const record of [...wildGames(), CROSSED]) {
     const { id, armies } = record.header;
@@ -310,7 +310,7 @@ describe('the crossing scene', () => {
     );
   });
 
-  test('is told as it goes, from each seat’s own letters', () => {
+  test('is narrated during play from each seat’s own letters', () => {
     const cast = namedCast(castOf(CROSSING.header));
     function linesOf(seat, story, cue = null) {
       const { header, events } = perspectiveOf(judged(CROSSING).game.index, seat);

@@ -93,7 +93,7 @@ describe.each([
     ).toBeGreaterThan(20);
   });
 
-  test('end alike at dawn, for the red army, in the verdict, in each player’s own, on the dashboard and in the replay', async () => {
+  test('show the same result at dawn, to the red army, in both verdicts, on the dashboard and in the replay', async () => {
     const [dawn, sheet, own] = [GameEnding, VerdictPanel, OwnVerdict].map((one) => surface(one, protocol));
     // Rendering is slow, so only the long run shows every game. Other runs show a share of each kind.
     const kindOf = ({ verdict }) => `${verdict.outcome} ${verdict.quadrant}`;
@@ -228,66 +228,71 @@ describe.each([
 describe.each([false, true])('random nights of the march, with slips: %s', (slips) => {
   const [replay, single] = [replayOf(march), replayOf(paxos)];
 
-  test.each(seedsFrom(1, 120))('seed %i: every page tells the judge’s score, and the gap’s own story', async (seed) => {
-    const { record } = readRecord([march], randomNight(seed, slips).text);
-    const [verdict, index, cast] = [march.judge(record), replay.index(record), namedCast(castOf(record.header))];
-    const { taken, forts } = verdict;
-    const name = ({ seq, rule }) => `${seq} ${rule}`;
-    const wrong = verdict.violations.filter(({ severity }) => /unsafe|belief/.test(severity));
-    const dawn = surface(march.road.Ending, march);
-    const account = replay.account(verdict, index);
-    const gap = march.instances(record)[taken];
+  test.each(seedsFrom(1, 120))(
+    'seed %i: every page shows the judge’s score, and explains the first fort that wasn’t taken',
+    async (seed) => {
+      const { record } = readRecord([march], randomNight(seed, slips).text);
+      const [verdict, index, cast] = [march.judge(record), replay.index(record), namedCast(castOf(record.header))];
+      const { taken, forts } = verdict;
+      const name = ({ seq, rule }) => `${seq} ${rule}`;
+      const wrong = verdict.violations.filter(({ severity }) => /unsafe|belief/.test(severity));
+      const dawn = surface(march.road.Ending, march);
+      const account = replay.account(verdict, index);
+      const gap = march.instances(record)[taken];
 
-    for (const given of [index, null]) {
-      const told = replay.account(verdict, given);
-      const story = replay.story(told, { cast });
-      expect(
-        told.mistakes
-          .flatMap((one) => [one, ...one.sequels])
-          .map(name)
-          .sort(),
-      ).toEqual(wrong.map(name).sort());
-      const page = await dawn({ story });
-      const own = gap && single.story(single.account(paxos.judge(gap), given && single.index(gap)), { cast });
-      const blamed = own?.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
-      const cause = own?.upset === 'broken' ? blamed.slice(0, 2) : own && [`${own.headline.words}.`, ...own.cause];
-      for (const textContent of [
-        page.textContent,
-        [story.headline.words, ...story.cause.map(cast.sentence)].join(' '),
-      ]) {
-        expect(textContent).toContain(`${taken} of ${forts.length} forts`);
-        expect(textContent).toContain(own ? cause.map(cast.sentence).join(' ') : 'Nothing could stop');
-        expect(textContent.includes('fell for nothing')).toBe(
-          forts.slice(taken).some(({ status }) => status === 'taken'),
+      for (const given of [index, null]) {
+        const told = replay.account(verdict, given);
+        const story = replay.story(told, { cast });
+        expect(
+          told.mistakes
+            .flatMap((one) => [one, ...one.sequels])
+            .map(name)
+            .sort(),
+        ).toEqual(wrong.map(name).sort());
+        const page = await dawn({ story });
+        const own = gap && single.story(single.account(paxos.judge(gap), given && single.index(gap)), { cast });
+        const blamed = own?.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
+        const cause = own?.upset === 'broken' ? blamed.slice(0, 2) : own && [`${own.headline.words}.`, ...own.cause];
+        for (const textContent of [
+          page.textContent,
+          [story.headline.words, ...story.cause.map(cast.sentence)].join(' '),
+        ]) {
+          expect(textContent).toContain(`${taken} of ${forts.length} forts`);
+          expect(textContent).toContain(own ? cause.map(cast.sentence).join(' ') : 'Nothing could stop');
+          expect(textContent.includes('fell for nothing')).toBe(
+            forts.slice(taken).some(({ status }) => status === 'taken'),
+          );
+        }
+        const stars = [...page.querySelector('ul').children];
+        expect(stars.map((star) => star.querySelector('.earned') !== null)).toEqual(
+          Object.values(march.stars(verdict)),
+        );
+        // A missed star gives only its reason, which needn't be a mistake.
+        expect(countIn(stars[2].textContent) || 0).toBe(account.mistakes.length);
+        expect(countMistakes(story.charges)).toBe(account.mistakes.length);
+        expect(page.textContent.includes('The turncoat wins')).toBe(
+          verdict.turncoat !== null &&
+            taken < verdict.goals[1] &&
+            !(verdict.edition && verdict.accusation?.seat === verdict.turncoat.seat),
         );
       }
-      const stars = [...page.querySelector('ul').children];
-      expect(stars.map((star) => star.querySelector('.earned') !== null)).toEqual(Object.values(march.stars(verdict)));
-      // A missed star gives only its reason, which needn't be a mistake.
-      expect(countIn(stars[2].textContent) || 0).toBe(account.mistakes.length);
-      expect(countMistakes(story.charges)).toBe(account.mistakes.length);
-      expect(page.textContent.includes('The turncoat wins')).toBe(
-        verdict.turncoat !== null &&
-          taken < verdict.goals[1] &&
-          !(verdict.edition && verdict.accusation?.seat === verdict.turncoat.seat),
-      );
-    }
 
-    const seated = record.events.find(({ type }) => type === 'seated').seq;
-    for (const { seat, seq } of account.deeds) {
-      const event = record.events[seq - 1];
-      expect([event.by ?? event.seat ?? event.letter.from, seq >= seated, event.standing]).toEqual([
-        seat,
-        true,
-        undefined,
-      ]);
-    }
-    const conquests = account.deeds.flatMap(({ type, fort, seat }) => (type === 'took' ? [[fort, seat]] : []));
-    const takers = forts.flatMap(({ status, order }, i) => (status === 'taken' ? [[i + 1, order.by]] : []));
-    // The first edition's armies also obey an order without proof, which earns no credit.
-    expect(takers).toEqual(verdict.edition || !slips ? conquests : expect.arrayContaining(conquests));
-    for (const { by: seat } of account.mistakes.slice(-1)) {
-      expect(replay.story(account, { cast, seat }).charges.find(({ kind }) => kind === 'mistake').isOwn).toBe(true);
-    }
-  });
+      const seated = record.events.find(({ type }) => type === 'seated').seq;
+      for (const { seat, seq } of account.deeds) {
+        const event = record.events[seq - 1];
+        expect([event.by ?? event.seat ?? event.letter.from, seq >= seated, event.standing]).toEqual([
+          seat,
+          true,
+          undefined,
+        ]);
+      }
+      const conquests = account.deeds.flatMap(({ type, fort, seat }) => (type === 'took' ? [[fort, seat]] : []));
+      const takers = forts.flatMap(({ status, order }, i) => (status === 'taken' ? [[i + 1, order.by]] : []));
+      // The first edition's armies also obey an order without proof, which earns no credit.
+      expect(takers).toEqual(verdict.edition || !slips ? conquests : expect.arrayContaining(conquests));
+      for (const { by: seat } of account.mistakes.slice(-1)) {
+        expect(replay.story(account, { cast, seat }).charges.find(({ kind }) => kind === 'mistake').isOwn).toBe(true);
+      }
+    },
+  );
 });

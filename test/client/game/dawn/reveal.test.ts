@@ -47,26 +47,29 @@ test.each([
   expect([battle.won, battle.orders.map(({ fate }) => fate)]).toEqual([won, fates]);
 });
 
-test.each(['captures', 'random'])('dawn tells each move of a friend who plays “%s”, and who won', async (tactic) => {
-  const command = (event, friend) => commander.see(event, friend);
-  const table = await BattleTable.open({
-    seed: 'told',
-    seats: ['P1', 'A2'],
-    slowness: 2,
-    settings: { versus: true },
-    command,
-  });
-  const commander = new Commander(tactic, 3, table.world);
-  const record = await table.playVersus();
-  const { account, dawn, story, telling } = revealed(record);
-  const moves = record.events.filter(({ byRed }) => byRed).length;
-  const told = beatsOf(dawn, telling).filter(({ words }) => words.startsWith('Rosa '));
-  expect([moves > 2, told.length, account.isStopped]).toEqual([true, moves, false]);
-  expect(dawn.table.some(({ blow, cells }) => blow ?? cells.some((cell) => cell.blow))).toBe(true);
-  expect(restingWords(dawn, { mistake: null, move: null }, story, telling)).toMatch(
-    /^Rosa .*couldn’t (stop|split) you/,
-  );
-  const { winner } = table.room.state.versus;
-  expect(story.headline.words).toMatch(winner === 'red' ? /^Out of time: Rosa held out/ : /^Consensus reached/);
-  expect(winner).toBe(tactic === 'captures' ? 'red' : 'blue');
-});
+test.each(['captures', 'random'])(
+  'dawn narrates each move of a friend who commands the red army with “%s”, and says who won',
+  async (tactic) => {
+    const command = (event, friend) => commander.see(event, friend);
+    const table = await BattleTable.open({
+      seed: 'told',
+      seats: ['P1', 'A2'],
+      slowness: 2,
+      settings: { versus: true },
+      command,
+    });
+    const commander = new Commander(tactic, 3, table.world);
+    const record = await table.playVersus();
+    const { account, dawn, story, telling } = revealed(record);
+    const moves = record.events.filter(({ byRed }) => byRed).length;
+    const told = beatsOf(dawn, telling).filter(({ words }) => words.startsWith('Rosa '));
+    expect([moves > 2, told.length, account.isStopped]).toEqual([true, moves, false]);
+    expect(dawn.table.some(({ blow, cells }) => blow ?? cells.some((cell) => cell.blow))).toBe(true);
+    expect(restingWords(dawn, { mistake: null, move: null }, story, telling)).toMatch(
+      /^Rosa .*couldn’t (stop|split) you/,
+    );
+    const { winner } = table.room.state.versus;
+    expect(story.headline.words).toMatch(winner === 'red' ? /^Out of time: Rosa held out/ : /^Consensus reached/);
+    expect(winner).toBe(tactic === 'captures' ? 'red' : 'blue');
+  },
+);

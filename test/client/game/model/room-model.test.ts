@@ -64,7 +64,7 @@ afterEach(() => {
 });
 
 describe('entering', () => {
-  test('the room is entered from nothing, and the log is folded', async () => {
+  test('the first entry asks for the whole log, and applies its events', async () => {
     expect(await enter(roomView(), log(0, prepare(1)))).toEqual({ session: null, have: 0 });
     expect(model.play?.seat).toBe('P1');
     expect(prepared()).toEqual([1]);
@@ -73,7 +73,7 @@ describe('entering', () => {
     expect(prepared()).toEqual([1, 2]);
   });
 
-  test('whoever comes back asks for what follows the last event held, and folds nothing twice', async () => {
+  test('a reconnect asks only for the events after the last one held, and applies none twice', async () => {
     await enter(roomView(), log(0, prepare(1), prepare(2)));
     line.drop();
     expect(model.status.state).toBe('offline');
@@ -84,14 +84,14 @@ describe('entering', () => {
     expect(model.play?.view.count).toBe(3);
   });
 
-  test('a frame that overlaps what is held adds only what is new', async () => {
+  test('a log frame that overlaps the events held adds only the new ones', async () => {
     await enter(roomView(), log(0, prepare(1), prepare(2)));
     line.send('log', log(1, prepare(2), prepare(3)));
     await line.flush();
     expect(model.play?.view.count).toBe(3);
   });
 
-  test('a gap enters again with what is held', async () => {
+  test('a gap in the log makes the model enter again and ask for the missing events', async () => {
     await enter(roomView(), log(0, prepare(1)));
     line.send('log', log(3, prepare(4)));
     await line.flush();
@@ -100,7 +100,7 @@ describe('entering', () => {
     expect(prepared()).toEqual([1, 2, 3, 4]);
   });
 
-  test('another seat starts a fold of its own, from nothing', async () => {
+  test('changing seats discards the log, and fetches it again from the start', async () => {
     await enter(roomView(), log(0, prepare(1)));
     line.send('room', roomView({ seat: 'P2' }));
     await line.flush();
@@ -109,7 +109,7 @@ describe('entering', () => {
     expect(prepared()).toEqual([]);
   });
 
-  test('a place that changed while away does not continue the log of the old one', async () => {
+  test('a seat change while offline discards the old seat’s log', async () => {
     await enter(roomView(), log(0, prepare(1)));
     line.drop();
     line.open();
@@ -122,7 +122,7 @@ describe('entering', () => {
     expect(prepared()).toEqual([8, 9]);
   });
 
-  test('the next game starts from nothing', async () => {
+  test('the next game starts with an empty log', async () => {
     await enter(roomView(), log(0, prepare(1), { at: 9, type: 'ended' }));
     line.send('room', roomView({ session: 'g2' }));
     await line.flush();
@@ -141,7 +141,7 @@ describe('entering', () => {
     expect([model.play?.seat, model.view?.you.seat]).toEqual(['P1', 'A2']);
   });
 
-  test('a token that opens nothing ends in trouble, and nothing is tried again', async () => {
+  test('an invalid token puts the model in the error state “bad-token”, without retries', async () => {
     line.take('enter').answer(refused('bad-token'));
     await line.flush();
     expect(model.trouble).toMatchObject({ code: 'bad-token' });
@@ -149,14 +149,14 @@ describe('entering', () => {
     expect(line.asked).toEqual([]);
   });
 
-  test('a page that is left asks for nothing more', async () => {
+  test('closing the model disconnects, and leaves no timers', async () => {
     model.close();
     await settled();
     expect(vi.getTimerCount()).toBe(0);
     expect(line.connected).toBe(false);
   });
 
-  test('while the store is down, entering is tried again after the pause that it asks for', async () => {
+  test('while the server’s storage is down, entering is retried after the delay that it gives', async () => {
     line.take('enter').answer(refused('store-down', { seconds: 3 }));
     await line.flush();
     await vi.advanceTimersByTimeAsync(2999);
@@ -166,7 +166,7 @@ describe('entering', () => {
     expect(model.view?.code).toBe('K7Q4MX');
   });
 
-  test('a host without a seat sees everything: acts, what they broke, and who walks', async () => {
+  test('a host without a seat sees every move, the rules that it broke, and the messengers under way', async () => {
     const host = roomView({ seat: null, role: 'instructor' });
     const letter = { id: 'L1', from: 'P1', to: 'A2', kind: 'accept', n: 1, value: '06:00' } as const;
     const walking = () => [...(model.watch?.game.walkers.values() ?? [])].map((walker) => walker.letter.id);
@@ -188,8 +188,8 @@ describe('entering', () => {
   });
 });
 
-describe('acting', () => {
-  test('an act is done when it is acknowledged, and its log has been taken by then', async () => {
+describe('sending moves', () => {
+  test('a move resolves when it is acknowledged, and its events have been applied by then', async () => {
     await enter();
     let held: readonly number[] = [];
     void model.act(PREPARE).then(() => {
@@ -217,7 +217,7 @@ describe('acting', () => {
     expect(line.asked).toEqual([]);
   });
 
-  test('what is sealed again after a reload, while it still waits, is one act; everyone who asked is told', async () => {
+  test('repeating a pending move after a reload sends it once, and resolves every caller', async () => {
     await enter();
     void model.act(PREPARE);
     line.take('act');
@@ -236,7 +236,7 @@ describe('acting', () => {
     expect(new Set(model.pending.map(({ id }) => id)).size).toBe(3);
   });
 
-  test('an acknowledgement that is lost brings the same id again', async () => {
+  test('a move whose acknowledgement was lost is resent with the same id', async () => {
     await enter();
     const done = vi.fn();
     void model.act(PREPARE).then(done);
@@ -255,7 +255,7 @@ describe('acting', () => {
     expect(prepared()).toEqual([1]);
   });
 
-  test('acts go one at a time, in their order', async () => {
+  test('moves are sent one at a time, in order', async () => {
     await enter();
     void model.act(PREPARE);
     void model.act({ ...PREPARE, n: 2 });
@@ -266,7 +266,7 @@ describe('acting', () => {
     expect(line.take('act').request.command).toMatchObject({ n: 2 });
   });
 
-  test('a refusal is told, and drops the act', async () => {
+  test('a refused move returns the refusal, and is not resent after a reload', async () => {
     await enter();
     const done = vi.fn();
     void model.act(PREPARE).then(done);
@@ -281,7 +281,7 @@ describe('acting', () => {
   test.each([
     ['store-down', {}, 1000],
     ['too-fast', { seconds: 4 }, 4000],
-  ] as const)('after %s the act waits, and goes again', async (code, params, wait) => {
+  ] as const)('after the refusal %s, the move is resent after a delay', async (code, params, wait) => {
     await enter();
     const done = vi.fn();
     void model.act(PREPARE).then(done);
@@ -301,7 +301,7 @@ describe('acting', () => {
   });
 
   test.each(['moved', 'not-entered'] as const)(
-    'after %s the room is entered first, then the act goes again',
+    'after the refusal %s, the model enters the room again and then resends the move',
     async (code) => {
       await enter();
       void model.act(PREPARE);
@@ -314,7 +314,7 @@ describe('acting', () => {
     },
   );
 
-  test('an act that waited through the end of its game still names that game', async () => {
+  test('a move that is still queued when its game ends is sent with that game’s id', async () => {
     await enter();
     void model.act(PREPARE);
     line.drop();
@@ -325,7 +325,7 @@ describe('acting', () => {
     expect(line.take('act').request.seen).toEqual({ session: 'g1', have: 0 });
   });
 
-  test('the same act in the next game is another one', async () => {
+  test('the same move in the next game gets a new id', async () => {
     await enter();
     void model.act(PREPARE);
     line.send('room', roomView({ session: 'g2' }));
@@ -334,7 +334,7 @@ describe('acting', () => {
     expect(new Set(model.pending.map(({ id }) => id)).size).toBe(2);
   });
 
-  test('what is arranged goes the same way', async () => {
+  test('a lobby command is sent, and resolves when it is acknowledged', async () => {
     await enter(roomView({ session: null, phase: 'lobby', seat: null }), null);
     const done = vi.fn();
     void model.arrange({ type: 'sit', seat: 'any' }).then(done);
@@ -347,7 +347,7 @@ describe('acting', () => {
 });
 
 describe('the room', () => {
-  test('whoever is removed is told, and nothing is tried again', async () => {
+  test('a removed player gets the error “removed”, and the model doesn’t retry', async () => {
     await enter();
     line.send('out', 'removed', PLACE.code);
     await line.flush();
@@ -356,7 +356,7 @@ describe('the room', () => {
     expect(line.asked).toEqual([]);
   });
 
-  test('a room that has moved is entered again with what is held', async () => {
+  test('after a “moved” event, the model enters again and asks only for new events', async () => {
     await enter(roomView(), log(0, prepare(1)));
     line.send('out', 'moved', PLACE.code);
     await line.flush();
@@ -379,7 +379,7 @@ describe('the room', () => {
     expect(model.now()).toBe(11_000);
   });
 
-  test('what is said of another room, or of its game, is not taken', async () => {
+  test('updates about another room or its game are ignored', async () => {
     await enter();
     line.send('room', roomView({ session: 'g9', rest: { code: 'OTHER2' } }));
     line.send('log', { session: 'g9', from: 0, events: [prepare(1)] });
@@ -388,7 +388,7 @@ describe('the room', () => {
     expect([model.view?.code, model.trouble, prepared(), line.asked]).toEqual(['K7Q4MX', null, [], []]);
   });
 
-  test('when the last orders are called for, it is known when they close', async () => {
+  test('a call for last orders sets the time at which the game ends', async () => {
     await enter();
     line.send('log', log(0, { at: 1000, type: 'dawn', ends: 61_000 }));
     await line.flush();

@@ -46,7 +46,7 @@ describe('a messenger as the red army sees it', () => {
     expect([state.walkers.size, state.arrived, state.captured]).toEqual([0, 1, 0]);
   });
 
-  test('stands while it is held, and goes on from there', () => {
+  test('stands still while it is held, and continues from there when released', () => {
     const state = after(departed('L1', 'P1', 'A2'), diverted('L1', true, 2000));
     expect(walked(state, 60_000)).toBe(0.25);
     followRedView(state, diverted('L1', false, 60_000));
@@ -54,7 +54,7 @@ describe('a messenger as the red army sees it', () => {
     expect(state.news).toMatchObject({ what: 'goes' });
   });
 
-  test('is only slower where it did not stand', () => {
+  test('is marked as slowed when it is delayed, but not when it is released from a hold', () => {
     const state = after(departed('L1', 'P1', 'A2'), diverted('L1', false, 2000));
     expect(state.news).toMatchObject({ what: 'slowed', walker: { slowed: true, held: false } });
     expect(after(departed('L1', 'P1', 'A2'), diverted('L1', true), diverted('L1', false)).news).toMatchObject({
@@ -62,7 +62,7 @@ describe('a messenger as the red army sees it', () => {
     });
   });
 
-  test('is one of several copies of a letter, each on its own way', () => {
+  test('is tracked separately from other copies of its letter', () => {
     const state = after(departed('L1', 'P1', 'A2'), departed('L1', 'P1', 'A2', 10, 2), gone('captured', 'L1'));
     expect([...state.walkers.values()].map(({ copy }) => copy)).toEqual([2]);
     expect([state.captured, state.arrived]).toEqual([1, 0]);
@@ -70,7 +70,7 @@ describe('a messenger as the red army sees it', () => {
 });
 
 describe('the room of whoever commands the red army', () => {
-  test('its log is folded as such, and another role has another log', async () => {
+  test('the model builds the red army’s view from the log, and refetches the log when the role changes', async () => {
     localStorage.clear();
     const line = new FakeLine();
     const model = new RoomModel(OFFERED, new Connection(line), { code: 'K7Q4MX', token: 't'.repeat(32) });
@@ -95,7 +95,7 @@ describe('the room of whoever commands the red army', () => {
   });
 });
 
-describe('the red table', () => {
+describe('the red army’s screen', () => {
   let red = new RedGame();
   let ordered: unknown[] = [];
 
@@ -179,7 +179,7 @@ describe('the red table', () => {
     ]);
   });
 
-  test('a stamp that comes too late doesn’t fall on another messenger', async () => {
+  test('a command for a messenger that has already arrived isn’t applied to another', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
     await press(way);
@@ -218,7 +218,7 @@ describe('the red table', () => {
     expect(screen.queryByRole('button', { name: 'End now' })).toBeNull();
   });
 
-  test('whoever is held can be let go', async () => {
+  test('a held messenger can be released', async () => {
     await take(departed('L1', 'P1', 'A2'), diverted('L1', true, 2000));
     open();
     await press(way);
@@ -236,7 +236,7 @@ describe('the red table', () => {
     expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 2 }]);
   });
 
-  test('what happens is said, and counted', async () => {
+  test('captures and arrivals are announced and counted', async () => {
     open();
     const said = () => screen.getByRole('status').textContent;
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
@@ -249,7 +249,7 @@ describe('the red table', () => {
     expect(screen.getByText('1 captured, 1 arrived')).toBeTruthy();
   });
 
-  test('the keyboard goes from a messenger to the stamps, on to the next messenger, and at last to the valley', async () => {
+  test('the focus moves from a messenger to the commands, then to the next messenger, then to the valley', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
     await enter(way);
@@ -260,7 +260,7 @@ describe('the red table', () => {
     expect(document.activeElement).toBe(screen.getByRole('region', { name: 'In the valley' }));
   });
 
-  test('whoever holds a messenger by keyboard stays on the stamp that lets it go', async () => {
+  test('after holding a messenger by keyboard, the focus is on “Release”', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'));
     await enter(way);
@@ -269,7 +269,7 @@ describe('the red table', () => {
     expect(document.activeElement).toBe(button('Release'));
   });
 
-  test('who works elsewhere on the page is left there', async () => {
+  test('a messenger’s arrival doesn’t take the focus from elsewhere on the page', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
     await press(way);
@@ -336,7 +336,7 @@ describe('the red table', () => {
       expect(screen.getByText(/No captures left/)).toBeTruthy();
     });
 
-    test('a tap that comes too late is explained at the near edge', async () => {
+    test('a tap that comes too late says that the messenger is no longer on the way', async () => {
       openNight({ code: 'no-messenger', params: {} });
       await take(departed('L1', 'P1', 'A2'));
       await press(way);
@@ -344,7 +344,7 @@ describe('the red table', () => {
     });
   });
 
-  test('all of it is there in Chinese', async () => {
+  test('a messenger can be captured with the page in Chinese', async () => {
     language.choose('zh');
     await take(departed('L1', 'P1', 'A2'));
     open();

@@ -90,16 +90,19 @@ test.each([
   // A room that 0.8.0 stored plays on as it did, until its host asks for a red army.
   ['Four more battles', SET_OVER, EXAM, {}],
   ['Play as the red army', SET_OVER, { ...EXAM, versus: true }, { red: 'Ada' }],
-])('“%s” takes one press (%#)', async (name, shown, settings, how) => {
-  const { model, view, played } = afterBattle('Ada');
-  const room = { ...view, ...shown };
-  render(AfterBattle, { model: { ...model, view: room }, played, view: room });
-  await press(name);
-  expect(model.arrange.mock.calls.flat()).toEqual([
-    { type: 'settle', settings },
-    { type: 'start', ...how, notice: true },
-  ]);
-});
+])(
+  'after a battle, “%s” applies its settings and starts the game in one press (%#)',
+  async (name, shown, settings, how) => {
+    const { model, view, played } = afterBattle('Ada');
+    const room = { ...view, ...shown };
+    render(AfterBattle, { model: { ...model, view: room }, played, view: room });
+    await press(name);
+    expect(model.arrange.mock.calls.flat()).toEqual([
+      { type: 'settle', settings },
+      { type: 'start', ...how, notice: true },
+    ]);
+  },
+);
 
 test('after a game against a friend, a guest reads the room’s score and who is next', () => {
   const { model, view, played } = afterBattle('Cy');
@@ -107,7 +110,7 @@ test('after a game against a friend, a guest reads the room’s score and who is
   expect(document.body.textContent).toMatch(/All games: blue 3, red 2\s+Next: Bo commands the red army/);
 });
 
-test('the settings show no officer’s time while it is dealt, and keep one that the host types', async () => {
+test('an officer’s time is blank in the settings while the game deals it, and a typed one is kept', async () => {
   const draft = { settings: FRIENDS, change: vi.fn() };
   const { rerender } = render(WishFields, { draft });
   const field = screen.getByLabelText('Time wanted by officer 1');
@@ -130,7 +133,7 @@ test('the host can bring the coach back with one press', async () => {
   ]);
 });
 
-test('the host is offered the end after a silence, and again some time after dismissing it', async () => {
+test('the host is offered “End the battle” after a silence, and again some time after dismissing it', async () => {
   const model = { play: { view: { at: 10_000 } }, rule: vi.fn() };
   const { rerender } = render(StallNotice, { model, now: 0 });
   const isOfferedAt = async (now) => {
@@ -145,7 +148,7 @@ test('the host is offered the end after a silence, and again some time after dis
   expect(model.rule).toHaveBeenCalledExactlyOnceWith({ type: 'end' });
 });
 
-test('the host is not offered the end while a letter waits for their answer', async () => {
+test('the host is not offered “End the battle” while a letter waits for their answer', async () => {
   const game = await paxos('A2', { level: 'coached' }).sit();
   render(StallNotice, { model: { play: game.play }, now: 400_000 });
   expect(screen.queryByRole('button', { name: 'End the battle' })).not.toBeNull();
@@ -154,7 +157,7 @@ test('the host is not offered the end while a letter waits for their answer', as
   expect(screen.queryByRole('button', { name: 'End the battle' })).toBeNull();
 });
 
-test('the host is also offered the end of a long duel, in which letters keep arriving', () => {
+test('the host is offered “End the battle” in a long duel, although letters keep arriving', () => {
   render(StallNotice, { model: { play: { view: { at: 399_000 } } }, now: 400_000 });
   expect(screen.queryByRole('button', { name: 'End the battle' })).not.toBeNull();
 });

@@ -50,7 +50,7 @@ test.each([
   ['a first march', { session: 'g5' }, false],
   ['a march that beat the record', { session: 'g5', improved: true }, true],
   ['a march that fell short of it', { session: 'earlier', improved: true }, false],
-])('whether the finale calls %s a new best', (_, best, isNew) => {
+])('the finale shows “New best!” only for a beaten record: %s', (_, best, isNew) => {
   const nights = [{ ...night(5, WON, { Bo: 'A1' }), open: false }];
   afterNight(5, 'Bo', { nights, best: { taken: 30, of: 52, length: 1000, road: null, ...best } });
   expect(screen.queryByText('New best!') !== null).toBe(isNew);
@@ -194,7 +194,7 @@ describe('between the nights of a march', () => {
 });
 
 describe('the finale', () => {
-  test('gives the total, a rank, another go, and honours that need no record if none can be read', async () => {
+  test('shows the total, a rank, “Play again”, and basic honours if no game record can be read', async () => {
     const nights = [WON, WON, LOST, WON, WON].map((stars, i) =>
       night(i + 1, stars, { Ada: 'P1', Bo: 'A1', Cy: 'red' }),
     );
@@ -226,7 +226,7 @@ describe('the finale', () => {
     [11, 15, 'Seasoned campaigners', 12],
     [0, 15, 'Lost in the fog', 5],
     [12, 12, 'Living legends', null],
-  ])('%i of %i stars: %s', (stars, most, title, next) => {
+  ])('%i of %i stars earn the rank %s', (stars, most, title, next) => {
     expect(rankOf(stars, most)).toEqual({ title, next });
   });
 });
@@ -238,7 +238,7 @@ describe('honours', () => {
     honoursOf(...of).map(({ title, reason }) => `${title}: ${reason}`);
   const read = (text: string) => conductIn(OFFERED, { kind: 'record', text });
 
-  test('follow each person from seat to seat, and differ', () => {
+  test('follow each player from seat to seat, and differ between players', () => {
     const nights = [
       night(1, WON, { Ada: 'P1', Bo: 'A1', Cy: 'red' }),
       night(2, WON, { Ada: 'A1', Bo: 'P1', Cy: 'P2' }),
@@ -254,7 +254,7 @@ describe('honours', () => {
     ]);
   });
 
-  test('By the book needs every record, a move, and no slip', () => {
+  test('“By the book” needs every game record, at least one move, and no mistake', () => {
     const nights = [1, 2].map((number) => night(number, WON, { Ada: 'P1' }));
     const clean = record({ P1: seat() });
     expect(lines(nights, [clean, clean])).toEqual(['By the book: No mistake got through in 2 nights']);
@@ -289,7 +289,7 @@ describe('honours', () => {
     );
   });
 
-  test('leave nobody out of ten, even after a campaign without a star', () => {
+  test('go to all ten players, even after a campaign without a star', () => {
     const places = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`Friend ${i}`, 'A1' as const]));
     expect(lines([night(1, LOST, places)], [])).toEqual(
       Array.from({ length: 10 }, () => 'Night owl: Was there for one night'),

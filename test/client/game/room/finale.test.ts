@@ -30,7 +30,7 @@ async function press(...names: readonly (string | RegExp)[]): Promise<void> {
 }
 const status = (): string => screen.getByRole('status').textContent;
 
-describe('why the highest report', () => {
+describe('the page on why the highest report must be followed', () => {
   const quorums = GENERALS.flatMap((a) => GENERALS.flatMap((b) => GENERALS.map((c) => [a, b, c] as const))).filter(
     ([a, b, c]) => a < b && b < c,
   );
@@ -62,7 +62,7 @@ describe('why the highest report', () => {
     expect(new Set(later)).toEqual(new Set([REACHED.map(() => CHOSEN.value).join()]));
   });
 
-  test('in the best dodge, the first and the most common report are both wrong', () => {
+  test('when the majority asked overlaps least, the first and the most common report are both wrong', () => {
     const dodges = quorums.filter((asked) => overlapOf(asked).length < 2);
     const reported = dodges.map((asked) => [...reportsOf(OPENING, asked).values()].map((report) => report?.value));
     expect(reported).toEqual(CHOSEN.accepted.map(() => ['08:00', '08:00', '06:00']));
@@ -75,7 +75,7 @@ describe('why the highest report', () => {
     expect(Math.max(...highest)).toBeLessThan(QUORUM);
   });
 
-  test('the page continues only after the best dodge, and only with the highest report', async () => {
+  test('the page continues only after the least overlapping majority and the highest report are picked', async () => {
     const ask = (...generals: readonly number[]): Promise<void> =>
       press(...generals.map((one) => `Ask general ${one}`));
     const canContinue = (): boolean => screen.queryByRole('button', { name: 'Continue' }) !== null;

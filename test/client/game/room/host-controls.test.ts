@@ -39,7 +39,7 @@ test('a double click does not leave the room', async () => {
 test.each([
   [null, 'Ann is asking to join.'],
   ['m3', 'Ann is asking to rejoin.'],
-])('who waits at the door is let in by one press', async (member, words) => {
+])('the host admits somebody who asks to join with one press', async (member, words) => {
   const { model, answerKnock } = fakeModel();
   const view = roomView({ rest: { claims: [{ claim: 4, name: 'Ann', member }] } });
   const online = { status: { state: 'online' }, pending: [], refusal: null, play: null, now: () => 0 };

@@ -56,7 +56,7 @@ test.each([
   },
 );
 
-test('joining goes on by itself through a long outage, on one socket that the page then takes over', async () => {
+test('joining retries through a long outage, on one socket that the page then reuses', async () => {
   classCredentials.forget(CODE);
   const looked = lookAt(CODE);
   const [line] = lines;

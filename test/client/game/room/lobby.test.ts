@@ -70,7 +70,7 @@ async function enter(view: RoomView) {
 const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
 
 describe('the home page', () => {
-  test('offers the three uses, joining and the course, and leads to the pages that have the rest', () => {
+  test('offers creating a room, bots, joining and the demo dashboard, and links to the other pages', () => {
     render(HomePage);
     const main = screen.getByRole('main');
     expect([...main.querySelectorAll('button')].map(({ textContent }) => textContent.trim())).toEqual([
@@ -144,7 +144,7 @@ describe('a newcomer', () => {
     expect(await room.sent()).toEqual([SIT]);
   });
 
-  test('chooses in a single game, where Take any seat also asks for the role that is needed', async () => {
+  test('isn’t seated automatically in a single game, and can press “Take any seat”', async () => {
     wantSeat(CODE);
     const room = await enter(watching({ mission: null, campaign: null }));
     expect(await room.sent()).toEqual([]);
@@ -167,7 +167,7 @@ describe('the lobby', () => {
     ...(!campaign && { mission: null, campaign: null }),
   });
 
-  test('starts a battle with one press, and fills the seats of a program’s plain game first', async () => {
+  test('starts a battle with one press, and fills the empty seats first in a plain game', async () => {
     const room = await enter(hosting(battleSettings(paxos.outline)));
     await press('Start the battle');
     await press('Start the battle');
@@ -217,7 +217,7 @@ describe('the lobby', () => {
     expect(await screen.findByRole('button', { name: 'Take any seat' })).toBeTruthy();
   });
 
-  test('lets the host choose the march’s pace and road, and keeps its night', async () => {
+  test('lets the host choose the march’s pace and road code, without changing the night', async () => {
     const third = campaignSettings(march, 4, 3);
     const room = await enter(hosting(third));
     const settles = async (part) => {
@@ -258,7 +258,7 @@ describe('the lobby', () => {
     }
   });
 
-  test('draws a new setting from its row and its messages, and keeps it in another protocol', async () => {
+  test('renders a newly declared setting, and keeps its value when the protocol changes', async () => {
     const messages = { lobby_moon: 'Moon', lobby_moon_full: 'Full moon', lobby_moon_new: 'New moon' };
     COMMON_SETTINGS.moon = { is: ['full', 'new'], fallback: 'full', label: 'lobby_moon' };
     Object.assign(catalogues.en, messages);
@@ -337,7 +337,7 @@ test.each([
   ['before the first night', false, undefined, false],
   ['before a night is played again', true, 'chosen', false],
   ['between two nights', true, 'offered', true],
-])('whether the seats move on %s', (_, finished, again, moves) => {
+])('seats rotate only when a new night follows: %s', (_, finished, again, moves) => {
   expect(seatsMoveOn(friendsView({}, 'Ada', { again }, { mission: { finished } }))).toBe(moves);
 });
 

@@ -10,15 +10,15 @@ const SCRIPT: readonly ScriptLine[] = [
   { match: { n: 2 }, do: 'copy', after: 500 },
 ];
 
-test('what is written of a script is read as the same script', () => {
+test('a script survives a round trip through writeScript and readScript', () => {
   expect(readScript(paxos, writeScript(SCRIPT))).toEqual({ ok: true, script: SCRIPT });
 });
 
-test('no text is no script', () => {
+test('an empty script is written as empty text, and blank text is read as an empty script', () => {
   expect([writeScript([]), readScript(paxos, ' \n')]).toEqual(['', { ok: true, script: [] }]);
 });
 
-describe('what is wrong is named by its line and field', () => {
+describe('an invalid script is reported by line and field', () => {
   test.each([
     ['[{"match":{}', [[null, '', 'json']]],
     ['{}', [[null, '', 'list']]],

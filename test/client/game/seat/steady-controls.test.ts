@@ -83,7 +83,7 @@ async function playAmid(dice, turns, world) {
 
 const paxosMove = (view, now) => (view.seat.startsWith('A') ? generalBot(view) : adviceForOfficer(view, now));
 
-describe.each(['P1', 'A2'])('seat %s', (seat) => {
+describe.each(['P1', 'A2'])('incoming events never move a control or change its meaning: seat %s', (seat) => {
   test.each(seedsFrom(1, 30))('on the march, seed %i', async (seed) => {
     const dice = new Dice(`march ${seed}`);
     const night = new Night(['storm', 'raids', 'first', 'road'][seed % 4], {

@@ -103,7 +103,7 @@ describe('who knows', () => {
     expect([replies(), replies('button')]).toEqual([2, 2]);
   });
 
-  test('asks before any card tells, and explains a wrong answer', async () => {
+  test('asks who knows before any card shows it, and explains a wrong answer', async () => {
     render(WhoKnows);
     await press(/to general 1$/, /to general 2$/);
     expect(document.body.textContent).not.toContain('doesn’t know');
@@ -155,7 +155,7 @@ describe('who knows', () => {
     expect(cardOf('P2')).toMatch(/promised #2.*general 1\s*reports #1 06:00.*general 3\s*reports nothing/s);
   });
 
-  test('opens a place that was kept before officer 2 could propose', () => {
+  test('restores a position that an earlier release saved, before officer 2 could propose', () => {
     const delivered = { accept: [1, 2], accepted: [1, 2], prepare: [3, 1, 2], announce: [] };
     tabMemory.remember('place:who-knows', JSON.stringify({ delivered }));
     render(WhoKnows);
@@ -207,7 +207,7 @@ describe('the replicated log', () => {
   const leader = { n: 1, reach: REPLICAS };
   const successor = { n: 2, reach: [2, 3] };
 
-  test('a leader pays for phase 1 once', () => {
+  test('a leader runs phase 1 only once for several slots', () => {
     const log = [0, 1, 2].reduce((before, slot) => commit(before, leader, slot, 'a'), prepare(EMPTY_LOG, leader, 0));
     expect(log.map(({ trips }) => trips)).toEqual([['onward', 2], [2], [2], [], []]);
     expect(log.at(-1)?.notebooks.map(({ promised }) => promised)).toEqual([1, 1, 1]);

@@ -39,7 +39,7 @@ test.each([
   ['one-officer', LessonPage, '2 of 4 · Extras · Promises and reports'],
   ['quiet-term', CoursePage, '2 of 14 · Raft'],
   ['leave-after-yes', PuzzlePage, '3 of 8 · Two-phase commit'],
-])('the header of %s counts within its own path', async (id, Page, words) => {
+])('the header of %s shows its position within its own part of the course', async (id, Page, words) => {
   await open(Page, id);
   expect(place()).toBe(words);
   expect(document.querySelector('header .course-place')).not.toBeNull();
@@ -61,7 +61,7 @@ test.each([
   expect(screen.getByRole('link', { name: 'Back to the course' }).getAttribute('href')).toBe(`/lessons?track=${track}`);
 });
 
-test('a lesson outside the course has no place, even under a puzzle’s id', async () => {
+test('a lesson outside the course shows no course position, even under a puzzle’s id', async () => {
   for (const id of ['saboteur', 'no-promise']) {
     await open(LessonPage, id);
     expect(place(), id).toBeNull();
@@ -78,7 +78,7 @@ test.each([
   ['homework', { code: 'K7Q4MX', class: 'C7Q4MX', attempt: 1 }, null],
   ['an author’s own lesson with the same id', { lesson: { ...LESSON, own: { id: 'one-general' } } }, null],
   ['a game with bots', { lesson: null }, null],
-])('a seat shows a place only where it is true: %s', (_, rest, words) => {
+])('the seat’s bar shows a course position only in a lesson of the course: %s', (_, rest, words) => {
   const view = roomView({ rest: { code: '0K7Q4MX', lesson: LESSON, ...rest } });
   render(SeatBar, { model: { view, play: null, now: () => 0, ends: null } });
   expect(place()).toBe(words);

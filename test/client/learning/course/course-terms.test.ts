@@ -128,7 +128,7 @@ test('a plan’s lines are tagged with the two phases that the course teaches', 
   expect(tags.filter((tag) => tag.startsWith('phase'))).toEqual(['phase 1', 'phase 2', 'phase 1', 'phase 2']);
 });
 
-test('a plan asks for one number only once “Almost chosen” is won, and always after that', () => {
+test('plans require acceptances of the same number only from the win of “Almost chosen” onwards', () => {
   language.choose('en');
   const { planOf, model } = paxos.puzzleKit;
   const asks = (...game) => /(same|one) (number|proposal)/.test(planOf(...game).at(-1).lines[0].text);

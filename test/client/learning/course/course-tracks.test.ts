@@ -56,7 +56,7 @@ test('an address that names an item opens its track', () => {
   expect(screen.getByRole('button', { name: /^Two-phase commit/ }).getAttribute('aria-pressed')).toBe('true');
 });
 
-test('the quiet term offers no rival, and ends when all have marched, in whatever order the letters come', async () => {
+test('Raft’s quiet-term page has no rival candidate, and ends when all have marched, even out of order', async () => {
   render(QuietTerm);
   expect(document.querySelectorAll('[data-move]')).toHaveLength(1);
   for (const move of ['tA', 'vAC1', 'oA', 'aAC1-1', 'aAB1-1', 'mAC1-1', 'mAB1-1']) {
@@ -67,7 +67,7 @@ test('the quiet term offers no rival, and ends when all have marched, in whateve
   expect(hrefOf(/^Next/)).toBe('/puzzles/two-leaders');
 });
 
-test('the quiet term explains each thing as it appears, and has no idle pile', async () => {
+test('Raft’s quiet-term page explains each thing as it appears, and shows no pile of letters', async () => {
   render(QuietTerm);
   for (const [move, shown, explained] of [
     ['tA', 'Vote?', /Tap a letter/],

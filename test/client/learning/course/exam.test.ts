@@ -26,7 +26,7 @@ describe('the questions', () => {
     position.letters.filter((letter): letter is Extract<Letter, { kind: Kind }> => letter.kind === kind);
   const reportsOf = (question: Question) => lettersOf(question, 'promise').flatMap(({ accepted }) => accepted ?? []);
 
-  test('every form that comes up is taught by a core item before the exam', () => {
+  test('every form of question in the exam is taught by a core item before it', () => {
     expect(new Set(all.map((question) => `${question.prompt.form}: ${itemTeaching(question)}`))).toEqual(
       new Set([
         'promises-needed: one-reply',
@@ -77,7 +77,7 @@ describe('the questions', () => {
     }
   });
 
-  test('the promise is asked about a lower accept, and the reply alone decides the answer', () => {
+  test('questions on keeping a promise are about a lower accept, and only the right option refuses', () => {
     for (const question of withForm('must-reject')) {
       expect(keyOf(question)).toMatchObject({ value: expect.any(String) });
     }
@@ -87,7 +87,7 @@ describe('the questions', () => {
     }
   });
 
-  test('two reports disagree, or agree under different numbers, where that is the point', () => {
+  test('questions on reports use reports that disagree, or that agree under different numbers', () => {
     for (const question of withForm('allowed-times')) {
       const [lower, higher] = reportsOf(question).toSorted((a, b) => a.n - b.n);
       expect(lower?.value).not.toBe(higher?.value);
@@ -172,7 +172,7 @@ describe('the page', () => {
     expect(stored().answers).toHaveLength(1);
   });
 
-  test('asks in the puzzles’ words, and starts afresh', async () => {
+  test('uses the puzzles’ terms, and “Take a new exam” starts again with a new seed', async () => {
     await open();
     const seed = stored()?.seed ?? '';
     for (const question of examQuestions(seed)) {

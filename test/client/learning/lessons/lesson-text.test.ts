@@ -9,17 +9,20 @@ const found = (text: string, path: string) => {
 };
 
 describe('a lesson as text', () => {
-  test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s is written as itself', (_, lesson) => {
-    const text = writeJson(lesson);
-    expect(JSON.parse(text)).toEqual(lesson);
-    expect(text.split('\n').length).toBeLessThan(JSON.stringify(lesson, null, 2).split('\n').length);
-  });
+  test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(
+    '%s is written as compact JSON that parses back to the same lesson',
+    (_, lesson) => {
+      const text = writeJson(lesson);
+      expect(JSON.parse(text)).toEqual(lesson);
+      expect(text.split('\n').length).toBeLessThan(JSON.stringify(lesson, null, 2).split('\n').length);
+    },
+  );
 
-  property.prop([fc.jsonValue()])('anything is written as itself', (value) => {
+  property.prop([fc.jsonValue()])('any JSON value survives a round trip through writeJson', (value) => {
     expect(JSON.parse(writeJson(value))).toEqual(JSON.parse(JSON.stringify(value)));
   });
 
-  test('one place is changed, and made where it was not', () => {
+  test('withAt sets, removes or creates the value at a path', () => {
     const value = { a: [{ b: 1 }, { b: 2 }], c: 'x' };
     const changed = (path: string, next: unknown): unknown => JSON.parse(withAt(JSON.stringify(value), path, next));
     expect(changed('a.1.b', 3)).toEqual({ a: [{ b: 1 }, { b: 3 }], c: 'x' });
@@ -31,13 +34,13 @@ describe('a lesson as text', () => {
     expect([valueAt(value, 'a.1.b'), valueAt(value, 'a.7.b'), valueAt(value, '')]).toEqual([2, undefined, value]);
   });
 
-  test('the rest keeps the layout that its author gave it', () => {
+  test('withAt keeps the formatting of the rest of the text', () => {
     const text = '{\n    "a": [1,2],\n\n    "b":   "x"\n}\n';
     expect(withAt(text, 'b', 'y')).toBe(text.replace('"x"', '"y"'));
   });
 });
 
-describe('the place of a fault', () => {
+describe('finding the text at an error’s path', () => {
   const TEXT = '{ "a": [ 1, { "b.c": "x, }y", "d\\"": [] } ], "e": null }';
 
   test.each([
@@ -55,7 +58,7 @@ describe('the place of a fault', () => {
     expect(found(TEXT, path)).toBe(text);
   });
 
-  test('a line and a column', () => {
+  test('offsetOf converts a line and a column to an offset', () => {
     expect([offsetOf('ab\ncd', 1, 1), offsetOf('ab\ncd', 2, 2)]).toEqual([0, 4]);
   });
 });

@@ -66,7 +66,7 @@ describe('the course page', () => {
     expect(container.querySelector('details[open] summary')?.textContent).toMatch(/Promises and reports\s*2\/4/);
   });
 
-  test('O1: what was done wrong is offered to practise', () => {
+  test('a rule that the student broke (O1) is offered for practice', () => {
     done('one-general', 'g1');
     render(LessonsPage);
     const region = screen.getByRole('region', { name: 'What to practise next' });
@@ -74,7 +74,7 @@ describe('the course page', () => {
     expect(within(region).getByRole('link', { name: 'Retry my mistakes' }).getAttribute('href')).toBe('/retry');
   });
 
-  test('progress is deleted when it is said twice', async () => {
+  test('progress is deleted only after a confirmation', async () => {
     done('duel', 'g1');
     render(LessonsPage);
     await fireEvent.click(screen.getByRole('button', { name: 'Delete' }));
@@ -83,7 +83,7 @@ describe('the course page', () => {
     expect(progress.climbed('duel')).toBeNull();
   });
 
-  test('a file that holds none is refused in words, one that does is added', async () => {
+  test('importing a file without progress shows an error, and a valid file is added', async () => {
     done('duel', 'g1');
     const text = progress.text();
     progress.clear();

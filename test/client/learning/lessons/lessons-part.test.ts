@@ -57,7 +57,7 @@ describe('the next step', () => {
     expect(stepIn(paxos('P1'), part([PREPARE]))).toMatchObject({ words, help: null });
   });
 
-  test('is the player’s own at the exam level', () => {
+  test('without a cue is left to the player, with no help at the exam level', () => {
     for (const none of [null, part([])])
       expect(stepIn(paxos('P1'), none)).toEqual({
         words: m.lesson_free(),
@@ -87,7 +87,7 @@ describe('the next step', () => {
     expect([step.words, step.scripted]).toEqual([m.desk_asks({ who: 'officer 1' }), undefined]);
   });
 
-  test('is asked, not named, if the lesson leaves it to the player', () => {
+  test('is put as a question, without the answer, if the lesson leaves the decision to the player', () => {
     const game = promised(paxos('P1', { level: 'guided' }));
     const due = part([PREPARE, COMMIT], { done: 1 });
     const step = stepIn(game, due, { decisions: [{ by: 'P1', act: 'accept' }] });
@@ -129,7 +129,7 @@ describe('the next step', () => {
 });
 
 describe('actOf', () => {
-  test('a claim brings the letters that prove it; what is not due asks for nothing', () => {
+  test('a claim cue becomes a move with its evidence, and a cue that isn’t due becomes no move', () => {
     const seat = paxos('P1');
     seat.by('P1', { type: 'prepare', to: ['A1', 'A2'], n: 1 });
     seat.answer('A1', 'A2');
@@ -144,7 +144,7 @@ describe('actOf', () => {
     expect(actOf(part([claim], { done: 1 }), seat.play.view)).toBeNull();
   });
 
-  test('an answer finds its letter, once it is there', () => {
+  test('an answer cue becomes a move only once its letter has arrived', () => {
     const seat = paxos('A2');
     const reply = { kind: 'promise', accepted: null } as const;
     const cue: Cue = {
@@ -174,7 +174,7 @@ describe('the rule card', () => {
     expect(idsOf({ seat: 'P1', header: { ...header, letters: 'announcements' } })).toEqual(['X1']);
   });
 
-  test('a general’s rules come one by one, as their letters do, and none goes again', () => {
+  test('a general’s rules appear as the letters that need them arrive, and never disappear', () => {
     const game = paxos('A2');
     const after = (officer: string, move) => met(game.by(officer, move).answer('A2'));
     expect(met(game)).toEqual([]);
@@ -185,7 +185,7 @@ describe('the rule card', () => {
     expect(after('P3', prepare(2))).toEqual(['G2', 'G4', 'G8', 'G3', 'G11']);
   });
 
-  test('an officer starts with its numbers, and learns the rest as it goes', () => {
+  test('an officer’s card starts with the rule on ballot numbers, and gains the others during play', () => {
     const seat = paxos('P1');
     expect(met(seat)).toEqual(['O6']);
     seat.by('P1', { type: 'prepare', to: ['A1', 'A2'], n: 1 });
@@ -196,7 +196,7 @@ describe('the rule card', () => {
 });
 
 describe('moments', () => {
-  test('own letters are sent, others’ arrive, and an answer is to a letter', () => {
+  test('a moment matches a letter’s arrival, answer or sending, by kind, number and count', () => {
     const seat = paxos('A2');
     seat.by('P1', prepare(1)).wait();
     const arrived = { type: 'delivered', kind: 'prepare', to: 'A2' } as const;

@@ -56,7 +56,7 @@ const prepared: PlayerEvent = {
   letter: { id: 'p', from: 'P1', to: 'A1', kind: 'prepare', n: 1 },
 };
 
-describe('the table of a lesson', () => {
+describe('a seat’s screen in a lesson', () => {
   test('shows no loading note under the seat while the scene’s questions load', async () => {
     const { full } = OFFERED[0];
     const spies = [
@@ -69,7 +69,7 @@ describe('the table of a lesson', () => {
     expect(document.querySelector('.waiting-note')).toBeNull();
   });
 
-  test('a part’s cue goes before everything else', async () => {
+  test('a scripted cue takes precedence over the usual prompt and move', async () => {
     const part: PartView = {
       cues: [{ when: null, do: { type: 'prepare', to: ['A2'], n: 5 } }],
       done: 0,
@@ -84,7 +84,7 @@ describe('the table of a lesson', () => {
     expect(line.take('act').request.command).toEqual({ type: 'prepare', to: ['A2'], n: 5 });
   });
 
-  test('a cue that makes a general forge a report gets a stamp of its own', async () => {
+  test('a cue that makes a general forge a report gets a “Follow the script” button', async () => {
     const answer = { entry: { promised: 1 }, reply: { kind: 'promise', accepted: { n: 9, value: '09:00' } } } as const;
     const cue = { when: null, do: { type: 'answer', letter: { kind: 'prepare' }, ...answer } } as const;
     const part: PartView = { cues: [cue], done: 0, due: true, rests: false, breaks: null };
@@ -97,7 +97,7 @@ describe('the table of a lesson', () => {
     expect(line.take('act').request.command).toEqual({ type: 'answer', re: 'p', ...answer });
   });
 
-  test('O3: a secret order is the task of its own seat alone', async () => {
+  test('a secret order to break O3 is shown only to the seat that has it', async () => {
     const part: PartView = { cues: [], done: 0, due: false, rests: false, breaks: 'O3' };
     const room = lessonView();
     await sit({ ...room, you: { ...room.you, part } });
@@ -115,7 +115,7 @@ describe('the table of a lesson', () => {
     expect(goal.textContent).toContain('exactly one attack time is chosen');
   });
 
-  test('the rule card has what was needed so far; what is new is new once', async () => {
+  test('the rule card lists the rules needed so far, and flags new ones until it has been opened', async () => {
     // A laptop always shows the card, so only a phone has news of it.
     vi.spyOn(window, 'matchMedia').mockReturnValue(Object.assign(new EventTarget(), { matches: false }));
     await sit(lessonView(), prepared);
@@ -138,13 +138,13 @@ describe('the table of a lesson', () => {
     expect(canTap('Goal')).toBe(false);
   });
 
-  test('a lesson that this page does not know leaves the table as it is', async () => {
+  test('an unknown lesson shows no goal, and the seat can still play', async () => {
     await sit(lessonView({}, { lesson: { id: 'from-tomorrow', own: null, played: null, saboteurs: [] } }));
     expect(screen.queryByRole('button', { name: 'Goal' })).toBeNull();
     expect(canTap('Ask with #1')).toBe(true);
   });
 
-  test('one that the host has brought speaks for itself', async () => {
+  test('a host’s custom lesson shows its own title, tagged with its language', async () => {
     const own = lessonWith(PROTOCOLS, 'one-officer');
     if (own === null) throw new Error('no lesson');
     const title = { zh: '我的课' };
@@ -178,7 +178,7 @@ describe('a question of a version-1 lesson', () => {
     return made;
   }
 
-  test('comes at its moment: time is stopped, the answer is kept, time goes on', async () => {
+  test('appears at its moment, pauses the game, and stores the answer', async () => {
     const { line, model } = await asked(asking(), first);
     expect(screen.queryByRole('dialog')).toBeNull();
     line.send('log', { session: 'g1', from: 1, events: [second] });
@@ -196,7 +196,7 @@ describe('a question of a version-1 lesson', () => {
     model.close();
   });
 
-  test('a wrong answer is told the right one, and which letters decide it', async () => {
+  test('shows the right answer after a wrong one, with the letters that decide it', async () => {
     const { model } = await asked(asking(), first, second);
     await press('yes');
     const { textContent } = screen.getByRole('dialog');
@@ -205,7 +205,7 @@ describe('a question of a version-1 lesson', () => {
     model.close();
   });
 
-  test('an answer starts time again, and is not asked for twice', async () => {
+  test('resumes the game once it is answered, and is not asked again', async () => {
     const still = asking({ game: { running: false } });
     const { line, model } = await asked(still, first, second);
     await press('yes');
@@ -218,7 +218,7 @@ describe('a question of a version-1 lesson', () => {
     model.close();
   });
 
-  test('an answer given before the page shows that time stands still starts it again, too', async () => {
+  test('resumes the game even if it is answered before the pause is acknowledged', async () => {
     const { line, model } = await asked(asking(), first, second);
     const paused = line.take('act');
     expect(paused.request.command).toEqual({ type: 'pause' });
@@ -232,7 +232,7 @@ describe('a question of a version-1 lesson', () => {
     model.close();
   });
 
-  test('where time could not be stopped, none is started', async () => {
+  test('doesn’t resume the game if its own pause was refused', async () => {
     const { line, model } = await asked(asking(), first, second);
     line.take('act').answer({ ok: false, code: 'paused', params: {} });
     await line.flush();
@@ -243,7 +243,7 @@ describe('a question of a version-1 lesson', () => {
     model.close();
   });
 
-  test('is asked of nobody who has others around, and never in a class', async () => {
+  test('is asked only of a host who plays alone, and never in a class', async () => {
     const people = asking();
     const seats = people.seats.map((one) => (one.seat === 'A2' ? { ...one, member: 'm3', bot: false } : one));
     await asked({ ...people, seats }, first, second);
@@ -254,8 +254,8 @@ describe('a question of a version-1 lesson', () => {
   });
 });
 
-describe('what is kept of a game', () => {
-  test('whatever a storage holds besides answers is not read', () => {
+describe('stored answers', () => {
+  test('malformed data in storage is ignored, and new answers can still be stored', () => {
     localStorage.setItem('asked', '[["g1",[{"index":0,"ask":"chosen","answer":"x","right":true}]],7]');
     expect(answers.of('g1')).toEqual([]);
     answers.keep('g1', { index: 1, ask: 'known', answer: ['P1'], right: false });

@@ -78,7 +78,7 @@ describe('LearnerProgress', () => {
     expect(later.kept.mistakes).toEqual({ G4: 1 });
   });
 
-  test('the fewest messengers that the red army had to stop are kept, and a game without a score changes nothing', () => {
+  test('the red army’s best score (fewest messengers stopped) is kept, and an unscored game doesn’t change it', () => {
     const progress = new LearnerProgress();
     const noted = (session: string, stopped: number | null) => {
       progress.note(result({ lesson: 'red-army', session, stopped }));
@@ -90,7 +90,7 @@ describe('LearnerProgress', () => {
     expect(noted('g6', 0)).toBe(0);
   });
 
-  test('a rule that is kept again weighs less, and is gone in the end', () => {
+  test('a rule’s count of mistakes falls with each game that doesn’t break it, until it is removed', () => {
     const progress = new LearnerProgress();
     progress.note(result({ broken: ['G4', 'G4', 'O1'] }));
     progress.note(result({ session: 'g2', broken: ['O1'] }));
@@ -99,7 +99,7 @@ describe('LearnerProgress', () => {
     expect(progress.kept.mistakes).toEqual({ O1: 1 });
   });
 
-  test('two right acts in a row let go of help, and a wrong one brings it back', () => {
+  test('two right moves in a row turn off help for that move, and a wrong one turns it back on', () => {
     const progress = new LearnerProgress();
     progress.practised('prepare', true);
     expect(progress.can('prepare')).toBe(false);
@@ -112,7 +112,7 @@ describe('LearnerProgress', () => {
     expect(progress.can('prepare')).toBe(false);
   });
 
-  test('where the storage takes nothing more, what this page has noted is built upon, and not what is stored', () => {
+  test('when storage is full, new results add to the progress in memory, not to the stored copy', () => {
     const progress = new LearnerProgress();
     progress.note(result({ reached: 1 }));
     vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
@@ -148,7 +148,7 @@ describe('LearnerProgress', () => {
     expect(progress.isDone('one-officer')).toBe(true);
   });
 
-  test('deleted is deleted', () => {
+  test('clearing progress removes it from memory and from storage', () => {
     const progress = new LearnerProgress();
     progress.note(result());
     progress.clear();
@@ -156,7 +156,7 @@ describe('LearnerProgress', () => {
     expect(new LearnerProgress().kept).toEqual(NO_PROGRESS);
   });
 
-  test('a file brings it to another browser, once', () => {
+  test('importing an exported file restores progress, twice adds nothing, and other files are refused', () => {
     const here = new LearnerProgress();
     here.note(result({ broken: ['G4'] }));
     const file = here.text();
@@ -171,11 +171,14 @@ describe('LearnerProgress', () => {
 });
 
 describe('progressIn', () => {
-  test.each(['', 'null', '[]', '7', '"x"', '{}', '{"format":"three-armies.progress/2"}'])('%s is none', (text) => {
-    expect(progressIn(text)).toBeNull();
-  });
+  test.each(['', 'null', '[]', '7', '"x"', '{}', '{"format":"three-armies.progress/2"}'])(
+    '%s is not a progress file',
+    (text) => {
+      expect(progressIn(text)).toBeNull();
+    },
+  );
 
-  test('of garbage only what makes sense comes out', () => {
+  test('invalid entries and unknown fields are dropped, and valid ones are kept', () => {
     const text = JSON.stringify({
       format: PROGRESS_FORMAT,
       lessons: {
@@ -208,13 +211,13 @@ describe('progressIn', () => {
     });
   });
 
-  test('a storage that holds garbage is a new beginning', () => {
+  test('corrupt stored progress is treated as no progress', () => {
     localStorage.setItem('progress', '{"format":');
     expect(new LearnerProgress().kept).toEqual(NO_PROGRESS);
   });
 });
 
-test('merged takes the better of each, either way around', () => {
+test('merging takes the better of each value, in either order', () => {
   const one: Progress = {
     ...NO_PROGRESS,
     lessons: { a: { times: 3, best: 1, goals: 2, fewest: 5 } },

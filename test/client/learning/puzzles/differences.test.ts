@@ -7,7 +7,7 @@ test.each([
   ['an addition', ['go on', 'go on and on'], ['', ' and on']],
   ['nothing in unlike choices', ['a majority', 'every general'], []],
   ['nothing in a single choice', ['Raise the promise'], []],
-])('marks %s', (_, texts, marked) => {
+])('the differences between options are marked: %s', (_, texts, marked) => {
   const gaps = differencesOf(texts);
   expect(gaps.map(({ words }) => words)).toEqual(marked);
   for (const [at, { before, words, after }] of gaps.entries()) expect(before + words + after).toBe(texts[at]);

@@ -73,7 +73,7 @@ const TELLS = {
 };
 
 describe.each(['en', 'zh'])('in %s', (code) => {
-  test.each(QUESTIONS)('the right option has no length or wording of its own in %s', (_, options) => {
+  test.each(QUESTIONS)('neither length nor wording gives away the right option in %s', (_, options) => {
     language.choose(code);
     const [right, ...wrong] = options();
     const tells = Object.keys(TELLS).filter(

@@ -65,24 +65,27 @@ test.each([
   expect(screen.getByRole('heading', { name })).toBeTruthy();
 });
 
-describe('the promise', () => {
-  test.each(seedsFrom(1, 60))('is found at the stale accept of any win, and only then named: seed %i', async (seed) => {
-    const win = randomWin(paxosKit.model.puzzle('no-promise'), seed);
-    open('no-promise', `choose ${win.map(paxosKit.model.moveId).join('.')} `);
-    const [, general] = /now you’re general (\d)/.exec(text());
-    const card = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
-    expect(card('P2')).toMatch(new RegExp(`general ${general}\\s*reports nothing`));
-    expect(document.querySelector('.hinted').textContent).toContain('#1 06:00');
-    for (const name of ['Refuse it', 'All below #2']) {
-      expect(card(`A${general}`)).toContain('nothing accepted');
-      expect(text()).not.toMatch(/promis/i);
-      await press(name);
-    }
-    expect(text()).toContain('You’ve invented the promise');
-    expect(Object.values(progress.kept.concepts)).toEqual([{ asked: 1, recent: [true] }]);
-  });
+describe('discovering the promise', () => {
+  test.each(seedsFrom(1, 60))(
+    'rewinds any win to the stale accept, and names the promise only once it is found: seed %i',
+    async (seed) => {
+      const win = randomWin(paxosKit.model.puzzle('no-promise'), seed);
+      open('no-promise', `choose ${win.map(paxosKit.model.moveId).join('.')} `);
+      const [, general] = /now you’re general (\d)/.exec(text());
+      const card = (seat) => document.querySelector(`[data-seat=${seat}]`).textContent;
+      expect(card('P2')).toMatch(new RegExp(`general ${general}\\s*reports nothing`));
+      expect(document.querySelector('.hinted').textContent).toContain('#1 06:00');
+      for (const name of ['Refuse it', 'All below #2']) {
+        expect(card(`A${general}`)).toContain('nothing accepted');
+        expect(text()).not.toMatch(/promis/i);
+        await press(name);
+      }
+      expect(text()).toContain('You’ve invented the promise');
+      expect(Object.values(progress.kept.concepts)).toEqual([{ asked: 1, recent: [true] }]);
+    },
+  );
 
-  test('isn’t reached by a wrong answer, which shows its harm and counts once', async () => {
+  test('a wrong answer shows its harm, doesn’t finish the puzzle, and counts once', async () => {
     open('no-promise', `choose ${shortestSolution(PROTOCOLS, 'no-promise').join('.')} lock.promise_any`);
     for (const name of ['Accept it', /warn/]) {
       await press(name);
@@ -96,7 +99,7 @@ describe('the promise', () => {
   });
 });
 
-test('an officer who can’t see the generals finds phase 1, and then what to propose', async () => {
+test('in no-report, the student discovers phase 1 as an officer, and then which time to propose', async () => {
   open('no-report', 'choose  ask_latest');
   expect(text()).not.toMatch(/06:00|prepare/);
   for (const name of ['Never propose', 'Ask a general', 'Nothing', '07:00', 'Rewind again']) await press(name);
@@ -131,7 +134,7 @@ test('moves are scored only once the student plays a finished puzzle again', () 
   expect(run.isScored).toBe(true);
 });
 
-test('a rule that stands alone names its role, and doesn’t order the reader about', () => {
+test('a rule shown on its own names its role, and isn’t phrased as an instruction', () => {
   const plan = paxosKit.planOf(paxosKit.model.puzzle('memory-only'));
   render(PlanCard, { plan, active: ['store'], folded: true });
   expect(document.querySelector('summary').textContent).toMatch(
@@ -383,7 +386,7 @@ const move = async (ids: string) => {
   for (const id of ids.split(' ')) await tap(document.querySelector(`[data-move=${id}]`));
 };
 
-test('first-report begins half set up, returns there, and can still be won on par', async () => {
+test('first-report starts part-way, Undo stops there, and it can still be won on par', async () => {
   const { attempt, kit, puzzle } = open('first-report', '');
   expect(text()).toContain('06:00 has reached only general 1');
   await press('Undo');
@@ -428,7 +431,7 @@ test.each([[[1, 2]], [[1, 3]], [[1, 2, 3]]])('asking generals %j never brings 06
   expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
 });
 
-test('the way on from one-reply appears once the student has picked a majority of five', async () => {
+test('in one-reply, the Next link appears only once the student has picked a majority of five', async () => {
   progress.finish('one-reply');
   open('one-reply', 'end  ask_majority');
   await press('Continue');
@@ -439,7 +442,7 @@ test('the way on from one-reply appears once the student has picked a majority o
   expect(document.querySelector('.next a.primary')).not.toBeNull();
 });
 
-test('same-number offers nothing but the retry, and its first hint is a goal', async () => {
+test('same-number offers the officer’s retry as its only first move, and its first hint states a goal', async () => {
   open('same-number', '');
   expect([...document.querySelectorAll('[data-move]')].map((one) => one.getAttribute('data-move'))).toEqual(['s20']);
   await press('Hint');
@@ -454,7 +457,7 @@ test('the first prepare that a student delivers says that replies come straight 
   expect(text()).not.toContain('come straight back');
 });
 
-test('what an earlier release stored still opens', () => {
+test('puzzle progress that an earlier release stored still opens', () => {
   expect(open('accept-everything', `choose ${ATTACK} unanimous.later_time`)).toMatchObject({
     stage: 'choose',
     tried: ['later_time'],

@@ -153,7 +153,7 @@ describe('at dawn', () => {
     expect(screen.getByText(/Assume that the letters get through\.$/)).toBeTruthy();
   });
 
-  test('a design with its own idea of “chosen” is told only by what the armies did', () => {
+  test('a design that redefines “chosen” is described by the armies’ attacks', () => {
     const lax = after({ ...FIRST, plan: { ...FIRST.plan, chosen: 'one' } }, 's10 d11 s20 d22');
     expect(dawnOf(lax).words).toMatch(/attacked .*06:00.*07:00/);
   });
@@ -169,7 +169,7 @@ describe('at dawn', () => {
     expect(ordersOf(split)).toEqual(['attacks repelled', 'goes home stays', 'in doubt stays']);
   });
 
-  test('the armies fall one hour after the other, and then come the stars', () => {
+  test('the armies attack and are beaten one after the other, and then the stars appear', () => {
     vi.useFakeTimers();
     attack(after(FIRST, WIN));
     expect(
@@ -191,7 +191,7 @@ describe('at dawn', () => {
   });
 });
 
-test('a card tells a forgotten acceptance from a replaced one', () => {
+test('a card distinguishes a forgotten acceptance from a replaced one', () => {
   const linesOf = ({ challenge, positions }: Attempt) => kit.sceneOf(challenge, positions).campOf('A2').lines.slice(-2);
   expect(linesOf(after(PUZZLES['memory-only'], 's10 d11 d12 d11 d12 r02'))).toEqual([
     { label: 'nothing to report' },
@@ -215,7 +215,7 @@ describe('the cards', () => {
     expect([textsOf('.lines .unmatched'), count('.unmatched.chosen')]).toEqual([marked, 0]);
   });
 
-  test('call a report a report', () => {
+  test('label a general’s report with the word “reports”', () => {
     show(after(PUZZLES['first-report'], 's10 d11 d12 d11 s20 d21 d22'));
     expect(textsOf('[data-seat=P2] .note')).toEqual(['reports #1 06:00', 'reports nothing']);
   });
@@ -238,7 +238,7 @@ describe('stars', () => {
     expect(attempt.stars(6)).toEqual({ solved: true, par: true, unaided: true });
   });
 
-  test('a hint outlasts a restart and a reload, but not a win', async () => {
+  test('a hint still costs its star after a restart and a reload, but not after a win', async () => {
     const before = after(FIRST, 's10');
     attack(before);
     await press('Hint');
@@ -256,7 +256,7 @@ describe('a lost position', () => {
   const wayBack = () => screen.queryByRole('button', { name: /^Go back/ })?.textContent.trim();
   const move = (id) => fireEvent.click(document.querySelector(`[data-move=${id}]`));
 
-  test('may be played on for a while, and then offers the way back until it is left', async () => {
+  test('allows a few more moves, and then offers “Go back” until the position is winnable again', async () => {
     attack(after(PUZZLES['first-report'], 's20 d21 d22'));
     await move('d21');
     expect(wayBack()).toBeUndefined();
@@ -331,7 +331,7 @@ describe('a film', () => {
     for (const [text, ms] of shown) expect(ms, text).toBeGreaterThanOrEqual(readingTime(text));
   });
 
-  test('tells each move in full when it is stepped, and can end with a victory', async () => {
+  test('captions each move when it is stepped through, and can end with a victory', async () => {
     motion.isReduced = true;
     film(after(FIRST, 's10 d11 d12'), { dawn: true });
     await press('Next move');

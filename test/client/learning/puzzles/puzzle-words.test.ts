@@ -21,7 +21,7 @@ const CHALLENGES = Object.entries(PUZZLES).flatMap(([id, puzzle]) => [
     .map((one) => [`${id}, ${one}`, repaired(puzzle, one)] as const),
 ]);
 
-test.each(CHALLENGES)('%s: every move, hint and loss is told', (_, challenge) => {
+test.each(CHALLENGES)('%s: every move, hint and loss is described in a full sentence', (_, challenge) => {
   const { plan } = challenge;
   for (const hint of hintsFor(challenge, startOf(challenge), shortestWin(challenge)))
     expect(hintWords(plan, hint)).toMatch(SENTENCE);
@@ -56,17 +56,22 @@ describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
   const { model: game, hints } = commitKit;
   const { repairs } = puzzle.flaw;
 
-  test.each([null, ...repairs])('with the repair %s, every move, hint and loss is told', (repair) => {
-    const challenge = repair === null ? puzzle : game.repaired(puzzle, repair);
-    for (const seed of seedsFrom(1, 40)) {
-      const positions = game.positionsOf(challenge, randomGameOf(game, challenge, seed, seed * 3));
-      const told = positions.slice(1).map((__, index) => commitKit.turnWords(challenge, positions.slice(0, index + 2)));
-      const { found, undo } = finish(analyse(game, challenge, positions.slice(0, 3)));
-      if (undo !== null) told.push(commitKit.lossWords(challenge, positions.slice(0, 4 - undo)));
-      if (found.kind === 'win') told.push(...hints(challenge, positions[2], found.moves).map(({ text }) => text));
-      for (const sentence of told) expect(sentence).toMatch(SENTENCE);
-    }
-  });
+  test.each([null, ...repairs])(
+    'with the repair %s, every move, hint and loss is described in a full sentence',
+    (repair) => {
+      const challenge = repair === null ? puzzle : game.repaired(puzzle, repair);
+      for (const seed of seedsFrom(1, 40)) {
+        const positions = game.positionsOf(challenge, randomGameOf(game, challenge, seed, seed * 3));
+        const told = positions
+          .slice(1)
+          .map((__, index) => commitKit.turnWords(challenge, positions.slice(0, index + 2)));
+        const { found, undo } = finish(analyse(game, challenge, positions.slice(0, 3)));
+        if (undo !== null) told.push(commitKit.lossWords(challenge, positions.slice(0, 4 - undo)));
+        if (found.kind === 'win') told.push(...hints(challenge, positions[2], found.moves).map(({ text }) => text));
+        for (const sentence of told) expect(sentence).toMatch(SENTENCE);
+      }
+    },
+  );
 });
 
 describe('the rules of two-phase commit', () => {

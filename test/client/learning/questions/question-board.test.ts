@@ -26,7 +26,7 @@ function received({ position }: Question): readonly { from: string; kind: string
   return position.letters.filter(({ to }) => to === position.seat);
 }
 
-test('the sample has every form that needs no game', () => {
+test('the sample covers all 30 forms of question that need no game', () => {
   expect(FORMS.size).toBe(30);
 });
 
@@ -47,7 +47,7 @@ test.each([...FORMS])('%s: the letters are listed in order, and shown unless a t
   }
 });
 
-test('a general has the letter open beside the notebook, and each move is a stamp with its page', () => {
+test('a general’s question shows the open letter, and each option as a stamp with the resulting notebook', () => {
   const [question] = FORMS.get('Paxos answer-accept');
   show(question);
   const [{ n, value }] = question.position.letters;
@@ -59,7 +59,7 @@ test('a general has the letter open beside the notebook, and each move is a stam
   );
 });
 
-test('a raid has its place in the story, and the letters before it are burnt', () => {
+test('a raid is listed in the question’s history, and the letters before it are struck out', () => {
   const question = FORMS.get('2PC officer-may').find(({ position: { history } }) => {
     return history.some(({ type }) => type === 'raid') && history.at(-1).type === 'received';
   });

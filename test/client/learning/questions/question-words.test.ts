@@ -57,7 +57,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     },
   );
 
-  test('no two options read the same, and no text has a hole in it', () => {
+  test('no two options read the same, and no text has a missing value', () => {
     language.choose(locale);
     const faulty = QUESTIONS.filter((question) => {
       const texts = textsOf(question);

@@ -59,7 +59,7 @@ function fill(bench, changes = {}) {
   return bench;
 }
 
-test.each(IDS)('%s starts blank, and every answer that a hint draws on wins', (id) => {
+test.each(IDS)('%s starts blank, and every model answer that its hints use wins', (id) => {
   const { locked, answers, down } = TASKS[id];
   expect(benchFor(id).blanks).toEqual(Object.keys(CHOICES).filter((line) => !(line in locked)));
   for (const changes of answers) expect(battle({ ...TEXTBOOK, ...locked, ...changes }, down)).toBeNull();
@@ -94,7 +94,7 @@ test.each(['en', 'zh'])('in %s, the right choice doesn’t stand out by its leng
   }
 });
 
-test('no choice changes how another line reads, which would tell that it is wrong', () => {
+test('no choice changes the wording of another line, which would give away that it is wrong', () => {
   const others = (design, line) => planLines(planOf(design)).filter(({ id }) => id !== LINE_IDS[line]);
   for (const [line, choices] of Object.entries(CHOICES))
     for (const choice of choices) expect(others({ ...TEXTBOOK, [line]: choice }, line)).toEqual(others(TEXTBOOK, line));
@@ -112,7 +112,7 @@ test('every choice reads differently, and every defeat by one changed line has a
   }
 });
 
-test('under any design, every move is told and every legal move is on the board', () => {
+test('under any design, every move has a caption and every legal move is on the board', () => {
   for (const seed of seedsFrom(1, 1000)) {
     const random = prngOf(seed);
     const lines = Object.entries(SANDBOX_CHOICES).map(([line, choices]) => [line, random.pickFrom(choices)]);
@@ -179,7 +179,7 @@ describe('the page', () => {
   const blanks = () => screen.queryAllByRole('button', { name: /\(blank\)/ });
   const offered = () => within(screen.getByRole('group')).getAllByRole('button');
 
-  test('shows the task and blank lines, with nothing that fills them', async () => {
+  test('shows the task and blank lines without giving answers away, and a pick fills one line', async () => {
     render(Workshop, { id: 'workshop' });
     screen.getByText(/^Never choose two different attack times/);
     expect(blanks()).toHaveLength(9);
@@ -208,7 +208,7 @@ describe('the page', () => {
     expect(places).toEqual(new Set([0, 1, 2]));
   });
 
-  test('a battle doesn’t start with a blank line, which is opened', async () => {
+  test('starting a battle with lines still blank opens the first blank one instead', async () => {
     render(Workshop, { id: 'never-raise' });
     await tap(button('Hint'));
     await tap(button('7 blanks left'));
@@ -280,7 +280,7 @@ describe('the page', () => {
     expect([blanks().length, progress.isDone('workshop')]).toEqual([9, true]);
   });
 
-  test('a search that found no attack shows no figure without its words', () => {
+  test('a search that found no attack reports its count of positions in a sentence', () => {
     const result = { found: solve(attackOn({ ...TEXTBOOK, ask: '3' })) };
     const { container } = render(SearchStatus, { search: { progress: null, failed: false, result } });
     expect(container.textContent.trim()).toMatch(/^The red army tried every attack, in [\d,]+ positions, \D+$/);

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { whenAtRest } from '../../../../client/platform/browser/at-rest.ts';
 
-test.each(['pointerdown', 'keydown'])('each %s puts the work off, and it is done only once', (type) => {
+test.each(['pointerdown', 'keydown'])('each %s postpones the idle callback, which runs only once', (type) => {
   vi.useFakeTimers();
   onTestFinished(() => vi.useRealTimers());
   const work = vi.fn();

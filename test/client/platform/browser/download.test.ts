@@ -41,23 +41,26 @@ afterEach(async () => {
 });
 
 describe.each(Object.keys(FAULTS))('after %s', (fault) => {
-  test.each([100, 1600, 4000, 6100, 20_000, 600_000])('of %i ms, the file is here within 3 s', async (length) => {
-    answer = FAULTS[fault];
-    start();
-    if (fault.includes('stall')) answer = never;
-    await vi.advanceTimersByTimeAsync(length);
-    expect(received).toBeNull();
-    answer = whole;
-    await vi.advanceTimersByTimeAsync(2500);
-    expect([received, downloads.areInterrupted]).toEqual(['content', false]);
-  });
+  test.each([100, 1600, 4000, 6100, 20_000, 600_000])(
+    'of %i ms, the download completes within 3 s of the network’s return',
+    async (length) => {
+      answer = FAULTS[fault];
+      start();
+      if (fault.includes('stall')) answer = never;
+      await vi.advanceTimersByTimeAsync(length);
+      expect(received).toBeNull();
+      answer = whole;
+      await vi.advanceTimersByTimeAsync(2500);
+      expect([received, downloads.areInterrupted]).toEqual(['content', false]);
+    },
+  );
 });
 
 test.each([
   [2700, 1],
   [5400, 1],
   [10_000, 2],
-])('a line that answers after %i ms takes %i request(s)', async (delay, requests) => {
+])('a server that answers after %i ms gets %i request(s)', async (delay, requests) => {
   answer = () => pause(delay).then(whole);
   start();
   await vi.advanceTimersByTimeAsync(3 * delay);

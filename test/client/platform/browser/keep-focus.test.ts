@@ -40,7 +40,7 @@ test.each([
   await landsOn(landing);
 });
 
-test('a place that a component has chosen is respected', async () => {
+test('the focus is left alone if a component has already moved it', async () => {
   vi.useFakeTimers();
   page();
   byId('one').focus();

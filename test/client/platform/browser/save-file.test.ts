@@ -8,7 +8,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('what is saved is still there when a busy browser comes to read it', () => {
+test('a download’s object URL is revoked only after a long delay, for slow browsers', () => {
   const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
   const revoke = vi.spyOn(URL, 'revokeObjectURL').mockReturnValue();
   saveFile('a game.jsonl', '{}', 'text/plain');
@@ -19,6 +19,6 @@ test('what is saved is still there when a busy browser comes to read it', () => 
   expect(revoke).toHaveBeenCalledOnce();
 });
 
-test('a name of a file has nothing that a disk refuses', () => {
+test('safeName replaces characters that file systems forbid', () => {
   expect(safeName('../三军: game?.jsonl')).toBe('.._三军_game_.jsonl');
 });

@@ -52,7 +52,7 @@ async function download(name: string): Promise<string> {
 }
 
 describe('with full storage', () => {
-  test('imported progress is not called added, and can be downloaded', async () => {
+  test('imported progress is reported as unsaved, and can be downloaded', async () => {
     const lessons = { duel: { times: 1, best: 2, goals: 2 } };
     const { container } = render(ProgressFile);
     const file = new File([JSON.stringify({ ...NO_PROGRESS, lessons })], 'progress.json');
@@ -86,7 +86,7 @@ describe('with full storage', () => {
     expect(unsaved.has('outbox/K7Q4MX/t')).toBe(false);
   });
 
-  test('a value gives way to one that another tab stores later', () => {
+  test('an unsaved value is replaced by one that another tab stores later', () => {
     expect([remember('name', 'Ada'), recall('name')]).toEqual([false, 'Ada']);
     stored.set('name', 'Bo');
     expect(recall('name')).toBe('Bo');

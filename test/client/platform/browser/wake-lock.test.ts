@@ -37,7 +37,7 @@ test('a lock that is granted after the page has gone is released', async () => {
   expect(release).toHaveBeenCalledOnce();
 });
 
-test('a refusal is silent, and only then does a click ask again', async () => {
+test('a refused lock shows no error, and is requested again on a click until it is granted', async () => {
   const { request } = fakeWakeLock();
   request.mockRejectedValueOnce(new Error('NotAllowedError'));
   const stop = keepAwake();

@@ -39,7 +39,7 @@ test('a catalogue is fetched once, when its language is first chosen', async () 
   expect([language.locale, fetching.mock.calls.length]).toEqual(['zh', 1]);
 });
 
-test('a language that was chosen during a cut arrives by itself', async () => {
+test('a language that was chosen while offline loads automatically once the network is back', async () => {
   fetching.mockRejectedValue(new TypeError('offline'));
   language.choose('zh');
   await waitFor(() => expect(language.late).toBe(true));

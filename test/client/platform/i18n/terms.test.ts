@@ -28,7 +28,7 @@ afterEach(() => {
 
 const toggle = () => screen.getByRole('button', { name: 'Textbook terms' });
 
-describe('the switch', () => {
+describe('the switch to textbook terms', () => {
   test('rewrites messages and built-in lessons in both languages, and is remembered', async () => {
     render(HeaderBar);
     await tap(toggle());

@@ -4,7 +4,7 @@ import { aloneSocket } from '../../../../client/platform/net/alone-worker-socket
 import type { WorkerRequest, WorkerConnect } from '../../../../client/platform/net/alone-worker-messages.ts';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
 
-test('what is asked before the line is there is asked once', async () => {
+test('a request made before the solo worker is connected is sent exactly once', async () => {
   const asked: string[] = [];
   const answer = { ok: true, code: '0ABCDEF', token: 'token' };
   vi.stubGlobal(

@@ -45,7 +45,7 @@ test('a request is answered with offline after ten seconds without a connection'
   expect(await asked).toEqual(OFFLINE);
 });
 
-test('what was asked when the connection broke is answered at once; it is not sent again behind the back', async () => {
+test('a pending request fails at once with offline when the connection drops, and is not resent', async () => {
   line.open();
   const asked = connection.request('open', { name: 'Ada' });
   line.drop();
@@ -55,7 +55,7 @@ test('what was asked when the connection broke is answered at once; it is not se
   expect(line.asked).toEqual([]);
 });
 
-test('it says since when there is no connection, and forgets it when it is back', () => {
+test('the offline status stays the same through failed retries, and is cleared on reconnecting', () => {
   line.open();
   expect(connection.status).toEqual({ state: 'online' });
   line.drop();
@@ -68,7 +68,7 @@ test('it says since when there is no connection, and forgets it when it is back'
   expect(connection.status).toEqual({ state: 'online' });
 });
 
-test('a server that hung up is called again', () => {
+test('the client reconnects after the server closes the connection', () => {
   line.open();
   line.active = false;
   line.drop();
@@ -77,21 +77,21 @@ test('a server that hung up is called again', () => {
   expect(line.calls).toBe(1);
 });
 
-test('a page that is too old for the server stops calling, and says so', () => {
+test('a client that is too old for the server stops reconnecting, with the status “outdated”', () => {
   line.active = false;
   line.fail('old-version');
   vi.advanceTimersByTime(60_000);
   expect([connection.status.state, line.calls]).toEqual(['outdated', 0]);
 });
 
-test('when the network is back nobody waits for the next try', () => {
+test('the browser’s online event triggers an immediate reconnect', () => {
   line.open();
   line.drop();
   dispatchEvent(new Event('online'));
   expect(line.calls).toBe(1);
 });
 
-test('everyone who listens is told, and nobody any more who has stopped', async () => {
+test('every listener gets an event until it unsubscribes', async () => {
   const [first, second] = [vi.fn(), vi.fn()];
   connection.listen({ nudged: first });
   const stop = connection.listen({ nudged: second });

@@ -23,15 +23,15 @@ test.each([
   ['K7Q4MX/..', null],
   ['将军将军将军', null],
   ['', null],
-])('the code %j is %j', (typed, code) => {
+])('the typed code %j is normalised to %j', (typed, code) => {
   expect(codeFrom(typed)).toBe(code);
 });
 
-test('a code is shown in halves', () => {
+test('a code is shown as two groups of three characters', () => {
   expect(formatCode('K7Q4MX')).toBe('K7Q 4MX');
 });
 
-test('a place is this browser’s until it is given up', async () => {
+test('a room’s credentials survive a reload, until they are forgotten', async () => {
   rememberPlace(PLACE);
   expect([recallPlace('K7Q4MX'), recallPlace('ABCDEF')]).toEqual([PLACE, null]);
   // As after a reload: only what is stored is left.
@@ -42,7 +42,7 @@ test('a place is this browser’s until it is given up', async () => {
   expect(reloaded.recallPlace('K7Q4MX')).toBeNull();
 });
 
-test('where nothing may be stored, a place lasts as long as the page', () => {
+test('when storage is blocked, credentials are kept in memory', () => {
   const forbidden = (): never => {
     throw new DOMException('forbidden');
   };

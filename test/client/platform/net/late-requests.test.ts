@@ -20,7 +20,7 @@ afterEach(async () => {
 
 const done = async (asked) => expect(await hall.answerTo(asked)).toBeNull();
 
-describe('a general promises #1 while the line is down, and #2 arrives', () => {
+describe('a general promises #1 while offline, and #2 arrives', () => {
   let host, general, move, tapped;
   const promised = () => general.model.play.view.notebook.promised;
 
@@ -64,7 +64,7 @@ describe('a general promises #1 while the line is down, and #2 arrives', () => {
     ['a stand-in’s move and a restart', () => standIn().then(() => hall.server.restart()), 2],
     ['a move on another device', otherDevice, 2],
     ['a raid', raid, 0],
-  ])('after %s, it is dropped and the player is told', async (_, meanwhile, expected) => {
+  ])('after %s, the queued move is dropped and the player is told', async (_, meanwhile, expected) => {
     await meanwhile();
     general.line.mend();
     expect(await hall.answerTo(tapped)).toMatchObject({ code: 'overtaken' });
@@ -102,7 +102,7 @@ test('a late Ready does not count for a later night, and leaves no notice', asyn
   expect([player.model.view.campaign.ready, player.model.refusal]).toEqual([[], null]);
 });
 
-test('a refusal leaves with its screen', async () => {
+test('a refusal’s message is cleared when the screen changes', async () => {
   const [host, { model }] = await hall.room(battleSettings(paxos.outline), ['P1']);
   await hall.answerTo(model.arrange({ type: 'fill' }));
   expect(model.refusal).toMatchObject({ code: 'not-host' });
@@ -122,7 +122,7 @@ test('a record arrives however often the line is cut while it is fetched', async
   expect(await hall.answerTo(asked)).toMatchObject({ ok: true });
 });
 
-test('the game’s clock is right again after a view was stuck in a stall', async () => {
+test('the game’s clock is corrected after a stalled connection delays a view', async () => {
   const [host, { model, line }] = await hall.room(campaignSettings(march.outline), ['P1']);
   line.stall(8000);
   hall.open('room', host);

@@ -152,7 +152,7 @@ function vote({ view: { discussion }, study }) {
 }
 
 test.each(seedsFrom(1, 40))(
-  'a class meets with seed %i: the same holds, and each vote counts in its round',
+  'a class meets with seed %i: pages catch up, nobody is blamed, and each vote counts in its round',
   async (seed) => {
     hall = new LectureHall(seed);
     await hall.class(PLAN, 5);

@@ -109,7 +109,7 @@ describe('an officer', () => {
     ]);
   });
 
-  test('who holds one report is neither told to follow it nor led to suppose, and with two is not told which', () => {
+  test('is told nothing about what to propose on one report, and not which time to pick on two', () => {
     const one = desk(chosen(battle('P2')).by('P2', prepare(2)).answer('A1'));
     expect([one.line, one.aside]).toEqual([
       'A1 has promised, and reports accepting 06:00 earlier. You need any two generals.',
@@ -199,7 +199,7 @@ describe('an officer', () => {
     expect(desk(order(chosen(battle('P1')), 'P1')).stamps).toContain('Announce 06:00');
   });
 
-  test('is led on to the order by announcing a guess only with help off', () => {
+  test('who announces a guess is then offered the attack order only with help off', () => {
     const stamps = (told) => desk(tell(proposing(battle('P1', told)), 'P2', 'P1')).stamps;
     expect([stamps({}), stamps(UNCOACHED)]).toEqual([[], ['Attack at 06:00']]);
   });
@@ -212,7 +212,7 @@ describe('an officer', () => {
     expect(desk(order(begin(battle('P1')), 'A1'))).toMatchObject({ line, stamps: [] });
   });
 
-  test('who retries has the mistaken kind of move, the right kind and “Not yet”', () => {
+  test('who retries a mistake is offered the mistaken kind of move, the right kind and “Not yet”', () => {
     const stamps = (game, ...types) =>
       desk(game, { retry: { moves: types.map((type) => ({ type, value: '06:00' })) } }).stamps;
     expect(stamps(afterChoice(battle('P2', UNCOACHED)), 'prepare', 'accept')).toEqual([
@@ -242,13 +242,13 @@ describe('a general', () => {
     ]);
   });
 
-  test('is not told that a hidden report protected anything', () => {
+  test('who hides a report is not told that their reply protected anything', () => {
     const game = asked();
     const [[hiding]] = desk(game).taps;
     expect([hiding.reply.accepted, desk(game.by('A2', hiding)).line]).toEqual([null, m.lesson_wait_letters()]);
   });
 
-  test('has the same line and stamps for a proposal to refuse as for one to accept', () => {
+  test('gets the same prompt and stamps for a proposal to refuse as for one to accept', () => {
     const posed = { line: m.desk_weigh_accept({ who: 'P1' }), stamps: ['Write it and accept', 'Refuse'] };
     expect([desk(lateProposal(battle('A2'))), desk(proposing(battle('A2')).wait())]).toMatchObject([posed, posed]);
   });
