@@ -1,4 +1,4 @@
-/** Codes, names of sessions, seeds and tokens, all from the system's own source of random bits. */
+/** Generates codes, session ids, seeds and tokens from the operating system's random source. */
 import { createHash, hash, randomBytes, randomInt } from 'node:crypto';
 import type { Ids } from '../../shared/host/base/deps.ts';
 

@@ -1,4 +1,3 @@
-/** The clocks of this machine. */
 import { performance } from 'node:perf_hooks';
 import type { Clock } from '../../shared/host/base/clock.ts';
 

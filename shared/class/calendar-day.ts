@@ -3,7 +3,7 @@ import * as v from 'valibot';
 
 const HOUR_MS = 3_600_000;
 
-/** Its midnight in UTC, in milliseconds since 1970. Null if there is no such day. */
+/** The day's midnight in UTC, in milliseconds since 1970. Null if there is no such day. */
 export function midnightOf(text: string): number | null {
   const [, year = 0, month = 0, day = 0] = /^(\d{4})-(\d\d)-(\d\d)$/.exec(text)?.map(Number) ?? [];
   const leapsTo = (last: number): number => Math.floor(last / 4) - Math.floor(last / 100) + Math.floor(last / 400);
@@ -15,7 +15,7 @@ export function midnightOf(text: string): number | null {
 
 export const calendarDay = v.custom<string>((value) => typeof value === 'string' && midnightOf(value) !== null);
 
-/** Whether `at` is on `day` in some time zone. A date that lacks either passes. */
+/** Whether `at` falls on `day` in some time zone. Also true if `day` is missing or `at` is not a number. */
 export function isOnItsDay({ at, day }: { readonly at: unknown; readonly day?: string }): boolean {
   if (day === undefined || typeof at !== 'number') return true;
   const hours = (at - (midnightOf(day) ?? NaN)) / HOUR_MS;

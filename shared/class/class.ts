@@ -48,7 +48,7 @@ const PARTS = Object.values({
   ...STEP_PARTS,
 } satisfies { [Name in keyof Parts]: ClassPart<Parts[Name]> }) as readonly AnyPart[];
 
-/** Looks up the parts' handlers for a type, of which there is at least one. */
+/** Builds a lookup from an event or command type to the parts' handlers for it. The lookup throws if there are none. */
 function handlers<One>(tableOf: (part: AnyPart) => Record<string, One> | undefined): (type: string) => [One, ...One[]] {
   const byType = new Map<string, [One, ...One[]]>();
   for (const [type, one] of PARTS.flatMap((part) => Object.entries(tableOf(part) ?? {})))
@@ -83,7 +83,7 @@ export const POLICY: Policy = {
   },
 };
 
-/** Every part sees the state from before the event, so their order doesn't matter. If none changes it, it is the same object. */
+/** Every part sees the state from before the event, so their order doesn't matter. Returns `state` itself if nothing changes. */
 export function evolveClass(protocols: Outlined, state: ClassState, event: ClassEvent): ClassState {
   return foldsOf(event.type).reduce((now, fold) => {
     const changes = fold(state, event, protocols);

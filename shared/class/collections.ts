@@ -33,7 +33,7 @@ export function mapped<Key, Value>(map: ReadonlyMap<Key, Value>, change: (value:
   return new Map([...map].map(([key, value]) => [key, change(value, key)]));
 }
 
-/** Replaces the item with the same id, or else goes at the end. */
+/** Replaces the item with the same id, or else appends the new item. */
 export function withItem<Item extends { readonly id: string }>(items: readonly Item[], item: Item): readonly Item[] {
   return [...new Map([...items, item].map((one) => [one.id, one])).values()];
 }
@@ -65,7 +65,8 @@ class SharedMap<Key, Value> implements ReadonlyMap<Key, Value> {
   }
 
   with(key: Key, value: Value | typeof DELETED): ReadonlyMap<Key, Value> {
-    // The square root balances copying the changes against merging them. A key that comes back must move to the end.
+    // Merging at √size changes balances the costs of copying and merging. Re-adding a deleted key also merges, so that
+    // the key goes last.
     if (this.#changes.size ** 2 > this.size || this.#changes.get(key) === DELETED) this.#merged();
     const size = this.size - Number(this.has(key)) + Number(value !== DELETED);
     return new SharedMap(this.#base, new Map(this.#changes).set(key, value), size);
@@ -105,7 +106,7 @@ class SharedMap<Key, Value> implements ReadonlyMap<Key, Value> {
     return this.#source;
   }
 
-  /** Gives this version a base of its own. Its contents stay the same. */
+  /** Merges this version's changes into a new base map. Its contents stay the same. */
   #merged(): ReadonlyMap<Key, Value> {
     if (this.#changes.size === 0) return this.#base;
     const merged = new Map(this.#base);
@@ -130,7 +131,7 @@ export function memo<Result>(): (inputs: readonly [object, ...unknown[]], comput
   };
 }
 
-/** An item is in one group for each of its keys. */
+/** Groups items by key. An item with several keys appears in several groups. */
 export function grouped<Item, Key>(
   items: readonly Item[],
   keysIn: (item: Item) => readonly Key[],

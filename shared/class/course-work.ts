@@ -16,7 +16,7 @@ export function solvableItems(protocols: BaseProtocols): readonly string[] {
   return ITEMS.filter(isSolvable).map(({ id }) => id);
 }
 
-/** Those, and the exams. */
+/** The solvable items, plus the exams. */
 export function assignableItems(protocols: BaseProtocols): readonly string[] {
   return [...solvableItems(protocols), ...protocols.flatMap(({ outline }) => outline.exam ?? [])];
 }

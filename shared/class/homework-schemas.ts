@@ -16,7 +16,7 @@ import { tidyLine } from './tidy-line.ts';
 
 export const homeworkTitle = tidyLine(LONGEST_TITLE);
 
-/** A list of different items. */
+/** The schema of a list of distinct values from `items`. */
 const subsetOf = <Item extends string>(items: readonly Item[]) =>
   v.pipe(
     v.array(v.picklist(items)),

@@ -1,4 +1,4 @@
-/** An instructor's command as the host runs it: what it needs from outside the class's log, and its decision. */
+/** Wraps an instructor's command for the host: what must be gathered from outside the class's log, and how to decide it. */
 import type { ClassCommand, ClassState, CommandOf } from './model/class.ts';
 import type { ClassDecision, DecisionContext } from './model/decision.ts';
 import type { ClassProtocols } from './protocol.ts';
@@ -17,12 +17,12 @@ export interface Instruction {
   readonly recalls: CommandOf<'correct-key'> | null;
   /** If the command opens a question, where the host finds it. */
   readonly subject: (state: ClassState) => SubjectSource | null;
-  /** Whether it begins a sitting in which only those who are connected are present. */
+  /** Whether the command begins a sitting in which only connected students count as present. */
   readonly needsConnection: (state: ClassState) => boolean;
   readonly endsSitting: (state: ClassState, context: DecisionContext) => boolean;
   /** Whether the running games end at once, without last orders. */
   readonly endsGames: (state: ClassState, context: DecisionContext) => boolean;
-  /** How many rooms the host must open, and name in the context's `fresh`. */
+  /** How many rooms the host must open. It passes their codes in the context's `fresh`. */
   readonly newRooms: (state: ClassState, context: DecisionContext) => number;
   readonly decide: (state: ClassState, context: DecisionContext) => ClassDecision;
 }

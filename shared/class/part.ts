@@ -27,7 +27,7 @@ export type Decisions = NonNullable<Lesson['decisions']> | null;
 
 /** How a player's moves count towards their marks. Every view is the one just before the move. */
 export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, Header = GameHeader> {
-  /** The seat's move behind an event. A letter to several seats is one move, which its first copy stands for. */
+  /** The move that caused an event. A letter to several seats is one move, which is returned for its first copy. */
   readonly moveIn: (event: Event, view: View) => Command | null;
   /** Changes with every move that answers no letter, so a stopped move and its correction get the same value. */
   readonly progressOf: (view: View) => number | string;
@@ -39,7 +39,7 @@ export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, H
   readonly rulesKept?: (view: View, move: Command) => readonly RuleId[];
   /** Whether a letter that the player holds is among the grounds for the move. */
   readonly bearsOn: (letter: Letter, move: Command) => boolean;
-  /** Whether the page names the move or makes it with one press. Getting it right then shows nothing. */
+  /** Whether the page names the move or makes it with one press. Getting it right is then no evidence of understanding. */
   readonly isPrompted: (header: Header, view: View, move: Command, decisions: Decisions) => boolean;
   /** Whether the lesson tells the seat to break this rule. */
   readonly isStaged?: (header: Header, seat: Seat, rule: RuleId) => boolean;
@@ -63,7 +63,7 @@ export interface Turn<Command = Move> {
   readonly seat: Seat;
   readonly move: Command;
   readonly rule: RuleId | null;
-  /** Orders the turns of one kind. */
+  /** Ranks turns of the same kind by how much they are worth discussing. */
   readonly interest: number;
   /** The move made its army attack alone. */
   readonly alone?: true;
@@ -85,7 +85,7 @@ export interface Discussing<Command = Move, Event = GameEvent, Header = GameHead
     record: SessionRecord,
     verdict: Judged,
   ) => readonly { readonly seq: number; readonly letters: readonly Letter[] }[];
-  /** For a protocol that is played on a table: the whole of it, unless it is too long to show. */
+  /** For a protocol that is played on a table of rounds: the whole table, unless it is too long to show. */
   readonly tableIn?: ((record: SessionRecord, verdict: Judged) => WholeTable | undefined) | undefined;
   /** Whether a move that breaks this rule is worth discussing as a mistake. */
   readonly isMistake: (rule: RuleId) => boolean;
@@ -96,7 +96,7 @@ export interface Discussing<Command = Move, Event = GameEvent, Header = GameHead
     turn: Turn<Command>,
     seed: string,
   ) => Question | null;
-  /** The same decision in an imagined position, for a turn whose own is muddled by the seat's earlier slip. */
+  /** Asks about the same decision in an invented position, when the seat's earlier mistake has muddled the real one. */
   readonly questionLike?: Discussing<Command, Event, Header>['questionBefore'];
   /** The concepts of generated positions, the most instructive first. */
   readonly fallbacks: readonly [Concept, ...Concept[]];
@@ -124,7 +124,7 @@ export interface Columns<Event = GameEvent> {
   readonly cellsOf: (move: Event) => Readonly<Record<string, string | number>>;
 }
 
-/** How a game of many instances falls into ordinary games. They are numbered from 1. */
+/** How a game of many instances is split into ordinary games. They are numbered from 1. */
 export interface Splitting<View = PlayerView, Command = Move, Judged = Verdict> {
   readonly verdictsIn: (verdict: Judged) => readonly Verdict[];
   /** The aid that concerns one instance, with that instance's moves and numbering of events. */
@@ -134,7 +134,7 @@ export interface Splitting<View = PlayerView, Command = Move, Judged = Verdict> 
 }
 
 export interface Teaching {
-  /** With this, `marking` and `discussing` are about the game's instances. */
+  /** If this is set, `marking` and `discussing` apply to each instance of the game. */
   readonly splitting?: Splitting;
   readonly columns: Columns;
   readonly marking: Marking;

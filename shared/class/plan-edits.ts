@@ -1,4 +1,7 @@
-/** An instructor may edit the plan on two devices at once. Neither edit may silently undo the other. */
+/**
+ * Merges concurrent edits of a plan. An instructor may edit it on two devices at once, and neither edit may silently undo
+ * the other.
+ */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Agenda, Step as BareStep } from './model/plan.ts';
@@ -17,7 +20,7 @@ export function canonical(value: unknown): string {
 
 export const isSame = (a: unknown, b: unknown): boolean => canonical(a) === canonical(b);
 
-/** Names the plan or preview that an edit was made to, so that the server can refuse an edit that arrives after another. */
+/** A digest of the plan or preview that an edit is based on, so that the server can refuse a stale edit. */
 export function digestOf(seen: object): string {
   return bytesToHex(sha256(utf8ToBytes(canonical(seen)))).slice(0, 16);
 }
@@ -74,8 +77,8 @@ export function mergeSteps(base: Steps, first: Steps, second: Steps): Merged {
 }
 
 /**
- * Gives ids to the steps of a file. Once the class has moved, the nth step of a kind takes the place of the class's
- * nth, so that the class stays where it is.
+ * Gives ids to the steps of a loaded file. If the class is past its first step, the nth step of each kind gets the id of
+ * the class's nth step of that kind, so that the class stays where it is.
  */
 export function withIds(loaded: readonly BareStep[], { steps, at }: Agenda, newId: () => string): Steps {
   const unused = at === 0 ? [] : [...steps];

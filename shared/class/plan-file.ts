@@ -61,7 +61,7 @@ export interface PlanFault {
     | 'minutes'
     | 'time'
     | 'invalid';
-  /** The index of the step, and then the way to its field. Empty for the plan as a whole. */
+  /** The index of the step, followed by the path to its field. Empty for the plan as a whole. */
   readonly path: readonly (string | number)[];
   /** The limit that is broken, or the number of the line, lesson or picture. */
   readonly number: number;
@@ -106,12 +106,12 @@ export function readPlan(protocols: PlanSources, bytes: Uint8Array): ReadPlan {
 export function readJson(kind: 'plan' | 'class', bytes: Uint8Array) {
   const tooLarge = sizeFault(kind, bytes.length);
   if (tooLarge !== null) return refuse(tooLarge);
-  // A download can stop in the middle of a character, which is no reason to blame the encoding.
+  // A truncated download can end in the middle of a character. Don't report that as an encoding error.
   const isSplit = unicodeOf(bytes) === 'utf-8' && (bytes.at(-1) ?? 0) >= 0x80;
   const decoded = decodeFile(
     isSplit ? bytes.subarray(0, bytes.findLastIndex((byte) => byte < 0x80) + 1 || undefined) : bytes,
   );
-  // Saving a PDF or a spreadsheet as UTF-8 wouldn't help.
+  // Report an encoding error only if the file looks like JSON. Saving a PDF or a spreadsheet as UTF-8 wouldn't help.
   if (!decoded.ok) return refuse(bytes.subarray(0, 12).includes('{'.charCodeAt(0)) ? decoded.flaw : fault('not-plan'));
   let value: unknown;
   try {

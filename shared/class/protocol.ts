@@ -3,15 +3,15 @@ import { isPlayable, type FullProtocol, type BaseProtocol } from '../full-protoc
 import { type Named, protocolIn } from '../engine/game/protocol-id.ts';
 import type { ClassState } from './model/class.ts';
 
-/** A class opens with a puzzle and closes with generated questions. */
+/** A protocol that a class can teach. It needs puzzles to open a meeting, and generated questions to close it. */
 export type ClassProtocol = BaseProtocol &
   Required<Pick<BaseProtocol, 'questions' | 'puzzles'>> &
   Pick<FullProtocol, 'lessons' | 'lessonFiles' | 'teaching'>;
 
-/** One whose games a class can also play and mark. */
+/** A class protocol whose games can also be played and marked. */
 export type PlayedProtocol = ClassProtocol & FullProtocol & Required<Pick<FullProtocol, 'teaching'>>;
 
-/** A class meets several: each meeting is about one, and homework may be about any. */
+/** A class can use several protocols: each meeting is about one, and homework may be about any. */
 export type ClassProtocols = readonly ClassProtocol[];
 
 /** A class must be able to mark the games of a protocol that has any. */

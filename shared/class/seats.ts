@@ -38,7 +38,7 @@ export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): 
   return Math.max(Math.floor(waiting / COMPANY.usual), Math.ceil(waiting / COMPANY.most));
 }
 
-/** Battles seat whoever may play, so those who were sent to wait only need to be let back. */
+/** Whether seating only readmits the students who were sent to wait. A step of battles then seats them by itself. */
 function returnsToBattles(state: ClassState, all: boolean): boolean {
   return !all && gamesIn(state.plan) === 'battles' && endWaiting(state).length > 0;
 }
@@ -84,7 +84,7 @@ export function seat(
   );
 }
 
-/** Between games, a company grows to take in its onlookers. */
+/** Between games, enlarges each room's game to give its onlookers seats. */
 export function growCompanies(outline: Outline, state: ClassState): readonly ClassEvent[] {
   if (!isSeatedByCompany(outline, state.settings.room)) return [];
   return [...new Set(leftOver(state).map(({ room }) => room))]
@@ -108,7 +108,7 @@ export function replaceBots(outline: Outline, state: ClassState): readonly Class
   return [...places].map(([student, place]) => ({ type: 'placed', student, place }));
 }
 
-/** Deals the students out over these new rooms. */
+/** Distributes the students over these new rooms. */
 function companies(
   outline: Outline,
   students: readonly Student[],
@@ -164,12 +164,15 @@ export function move(outline: Outline, state: ClassState, student: Student, plac
   return done(...promoted(state, student, place), { type: 'placed', student, place });
 }
 
-/** The place is meant: a student without a seat isn't given a bot's, and a player isn't regrouped into another room. */
+/**
+ * A placement by the instructor, which automatic seating respects: the student isn't given a bot's seat or moved to
+ * another room.
+ */
 export function placedByHand(student: Student, place: SeatPlace | null): ClassEvent {
   return { type: 'placed', student, place, byHand: true };
 }
 
-/** Those whom the instructor has sent to the waiting room stay there only for the rest of the step. */
+/** Releases the students whom the instructor sent to the waiting room. They stay there only for the rest of the step. */
 export function endWaiting({ students }: ClassState): readonly ClassEvent[] {
   return [...students].flatMap(([student, { place, byHand }]) =>
     place === null && byHand ? { type: 'placed', student, place } : [],
@@ -189,7 +192,7 @@ export function moveByHand(
 export function swap({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {
   const [a, b] = [students.get(one), students.get(other)];
   if (!a || !b) return refuse('unknown-student');
-  // Somebody who was only left over hasn't been taken out of the game.
+  // Swapping two students who merely lack seats isn't `byHand`, which would keep them out of the game.
   const moved = (student: Student, from: Enrolled, { place }: Enrolled): ClassEvent =>
     from.byHand || [from.place, place].some((one) => one && !isOnlooker(one))
       ? placedByHand(student, place)
@@ -225,7 +228,7 @@ export function newRound(outline: Outline, state: ClassState, policy: Policy | n
 export function nextRound(outline: Outline, state: ClassState, policy: Policy | null): readonly ClassEvent[] {
   const { room: settings } = state.settings;
   const { rotation = null, keepsPairs = false } = policy ?? {};
-  // The two of a pair either take turns on their seat, or move on together.
+  // Whether the instructor made this student an onlooker. The two of a pair either take turns on their seat, or move on together.
   const wasMeant = (student: Student, place: SeatPlace): boolean =>
     isOnlooker(place) &&
     [student, ...holders(placesIn(state, place.room), place.seat, place.role)].some(

@@ -1,6 +1,7 @@
 /**
- * Settled work leaves the state of a class for a shelf, one for each meeting and assignment. Only requests for its details
- * need it again. Unfinished homework stays in the state, because a deadline can always be extended.
+ * Moves finished work out of a class's state into a shelf: a separate cache for each meeting and assignment, which is
+ * loaded only when details are requested. Unfinished homework stays in the state, because a deadline can always be
+ * extended.
  */
 import type { Outlined } from '../engine/game/outline.ts';
 import { withCurrentKeys } from './state/answer-keys.ts';
@@ -28,7 +29,7 @@ export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 
   ];
 }
 
-/** What is ready for a scope's shelf. The previous meeting stays, because the current one and its homework build on it. */
+/** The scope's work that is ready to be shelved. The previous meeting's stays, because the current one and its homework read it. */
 export function settledIn(protocols: Outlined, state: ClassState, scope: Scope): Shelf | null {
   if ('meeting' in scope && isRecent(state, scope.meeting)) return null;
   const isSettled = ([who, own]: readonly [string, Work]) =>
@@ -42,7 +43,10 @@ export function settledIn(protocols: Outlined, state: ClassState, scope: Scope):
   return { work, quizzes: new Map(quizzes) };
 }
 
-/** Once false, it stays false even if a section holds an earlier meeting, because a lost shelf is rebuilt by this rule. */
+/**
+ * Whether a sitting is too recent to shelve. Once false, it stays false even if a section holds an earlier meeting,
+ * because a lost shelf is rebuilt by this rule.
+ */
 function isRecent(state: ClassState, sitting: number): boolean {
   return sitting === state.meeting || sittingOf(state, sitting).meeting >= lastMeeting(state) - 1;
 }
@@ -95,7 +99,7 @@ export function withShelf(state: ClassState, scope: Scope, shelf: Shelf): ClassS
   return 'meeting' in scope ? withCurrentKeys(whole, scope) : whole;
 }
 
-/** No more evidence can follow: a lesson counts only the first attempt, and a worksheet ends with its last question. */
+/** Whether no more evidence can follow: a lesson counts only the first attempt, and a worksheet ends with its last question. */
 function isFinal(
   protocols: Outlined,
   state: ClassState,
@@ -106,7 +110,7 @@ function isFinal(
   if (work.evidence.length === 0) return false;
   const assignment = assignmentIn(state, scope.assignment);
   if (assignment === null || !('task' in assignment)) return true;
-  // An instructor's key can be corrected, and an exam is only part of its worksheet.
+  // Other tasks are never final: an instructor's key can be corrected, and an exam is only part of its worksheet.
   if (assignment.task.kind !== 'questions') return false;
   const sheet = state.worksheets.get(scope.assignment)?.get(who);
   const score = sheet && worksheetScore(protocols, state, assignment.task, sheet);
@@ -130,7 +134,10 @@ function summaryOf(
   return { understanding: grade, answered: done, right };
 }
 
-/** A game that could not be read at first is marked late, and an excuse can come at any time, so work can be partly shelved. */
+/**
+ * Merges shelved and unshelved work. Both can exist, because an unreadable game is marked late, and an excuse can come at
+ * any time.
+ */
 function joined(shelved: Work | undefined, own: Work): Work {
   if (shelved === undefined) return own;
   const done = Object.entries(shelved.activities).filter(([, tookPart]) => tookPart);

@@ -19,9 +19,9 @@ import { traitsAt } from '../steps/traits.ts';
 import { ACTIVITIES, countingAt, filedWork } from '../steps/table.ts';
 import type { ActivityRules } from '../steps/step-rules.ts';
 
-/** Only for an activity that the student missed in a meeting at which they were present. */
+/** These fields are set only for an activity that the student missed in a meeting at which they were present. */
 interface Missed {
-  /** Names it in an `excuse` command. */
+  /** Identifies the activity in an `excuse` command. */
   readonly id?: Activity;
   readonly excused?: true;
   readonly why?: Pick<Miss, 'seconds' | 'offline'> & { readonly cause: MissCause };
@@ -36,7 +36,7 @@ const NOT_BEGUN: readonly Entry[] = [
   ['homework end', false],
 ];
 
-/** In the order in which they were offered. The mark is the share that is done, of those that aren't excused. */
+/** A student's activities, in the order offered. The participation mark is the share of the unexcused ones that are done. */
 export function activitiesOf(
   protocols: Outlined,
   state: ClassState,

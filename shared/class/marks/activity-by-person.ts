@@ -23,7 +23,6 @@ export interface GameActivity {
   /** Milliseconds of game time. */
   readonly lasted: number;
   readonly seats: readonly (Activity & { readonly seat: Seat; readonly player: Member })[];
-  /** The activity of the red army's commander. */
   readonly red: Activity;
 }
 
@@ -60,7 +59,7 @@ export function activityIn(
   };
 }
 
-/** Those who sat down in a running night too near its end for it to count against them. */
+/** The players who joined a running night so near its end that it must not count against them. */
 export function lastMinutePlayers({ header, events }: SessionRecord): readonly Member[] {
   if (!('mission' in header)) return [];
   const seatings = events.filter(isSeating);

@@ -6,7 +6,7 @@ import type { RuleId, Violation } from '../../engine/game/verdict.ts';
 
 export interface Broken {
   readonly rule: RuleId;
-  /** False if it only follows from an earlier mistake. */
+  /** False if the violation only follows from an earlier mistake. */
   readonly root: boolean;
 }
 
@@ -29,7 +29,7 @@ export function actRows(
   violations: readonly Violation<RuleId>[],
 ): readonly ActRow[] {
   const said = new Map<number, Broken[]>();
-  // What the world did is nobody's move, and what follows from it is nobody's mistake.
+  // Skip violations that the game world caused, such as by rain: they are no player's mistake.
   for (const { seq, rule, root, world } of violations) {
     if (world === true) continue;
     const one = { rule, root };
@@ -51,7 +51,7 @@ export function actRows(
   return rows;
 }
 
-/** The seat whose move this is. Null for what the valley, the weather, the room or the host does, and for a standing order. */
+/** The seat that made this move. Null for events of the network, the weather, the room or the host, and for a standing order. */
 export function moverOf(any: RecordEvent): Seat | null {
   const event = any as GameEvent;
   if (event.type === 'sent') return event.letter.from;

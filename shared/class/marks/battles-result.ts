@@ -1,4 +1,4 @@
-/** What a step of battles has shown: about the class, and about each student. */
+/** The results of a step of battles, for the class and for each student. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { scoreOf, type Score } from '../../engine/room/battle-set.ts';
@@ -13,7 +13,7 @@ import { diagnosisOf } from './diagnosis.ts';
 export interface BattlesResult {
   /** Null if the battles don't come in sets. */
   readonly score: Score | null;
-  /** Once they are over: the two concepts that the most students missed, but none that only one did. */
+  /** Once the battles are over: the two concepts that the most students missed, ignoring any that only one student missed. */
   readonly missed: readonly { readonly concept: Concept; readonly students: number }[];
 }
 

@@ -1,4 +1,4 @@
-/** Finds the wrong moves that the referee kept out of a game. Its record lacks them, but the players' pages reported them. */
+/** Finds the wrong moves that the referee blocked. They aren't in the game's record, but the players' pages reported them. */
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
 import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
@@ -52,7 +52,7 @@ function blockedIn(protocol: PlayedProtocol, record: SessionRecord, aids: readon
       const attempt = pending.get(seat);
       const move = attempt && moveIn(event, view);
       if (move) {
-        // A page reports a warning in the same way. If the player went ahead, the record has the mistake.
+        // Pages report warnings and blocks alike. If the player went ahead, the move wasn't blocked, and is in the record.
         if (faultOf(view, move) === attempt.rule) blocked.delete(attempt);
         pending.delete(seat);
       }

@@ -8,13 +8,13 @@ import type { Student } from '../model/people.ts';
 import { timeSince } from '../state/sittings.ts';
 import { traitsAt } from '../steps/traits.ts';
 
-/** The class may move on just after something has begun. Whatever is shorter than this counts against nobody. */
+/** An activity shorter than this counts against nobody, because the class may move on just after it has begun. */
 export const SHORTEST_ACTIVITY_MS = 45_000;
 
 export interface Counting {
   readonly activity: Activity;
   readonly counts: boolean;
-  /** The milliseconds until it counts, unless the class moves on first. Null if waiting changes nothing. */
+  /** The milliseconds until the activity counts, unless the class moves on first. Null if waiting changes nothing. */
   readonly countsIn: number | null;
   /** An exit ticket that the instructor hasn't decided on. Until it `counts`, it marks only those who finish it. */
   readonly marksFinishers?: true;
@@ -24,11 +24,11 @@ export interface Counting {
 
 export interface OpenActivity {
   readonly activity: Activity;
-  /** In milliseconds since 1970. Null if its time is over or has yet to come, or if it isn't known when it began. */
+  /** When it began, in milliseconds since 1970. Null if its time is over or has yet to come, or if the start is unknown. */
   readonly since: number | null;
 }
 
-/** Null if the students have nothing to take part in, or the meeting has the earlier rule. */
+/** Whether the current activity counts. Null if there is none, or the meeting uses the legacy rule (see `closing`). */
 export function countingOf(state: ClassState, current: OpenActivity | null, now: number): Counting | null {
   const counted = state.term.counted?.[state.meeting];
   if (counted === undefined || current === null) return null;
@@ -46,8 +46,8 @@ export function countingOf(state: ClassState, current: OpenActivity | null, now:
 }
 
 /**
- * The events that end the current activity, at which `who` were expected. `offers` are among them only if it counts. Under
- * the earlier rule, it counts if anybody has taken part.
+ * The events that close the current activity, at which the students `who` were expected. They include `offers` only if
+ * the activity counts. Under the legacy rule, it counts if anybody has taken part.
  */
 export function closing(
   state: ClassState,
@@ -59,7 +59,7 @@ export function closing(
   const counting = countingOf(state, current, now);
   if (current === null || counting === null) return anybodyTookPart ? offers : [];
   const { activity, counts } = counting;
-  // Passing through a step again must not count against those who came later.
+  // Briefly revisiting a step must not count against students who arrived after its first visit.
   const isPassing = state.closed?.has(activity) === true && !hasLasted(state, current, now);
   return [
     ...(isPassing ? [] : [{ type: 'activity-closed', activity, who } as const]),

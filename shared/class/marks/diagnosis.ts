@@ -17,7 +17,7 @@ const isMissed = (one: Evidence): boolean => ['wrong', 'helped'].includes(outcom
 
 export interface Difficulty {
   readonly concept: Concept;
-  /** How many students it came up for. */
+  /** How many students encountered the concept. */
   readonly students: number;
   /** Those who got a first attempt at it wrong, or needed help. */
   readonly missedBy: readonly string[];
@@ -59,9 +59,9 @@ export function conceptsToRevisit(protocols: Outlined, state: ClassState): reado
 
 /** Every student is credited with this many right attempts, so that two misses in two rank below nine in ten. */
 const BENEFIT_OF_DOUBT = 3;
-/** A student needs help from this weakness on, which one miss alone never reaches. */
+/** The `weakness` at which a student needs help. A single miss never reaches it. */
 const WEAK = 30;
-/** So does one who has missed most attempts at one concept, and at least this many. */
+/** A student also needs help after missing most attempts at one concept, if there are at least this many misses. */
 const REPEATED = 3;
 
 type Skippable = 'warm-up' | 'game' | 'vote' | 'ticket';
@@ -109,12 +109,12 @@ export function ticketTerms({ term, meeting, plan }: ClassState): TicketTerms {
 function failedTicketIn({ evidence, activities }: Work, { size, isDue }: TicketTerms): Struggle['failedTicket'] {
   const answers = evidence.filter((one) => one.ticket && !isUnanswered(one));
   const right = answers.filter((one) => one.right).length;
-  // A student who came after the ticket was never offered it.
+  // A student who arrived after the exit ticket was never offered it.
   const asked = isDue && (answers.length > 0 || 'ticket' in activities) ? size : answers.length;
   return size > 0 && asked - right >= size / 2 ? { right, answered: answers.length, size } : undefined;
 }
 
-/** Failed tickets come first, from the lowest score up, and then the weakest of the rest. */
+/** Sorts students by need for help: failed exit tickets first, lowest score first, and then the rest by weakness. */
 export function byNeed(a: Struggle | null, b: Struggle | null): number {
   const score = (one: Struggle | null) => (one?.failedTicket ? one.failedTicket.right / one.failedTicket.size : 1);
   return score(a) - score(b) || (b?.weakness ?? 0) - (a?.weakness ?? 0);

@@ -21,10 +21,13 @@ export interface PersonInGame {
   readonly leftEarly: boolean;
 }
 
-/** More letters than this would not fit on a phone's board. A mistake also keeps a few that may have misled the player. */
+/**
+ * How many letters are stored with a move, limited to what fits on a phone's board. `grounds`: those relevant to the
+ * move. `others`: for a mistake, further ones that may have misled the player.
+ */
 const MOST_HELD = { grounds: 10, others: 4 };
 
-/** Each person's evidence from a game of a meeting. Many instances are played in a race, so their moves are never graded. */
+/** Each person's evidence from a game in a meeting. A game of many instances is a race, so its moves are never graded. */
 export function evidenceInMeeting(
   protocols: ClassProtocols,
   record: SessionRecord,
@@ -53,9 +56,9 @@ export function evidenceInMeeting(
 }
 
 interface Options {
-  /** Each person's routine moves count once for each concept. These have counted, and the instances of a game share them. */
+  /** The routine moves already counted, since each counts once per person and concept. Shared by all instances of a game. */
   readonly routine: Set<string>;
-  /** Right moves note the rules that they kept, and are ungraded evidence on the concepts of those. */
+  /** Whether correct moves record the rules that they kept, as ungraded evidence on those rules' concepts. */
   readonly tracksRules: boolean;
 }
 
@@ -194,13 +197,16 @@ class SeatAttempts {
     }
   }
 
-  /** Whether this is the player's first routine move of this kind, which it then counts as. */
+  /** Whether this is the player's first routine move of this kind. Also records the kind as seen. */
   #isFirst(kind: string): boolean {
     const [{ routine }, key] = [this.#options, `${this.#player} ${kind}`];
     return !routine.has(key) && Boolean(routine.add(key));
   }
 
-  /** A page reports every objection as a stop. Only the record shows whether the player then made the mistake anyway. */
+  /**
+   * Pages report warnings and blocks alike. If the record shows that the player made the mistake anyway, this marks it
+   * `warned`.
+   */
   #noteInsisting(decision: string, command: Move, seq: number): void {
     const own = this.#evidence.get(this.#player ?? '') ?? [];
     const index = own.findIndex(

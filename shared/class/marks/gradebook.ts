@@ -23,9 +23,9 @@ interface Column {
 export interface MeetingColumn extends Column {
   readonly kind: 'meeting';
   readonly meeting: number;
-  /** For the page. No export has it, because other systems match columns by their headings. */
+  /** Only shown on the page. Exports omit it, because other systems match columns by their headings. */
   readonly topic?: string;
-  /** Milliseconds since 1970. Null if no step of its plan was taken. */
+  /** When the meeting began, in milliseconds since 1970. Null if no step of its plan was taken. */
   readonly began: number | null;
   /** `legacy`: an earlier release gave a single grade. `continued`: the work done in that meeting since. */
   readonly part?: 'legacy' | 'continued';
@@ -41,17 +41,17 @@ export interface HomeworkColumn extends Column {
   /** The deadline for everyone without an extension, in milliseconds since 1970. */
   readonly until: number | null;
   readonly deadlines?: readonly SectionDeadline[];
-  /** They may still do it. */
+  /** Students may still do the homework. */
   readonly open?: true;
 }
 
 export interface UploadedColumn extends Column, UploadSettings {
   readonly kind: 'upload';
-  /** How clients before wire version 8 tell the kind. */
+  /** Clients before wire version 8 recognise an uploaded column by this field. */
   readonly uploaded: true;
 }
 
-/** A column whose marks have evidence. */
+/** A column whose marks are computed from students' work, rather than uploaded. */
 export type WorkColumn = MeetingColumn | HomeworkColumn;
 export type GradebookColumn = WorkColumn | UploadedColumn;
 
@@ -65,7 +65,7 @@ export interface Traits {
   readonly isUngraded: boolean;
   /** It doesn't count towards the average, and no work is expected that would change this. */
   readonly isLeftOut: boolean;
-  /** Its date, and its rank among columns without one. Null if it has no place in the term. */
+  /** The column's date, and its rank among undated columns. Null if it has no position in the term's order. */
   readonly place: { readonly date: number | null; readonly rank: number } | null;
   readonly part?: MeetingColumn['part'];
 }
@@ -162,7 +162,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
 
 export const isCounted = ({ leftOut, unmarked }: GradebookColumn): boolean => !leftOut && !unmarked;
 
-/** Their average is below half, or the last two dated marks that count for them are both 0. */
+/** Whether the student's average is below 50, or their last two dated marks that count are both 0. */
 export function isBehind(book: Gradebook, row: GradebookRow): boolean {
   const { columns, gradeBy } = book;
   const grades = columns

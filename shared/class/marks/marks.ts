@@ -63,7 +63,7 @@ function countMarks(protocols: Outlined, work: Work): Marks {
     .map((concept) => [concept, countOf(evidence, concept)] as const)
     .filter(([, { asked }]) => asked > 0);
   const graded = evidence.filter(({ ungraded }) => !ungraded);
-  // An instructor's questions without a concept weigh as much as one more.
+  // An instructor's questions that name no concept together weigh as much as one concept.
   const groups = [...counts.map(([concept]) => concept), null]
     .map((concept) => countOf(graded, concept))
     .filter(({ asked }) => asked > 0);

@@ -25,7 +25,7 @@ export function withMisses(
   const { activity, since = null } = openActivity(state) ?? {};
   if (event.done || event.misses || event.activity !== activity || since === null) return event;
   const work = workIn(state.portfolio, event.scope);
-  // Voters are credited only after this event.
+  // Voters are credited only after this event, so check the votes themselves too.
   const vote = currentDiscussion(state);
   const tookPart = (who: Student): boolean =>
     [work.get(who)?.activities[activity], vote?.first.has(who), vote?.second.has(who)].includes(true);
@@ -36,7 +36,10 @@ export function withMisses(
   return misses.length === 0 ? event : { ...event, misses: Object.fromEntries(misses) };
 }
 
-/** The event that adds a refused answer to the miss that it would have prevented. Null if there is none, or it says so already. */
+/**
+ * The event that flags a miss as `late` after the student's answer was refused. Null if there is no such miss, or it is
+ * flagged.
+ */
 export function lateMiss(
   { portfolio, meeting }: ClassState,
   student: Student,

@@ -64,7 +64,10 @@ export function meetingMarks(protocols: Outlined, state: ClassState, meeting: nu
   return isOpen ? ungraded : { ...ungraded, uncounted: 'unfinished' };
 }
 
-/** A ticket that was ruled out after it had closed leaves an unanswered question behind, which the first scheme marks. */
+/**
+ * Whether the work is only practice. This ignores the unanswered question left by an exit ticket that was ruled out after
+ * it had closed, except under the first marking scheme, which marks it.
+ */
 const isOnlyPractice = ({ activities, evidence }: Work, { scheme }: Schemed): boolean =>
   Object.keys(activities).length === 0 &&
   evidence.length > 0 &&

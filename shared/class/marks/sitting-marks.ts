@@ -1,4 +1,4 @@
-/** How the sittings of a meeting make one column: which of them counts for a student, and who isn't due yet. */
+/** Combines a meeting's sittings into one gradebook column: which sitting counts for a student, and who has yet to meet. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { Scope } from '../model/evidence.ts';
 import type { Meeting } from '../model/marks.ts';
@@ -12,7 +12,7 @@ import { traitsAt } from '../steps/traits.ts';
 
 export interface HeldSitting extends Meeting, Sitting {
   readonly number: number;
-  /** It is too late to come. */
+  /** It is too late to attend this sitting. */
   readonly isOver: boolean;
   /** Something in it counts for everyone, so a student without marks was absent. */
   readonly isRequired: boolean;
@@ -32,8 +32,9 @@ export function heldSittings(protocols: Outlined, state: ClassState): readonly H
 }
 
 /**
- * The first sitting in which the student did the exit ticket, so that coming again is no second try. Failing that, the last in
- * which they did part of it, then the one in which they took part most, and for an absent student their section's.
+ * The sitting that counts for a student: the first in which they did the exit ticket, so that attending again is not a
+ * second try. Failing that, it is the last in which they did part of it, then the one with their highest participation,
+ * and for an absent student their section's.
  */
 export function countedSitting(
   sittings: readonly HeldSitting[],
@@ -51,7 +52,7 @@ export function countedSitting(
   return visit?.sitting ?? own.find(({ ticket }) => ticket !== 'none' && ticket !== 'optional') ?? own[0];
 }
 
-/** Whether the student's section has had the meeting. A student without one may still come while any of `all` hasn't. */
+/** Whether the student's section has had the meeting. For a student without a section, every section in `all` must have had it. */
 export function hasMet(sittings: readonly HeldSitting[], section: Section | null, all: readonly Section[]): boolean {
   const required = sittings.filter(({ isRequired }) => isRequired);
   const isDone = (wanted: Section): boolean =>
@@ -70,7 +71,7 @@ export function countedScopes(
   const sittings = heldSittings(protocols, state).filter(({ meeting }) => meeting === scope.meeting);
   return (handle) => {
     const pseudonyms = recordOf(register, handle)?.pseudonyms ?? [handle];
-    // A sitting that is still to come has no questions to give away.
+    // If no sitting counts yet, return the next one, which is empty and so reveals no questions.
     return {
       meeting: countedSitting(sittings, pseudonyms, sectionOf(state, register, handle))?.number ?? state.meeting + 1,
     };

@@ -140,8 +140,8 @@ function overridden(computed: MarkPair | null, { understanding, participation }:
 }
 
 /**
- * Whose work counts for a student who has worked under several pseudonyms: the most complete, and then the earliest.
- * It is never simply the best, so a second name is not a second try.
+ * Which of a student's pseudonyms counts: the one with the most complete work, and then the earliest. It is never simply
+ * the best, so using a second name is not a second try.
  */
 export function countedIn(
   protocols: Outlined,
@@ -174,7 +174,10 @@ export function markedPseudonym(
   return countedIn(protocols, state, scope, ended ?? marksIn(protocols, state, scope), record);
 }
 
-/** Release 0.3.0 counted the first of a student's names that showed anything, and its marks stand. */
+/**
+ * The pseudonyms whose work under release 0.3.0 is ignored. That release counted the first with any evidence, and its
+ * marks stand.
+ */
 function ignoredEarlier(state: ClassState, scope: Scope, pseudonyms: readonly string[]): readonly string[] {
   if ('meeting' in scope) return [];
   const counted = pseudonyms.find((who) => hasEvidence(workIn(state.portfolio, scope).get(who))) ?? pseudonyms[0];
@@ -205,7 +208,7 @@ export function isSealed(state: ClassState, register: Register, number: number, 
   return assignment.task.sealed && [null, ...recordsIn(register)].some(mayAnswer);
 }
 
-/** Even a mark would tell which answers were right, so students don't get it, and it is neither averaged nor exported. */
+/** Seals a column. Even a mark would reveal which answers were right, so it is hidden from students, averages and exports. */
 function sealed(column: Column, isForStudent: boolean): Column {
   const marksOf = isForStudent ? () => null : column.marksOf;
   return { ...column, heading: { ...column.heading, sealed: true }, marksOf, isPending: () => true };
@@ -231,7 +234,7 @@ function meetingColumns(
     };
     const lacksTicket = (record: StudentRecord): boolean => {
       const section = sectionOf(state, register, record.id);
-      // Nobody is absent from a sitting in which nothing counted, but it isn't still to come either.
+      // If nothing counted in the section's finished sitting, its students are neither absent nor still expected.
       const missed = sittings.find((one) => one.isOver && section !== null && one.section === section);
       const { ticket } = sittingFor(record) ?? missed ?? {};
       if (ticket !== 'optional') return ticket === 'none' && !isUngraded;
@@ -315,7 +318,7 @@ function homeworkColumns(
   });
 }
 
-/** Every student can ask for their own term, and most of its homework has not changed since the last one did. */
+/** Caches homework marks. Every student can request their own term's marks, and most homework is unchanged between requests. */
 const HOMEWORK = memo<Meeting['marks']>();
 
 function homeworkMarks(

@@ -1,4 +1,4 @@
-/** Who kept a game waiting. Nobody else misses it, so a student loses nothing if the red army or a classmate left them no move. */
+/** Finds who kept a game waiting. Only they count as missing it, so a student who was given no move to make loses nothing. */
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
 import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
@@ -8,7 +8,7 @@ import type { Member } from '../../engine/room/events.ts';
 import type { PlayedProtocol } from '../protocol.ts';
 import { SHORTEST_ACTIVITY_MS } from './counting.ts';
 
-/** The people in these seats who had a move to make for the shortest activity's length, or until a bot covered for them. */
+/** The people in these seats who left a due move unmade for `SHORTEST_ACTIVITY_MS`, or until a bot covered for them. */
 export function leftMoveUndone(
   protocol: PlayedProtocol,
   record: SessionRecord,

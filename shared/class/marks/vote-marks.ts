@@ -13,14 +13,17 @@ export function openVote(state: ClassState): OpenActivity | null {
   return { activity: `vote ${vote.number}`, since: isOpen ? Math.max(since, vote.since ?? 0) : null };
 }
 
-/** The class moves on from the open question. Under the earlier rule, only a revealed vote counts. */
+/**
+ * The participation events for leaving a vote unrevealed. There are none under the legacy rule, where only a revealed
+ * vote counts.
+ */
 export function leaveVote(state: ClassState, now: number): readonly ClassEvent[] {
   const vote = currentDiscussion(state);
   if (vote === null || vote.stage === 'revealed' || state.term.counted?.[state.meeting] === undefined) return [];
   return participation(state, vote, now);
 }
 
-/** Students can read their own evidence, so it is stored only with the answer. */
+/** The events for revealing a vote's answer. Evidence is stored only at this point, because students can read their own. */
 export function revealVote(state: ClassState, vote: Discussion, now: number): readonly ClassEvent[] {
   const { number, meeting, question, origin, first, seen } = vote;
   const scope = { meeting };
@@ -37,7 +40,7 @@ export function revealVote(state: ClassState, vote: Discussion, now: number): re
     };
     return [{ type: 'observed', scope, who, evidence: [evidence] }];
   });
-  // A vote after the answer shows no understanding.
+  // Votes cast after the answer has been shown are no evidence of understanding.
   return [...participation(state, vote, now), ...(seen === true ? [] : observed)];
 }
 

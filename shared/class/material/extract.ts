@@ -1,4 +1,4 @@
-/** Takes the material out of a class. Only the fields that are listed here leave it, and none concerns a person. */
+/** Extracts a class's material. Only the fields listed here are copied, and none holds personal data. */
 import { customLessonIn, lessonWith } from '../../learning/lessons/built-in.ts';
 import { homeworkColumn } from '../marks/gradebook.ts';
 import type { Assignment, Draft } from '../model/homework.ts';
@@ -25,7 +25,7 @@ export function materialOf(
     return meeting === 0 ? draft : { ...draft, meeting };
   };
   const assigned = state.assignments.flatMap((one, i): Draft[] => {
-    // Homework for chosen students is about them, and even its title may name one.
+    // Skip homework for selected students: it is personal, and even its title may name one.
     const work = one.gone || one.records !== undefined ? null : asWritten(protocols, state, one);
     const { title, until, meeting = null } = one;
     return work === null ? [] : [{ title, until, meeting, ...counting(homeworkColumn(i + 1)), ...work }];
@@ -66,7 +66,7 @@ function asWritten(protocols: ClassProtocols, { lessons }: ClassState, assignmen
   return customLessonIn(protocols, lesson) && { lesson: lesson.id, own: true, copy: lesson };
 }
 
-/** Its answer is the key as it was last corrected. */
+/** Converts a question back to the form that instructors write. Its answer is the key as last corrected. */
 function unkeyed({ text, options, key, rich, explanation, concept }: KeyedOwn): OwnQuestion {
   return {
     text,

@@ -6,14 +6,14 @@ import { done, type ClassDecision, type DecisionContext } from './decision.ts';
 import type { Student } from './people.ts';
 import type { Policy } from './policy.ts';
 
-/** What an instructor's command is decided with. The functions reach all parts, so that a part needn't import them. */
+/** The context for deciding an instructor's command. Its functions cover all parts, so that parts needn't import each other. */
 export interface Deciding extends DecisionContext {
   readonly protocols: ClassProtocols;
-  /** The current meeting's. */
+  /** The current meeting's protocol. */
   readonly protocol: ClassProtocol;
   readonly policy: Policy;
   readonly after: (state: ClassState, events: readonly ClassEvent[]) => ClassState;
-  /** The events of several decisions, each of which sees the class as the one before has left it. */
+  /** Runs several decisions in order, each on the state that the previous one left, and returns all their events. */
   readonly inTurn: (state: ClassState, ...decisions: ((state: ClassState) => readonly ClassEvent[])[]) => ClassEvent[];
   readonly decide: (state: ClassState, command: ClassCommand) => ClassDecision;
 }
@@ -34,7 +34,7 @@ type Handlers<Union, Context, Result = ClassDecision> = {
 interface Members<Declaration> {
   /** The fields' values before the first event. */
   state: Declaration;
-  /** Each gives the fields that its event changes. */
+  /** Each handler returns the fields that its event changes. */
   events: Handlers<Declaration, Outlined, Partial<ClassState>>;
   commands: Handlers<Declaration, Deciding>;
   studentCommands: Handlers<Declaration, FromStudent>;
@@ -45,13 +45,13 @@ type OwnChanges<Part> = {
   [Key in keyof ClassState]?: Part extends { state: infer Own } ? Own[Key & keyof Own] : never;
 };
 
-/** It has a member for everything that `Part` declares. */
+/** A part's implementation, with a member for everything that `Part` declares. */
 export type ClassPart<Part> = { readonly [Key in keyof Part & keyof Members<never>]: Members<Part[Key]>[Key] } & {
   /** What other parts' events, such as `meeting-ended` and `deleted`, do to its own fields. */
   readonly follows?: Partial<Handlers<Exclude<ClassEvent, Declared<'events', Part>>, Outlined, OwnChanges<Part>>>;
-  /** Its fields without what nothing reads any more, for a snapshot. */
+  /** Returns the part's fields without the data that is no longer needed, for a snapshot. */
   readonly trim?: (state: ClassState) => OwnChanges<Part>;
 };
 
-/** Decides a command that is its own event. */
+/** The handler for a command that is logged unchanged as its own event. */
 export const logged = (_state: ClassState, event: ClassEvent): ClassDecision => done(event);

@@ -1,6 +1,6 @@
 /** The state, events and commands of a class are the sum of those that its parts declare. Names are stored elsewhere. */
 
-/** Each part adds itself by declaration merging, so that it can read the whole state without a circle of imports. */
+/** Each part adds itself by declaration merging, so that it can read the whole state without circular imports. */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type
 export interface Parts {}
 

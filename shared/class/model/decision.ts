@@ -1,4 +1,4 @@
-/** What a class's commands are decided from, and what a decision is. */
+/** The inputs and results of deciding a class's commands. */
 import type { Opening } from './discussion.ts';
 import type { ClassEvent, ClassState } from './class.ts';
 import type { SectionLookup } from './sections.ts';
@@ -10,7 +10,7 @@ export type ClassDecision =
 
 export const done = (...events: ClassEvent[]): ClassDecision => ({ ok: true, events });
 export const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
-/** The events of a decision that may be skipped if it is refused. */
+/** A decision's events, or none if it was refused. */
 export const eventsOf = (decision: ClassDecision): readonly ClassEvent[] => (decision.ok ? decision.events : []);
 
 /** What the host has gathered for a decision, beyond the class's own state. */
@@ -23,7 +23,7 @@ export interface DecisionContext {
   readonly subject?: Opening;
   /** For `remove`: the pseudonyms of the homework that goes with this student. */
   readonly peopleOf?: (student: Student) => readonly string[];
-  /** For `correct-key`: the class with that meeting's shelved answers. */
+  /** For `correct-key`: the class's state with that meeting's answers loaded from its shelf. */
   readonly recalled?: ClassState;
   /** For the commands that name a section. */
   readonly sections?: SectionLookup;

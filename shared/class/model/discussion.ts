@@ -35,16 +35,16 @@ export type Votes = ReadonlyMap<Student, string>;
 export type VoteTally = Readonly<Record<string, number>>;
 export type Tallies = Readonly<Record<'first' | 'second', VoteTally>>;
 
-/** One picture. A number is the index of a turning point in the game's story. `pause` is just before the move. */
+/** One frame of a `Film`. A number is the index of a turning point in the game's story. `pause` is just before the move. */
 export type Shot = 'opening' | 'pause' | 'move' | 'charge' | number;
 
-/** A night's dawn as a discussion shows it: up to the move under discussion, and after the answer on to the charge. */
+/** A game's ending as a slide show: `before` leads up to the discussed move, and `after` follows the answer, up to the charge. */
 export interface Film {
   readonly before: readonly Shot[];
   readonly after: readonly Shot[];
 }
 
-/** The protocol's table of a finished game, which only its own pages can read. */
+/** A finished game's table of rounds. Its format is known only to the protocol's own pages. */
 export type WholeTable = readonly unknown[];
 
 /** What a discussion can show of the game that its question comes from. */
@@ -61,12 +61,12 @@ export interface Discussion extends Subject, Footage {
   readonly meeting: number;
   /** The id of its step. */
   readonly step: string;
-  /** When it was last taken from the shortlist, or its film gave way to the first vote, in milliseconds since 1970. */
+  /** When the question was last opened from the shortlist, or its film gave way to the first vote, in milliseconds since 1970. */
   readonly since?: number;
   readonly stage: DiscussionStage;
   readonly first: Votes;
   readonly second: Votes;
-  /** The index of the film's picture on the projector. The film is no stage, because older pages know only four. */
+  /** The index of the film's frame on the projector. The film isn't a `stage`, because older pages know only four stages. */
   readonly shot?: number | null;
   /** The instructor went back to the shortlist, or chose another question from it. */
   readonly aside?: boolean;

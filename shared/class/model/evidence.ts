@@ -31,7 +31,7 @@ export interface MoveSource {
   readonly warned?: true;
   /** The rules that this right move kept, where the position invited breaking them. Only with `tracksRules`. */
   readonly kept?: readonly RuleId[];
-  /** Missing in older logs. */
+  /** What the player held before the move. Missing in older logs. */
   readonly held?: Held;
 }
 
@@ -90,7 +90,7 @@ export interface Evidence {
   readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
 }
 
-/** What a pair of marks is for. Both are counted from 1. */
+/** The meeting or assignment that a pair of marks belongs to. Both are numbered from 1. */
 export type Scope = { readonly meeting: number } | { readonly assignment: number };
 
 /** Each kind of thing that students take part in, as it is described to them and their instructor. */
@@ -128,11 +128,11 @@ export interface Work {
   readonly activities: Readonly<Partial<Record<Activity, boolean>>>;
   /** Has no entry if the server didn't see the whole activity, or if an earlier release marked it. */
   readonly misses?: Readonly<Partial<Record<Activity, Miss>>>;
-  /** False once the excuse is withdrawn, because a shelf may still hold it. */
+  /** A withdrawn excuse is set to false rather than removed, because a shelf may still hold the excuse. */
   readonly excused?: Readonly<Partial<Record<Activity, boolean>>>;
   /** The shortest solution of each warm-up that they solved. It is filed here when the sitting ends, and affects no mark. */
   readonly solutions?: Readonly<Record<string, readonly string[]>>;
-  /** Stands for homework's evidence while that is on its shelf. */
+  /** A summary that replaces a homework's evidence while that is on its shelf. */
   readonly shelved?: { readonly understanding: number; readonly answered: number; readonly right: number };
 }
 
@@ -212,7 +212,7 @@ export type EvidenceEvent =
 
 export type Participated = Extract<EvidenceEvent, { type: 'participated' }>;
 
-/** If it no longer counts, the students who didn't take part are no longer offered it. */
+/** Sets whether an activity counts. Turning it off removes it from the marks of the students who didn't take part. */
 export interface ActivityCounted {
   readonly type: 'activity-counted';
   readonly meeting: number;
@@ -229,7 +229,7 @@ export interface BattleScored {
 
 /** `question` counts the instructor's questions in that ticket or homework from 0, and `key` is an option's id. */
 export type Correction = Scope & {
-  /** The server adds it. Earlier releases didn't. */
+  /** Added by the server. Missing in the logs of earlier releases. */
   readonly author?: Authorship;
   readonly question: number;
   readonly key: string;
@@ -237,7 +237,7 @@ export type Correction = Scope & {
   readonly keep?: boolean;
 };
 
-/** Reads a quiz's id, such as `ticket-3-s12`. */
+/** Parses a quiz's id, such as `ticket-3-s12`, into its scope's key and its student. */
 export function ownerOf(quiz: string): { readonly key: string; readonly who: string } {
   const [purpose, text, who = ''] = quiz.split('-');
   const number = Number(text);

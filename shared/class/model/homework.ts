@@ -11,10 +11,10 @@ import type { KeyedOwn, OwnQuestion, QuizCommand } from './questions.ts';
 import type { Section, SectionDeadline } from './sections.ts';
 import type { Solve } from './puzzle-attempts.ts';
 
-/** A class's own lessons. Each is up to 12 KiB, and the class is held in memory. */
+/** The limit on a class's own lessons. Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
 
-/** Each keeps a lesson of up to 12 KiB, and the class is held in memory. Drafts count too. */
+/** Each assignment keeps a lesson of up to 12 KiB, and the class is held in memory. Drafts count too. */
 export const MOST_ASSIGNMENTS = 40;
 /**
  * The limit per assignment: ten for each student of the largest class. There is no limit per name, because anybody could use
@@ -27,7 +27,7 @@ export const IN_A_ROW = { least: 2, most: 5 };
 
 /** Homework that is done on a worksheet. Anybody with the link may see this description of it. */
 export type Task =
-  /** With `inARow`, each concept is asked about until the student gets that many right in a row, and `count` is only shown. */
+  /** With `inARow`, each concept is asked until the student gets that many right in a row, and `count` is only for display. */
   | {
       readonly kind: 'questions';
       readonly concepts: readonly Concept[];
@@ -97,7 +97,7 @@ export type Homework =
     }
   | {
       readonly task: Task;
-      /** Those of an `own` task. They are kept out of `task`, because views contain that. */
+      /** The questions of an `own` task, with their keys. They are kept out of `task`, because that is sent in views. */
       readonly questions?: readonly KeyedOwn[];
       /** Everybody's questions follow one blueprint. Earlier releases chose and weighed them for each student. */
       readonly uniform?: true;

@@ -45,7 +45,7 @@ export interface Marks extends Schemed {
    * Missing where every attempt counts: in a lesson, and in the meetings and homework of earlier releases.
    */
   readonly graded?: { readonly size: number; readonly answered: number; readonly right: number };
-  /** In homework with `inARow`, whose understanding mark is their share of its concepts. */
+  /** The mastered concepts, in homework with `inARow`. The understanding mark is their share of all its concepts. */
   readonly mastered?: readonly Concept[];
   /** Why the meeting's exit ticket gives this student no mark: the instructor said so, or it counts only if finished. */
   readonly uncounted?: 'unticked' | 'unfinished';
@@ -70,7 +70,7 @@ export function uploadColumn(number: number): ColumnId {
   return `upload_${number}`;
 }
 
-/** Removed columns count too. */
+/** The limit on uploaded columns, including removed ones. */
 export const MOST_UPLOADS = 100;
 export const LONGEST_COLUMN_TITLE = 60;
 export const HIGHEST_WEIGHT = 100;
@@ -164,7 +164,7 @@ export interface Term {
   readonly ticketSizes: Readonly<Record<number, number>>;
   /** The instructor's questions among those, fixed at the same moment. A meeting without any is missing. */
   readonly ticketQuestions: Readonly<Record<number, readonly KeyedOwn[]>>;
-  /** Likewise, the concepts that the plan named. */
+  /** The concepts that the plan named for the ticket, also fixed by the first answer. */
   readonly ticketConcepts?: Readonly<Record<number, readonly Concept[]>>;
   /**
    * By meeting, the activities that count or that the instructor has ruled out. A meeting is missing if an earlier release or

@@ -4,9 +4,9 @@ import type { Section } from './sections.ts';
 
 /** In characters. It also limits the name of a class. */
 export const LONGEST_TOPIC = 80;
-/** No more can be prepared. So many of the largest plans can still be loaded into a new class without a pause. */
+/** The limit on prepared meetings. This many of the largest plans can still be loaded into a new class without a pause. */
 export const MOST_MEETINGS = 200;
-/** Of all meetings and sections together. Every dashboard is sent them. */
+/** The limit on dates across all meetings and sections, because every dashboard is sent them all. */
 export const MOST_DATES = 500;
 
 /** A meeting's number, or the id under which it was prepared. An id stays valid once the meeting has a number. */
@@ -16,7 +16,7 @@ export type MeetingKey = number | string;
 export interface MeetingDate<Time = number> {
   /** Null: every section that has no date of its own. */
   readonly section: Section | null;
-  /** A time on that day. Pages send their own noon. */
+  /** A time on that day. Pages send noon in their own time zone. */
   readonly at: Time;
   /** Such as `2027-09-14`. Without it, the day is the one on which `at` falls for each reader. */
   readonly day?: string;
@@ -40,7 +40,7 @@ export interface PreparedMeeting extends MeetingPlan {
 
 /** What is known about a meeting without reading its plan. */
 export interface MeetingSummary extends Omit<MeetingPlan, 'steps'> {
-  /** Its id if it has one, so it never changes. */
+  /** The meeting's id if it has one, so that the key never changes. */
   readonly key: MeetingKey;
   /** Null while it is only prepared. */
   readonly number: number | null;

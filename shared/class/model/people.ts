@@ -22,7 +22,7 @@ export interface SeatPlace {
 /** A bot for each empty seat; two students on one seat; or students who watch. */
 export type Leftovers = 'bots' | 'pairs' | 'watch';
 
-/** Characters. */
+/** The minimum length of a passphrase, in characters. */
 export const LEAST_PASSPHRASE = 8;
 
 /** Normalizes a passphrase, so that equivalent ways to type it compare equal. */
@@ -38,10 +38,10 @@ export function isLongPassphrase(words: string): boolean {
 export interface Account {
   /** A hash of the issuer and the `sub`. */
   readonly person: string;
-  /** Users can often choose these two, so they are only shown. `label` is an email address or a username, if there is one. */
+  /** Users can often choose `name` and `label`, so both are only for display. `label` is an email address or a username, if any. */
   readonly name: string;
   readonly label: string;
-  /** What the provider or the operator vouches for. Without a `field`, it may be in any of the roster's. */
+  /** The identifiers that the provider or the operator vouches for. One without a `field` may match any of the roster's fields. */
   readonly identifiers: readonly { readonly value: string; readonly field?: 'id' | 'email' | 'username' }[];
 }
 

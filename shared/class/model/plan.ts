@@ -123,13 +123,13 @@ export interface Plan {
   readonly recess?: boolean;
   /** The missions of this step are the nights of a campaign. */
   readonly campaign?: true;
-  /** The secret from which each night's road follows. Without it, Paxos's campaign is the one from before the march. */
+  /** The secret seed from which each night's road is derived. Without it, Paxos plays the older campaign instead of the march. */
   readonly roads?: string;
   /** Each room shows the picture of its first night of the march before it starts. */
   readonly preview?: true;
-  /** The games that are on or paused are those of this step, because whoever started them was shown it instead of the plan's. */
+  /** The step that the running or paused games follow, if whoever started them was shown a different version than the plan's. */
   readonly startedAs?: StoredStep;
-  /** The current step has games, but the class has only returned to it, so none is started. */
+  /** The current step has games, but none is started, because the class has only returned to the step. */
   readonly idle?: true;
   /** The id of the step from which the class went back. Its games wait until the class returns. */
   readonly paused?: string;
@@ -197,7 +197,7 @@ export const PLANS = {
 const withBattles = (steps: readonly Step[]): readonly Step[] =>
   steps.map((step) => (step.kind === 'missions' ? { kind: 'battles', minutes: step.minutes, sets: true } : step));
 
-/** The same for a first meeting on a protocol that has battles. Its campaign is left for the second. */
+/** The prepared plans for a first meeting on a protocol that has battles. Its campaign is left for the second meeting. */
 export const BATTLE_PLANS = {
   20: withBattles(PLANS[20]),
   50: withBattles(PLANS[50]),
@@ -230,7 +230,7 @@ export function preparedPlans(outline: Outline, earlier = 0): readonly (readonly
     .map((plan) => (outline.hasCunning && earlier === 1 ? withCampaignBriefing(plan) : plan));
 }
 
-/** The briefing comes just before the first nights, and takes three of their minutes. */
+/** Inserts the campaign's briefing just before the first nights, and takes three minutes from them. */
 export function withCampaignBriefing<One extends StoredStep>(plan: readonly One[]): readonly (One | BriefStep)[] {
   const first = plan.find(({ kind }) => kind === 'missions');
   const minutes = minutesOf(first ? [first] : []) - 3;
@@ -244,7 +244,7 @@ export function withCampaignBriefing<One extends StoredStep>(plan: readonly One[
   return plan.flatMap((step): (One | BriefStep)[] => (step === first ? [briefing, { ...step, minutes }] : [step]));
 }
 
-/** The briefing's time goes to the first nights, or else to the last puzzle. */
+/** Removes the briefing, and gives its time to the first nights, or else to the last puzzle. */
 function withoutBriefing(plan: readonly Step[]): readonly Step[] {
   const rest = plan.filter(({ kind }) => kind !== 'brief');
   const main = rest.find(({ kind }) => kind === 'missions') ?? rest.findLast(({ kind }) => kind === 'warm-up');
@@ -326,5 +326,8 @@ export function isPaused(plan: Plan): boolean {
   return plan.paused !== undefined && gamesAt(plan) !== -1;
 }
 
-/** Whoever has begun a ticket and runs out of time can finish it during this many milliseconds of the wrap-up, or until its key points. */
+/**
+ * How many milliseconds into the wrap-up a student may finish a ticket that they have begun. Showing the key points ends
+ * it early.
+ */
 export const EXTRA_TIME_MS = 10 * 60_000;

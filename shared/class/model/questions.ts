@@ -1,4 +1,4 @@
-/** A question as a class meets it, in a vote or an exit ticket. It is either generated, or written by the instructor. */
+/** The questions of a class's votes and exit tickets. Each is either generated, or written by the instructor. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../learning/questions/question.ts';

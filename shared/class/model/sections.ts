@@ -4,11 +4,11 @@ import type { RecordId } from './people.ts';
 /** A section is known by its name. */
 export type Section = string;
 
-/** No more can be added by hand. */
+/** The limit on adding sections by hand. */
 export const MOST_SECTIONS = 100;
 export const LONGEST_SECTION = 100;
 
-/** What instructors have changed about the roster's sections. It is in the log, so no upload undoes it. Null is no section. */
+/** Instructors' edits to the roster's sections. They are in the log, so a roster upload can't undo them. Null means no section. */
 export interface SectionEdits {
   readonly added: readonly Section[];
   /** By the name on the roster. */
@@ -41,7 +41,7 @@ export interface Sitting {
   readonly section: Section | null;
 }
 
-/** It replaces the class's deadline for a homework, whether it is earlier or later. */
+/** A section's deadline for a homework. It replaces the class's deadline, whether it is earlier or later. */
 export interface SectionDeadline {
   readonly section: Section;
   readonly until: number;

@@ -10,10 +10,9 @@ export type TeamRole = (typeof ROLES)[number];
 export type TeacherId = string;
 export const COLLEAGUE_ID = /^t[1-9]\d{0,2}$/;
 
-/** Those whose links were revoked count too. */
+/** The limit on colleagues, including those whose links were revoked. */
 export const MOST_COLLEAGUES = 100;
 
-/** A member of the team. */
 export interface Teacher {
   readonly id: TeacherId;
   readonly role: TeamRole;
@@ -27,7 +26,7 @@ export interface Colleague extends Teacher {
   readonly role: (typeof COLLEAGUE_ROLES)[number];
   /** The hash of their token. */
   readonly link: string;
-  /** The hashes of the tokens that their campus accounts yield. They end with `link`. */
+  /** The hashes of the tokens issued for their campus accounts. They stop working when `link` does. */
   readonly addedLinks?: readonly string[] | undefined;
   readonly revoked: boolean;
 }

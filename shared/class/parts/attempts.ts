@@ -100,7 +100,7 @@ export const attempts: ClassPart<Attempts> = {
   },
   internalCommands: {
     attempt(state, command) {
-      // A retry after a lost response refers to the same attempt.
+      // A retry after a lost response carries the same token, and must not begin a second attempt.
       if (attemptWith(state, command.token) !== null) return done();
       const reason = againstAttempt(state, command);
       if (reason !== null) return refuse(reason);

@@ -11,7 +11,7 @@ import { playActivity } from '../state/turnout.ts';
 import { rulesOf } from '../steps/table.ts';
 import { adoptTickets } from './marks.ts';
 
-/** How many of the games that retention has deleted stay listed. */
+/** How many games stay in the list after their retention period has ended and they are deleted. */
 const LISTED_GONE = 100;
 
 interface Games {
@@ -91,7 +91,10 @@ export const games: ClassPart<Games> = {
     },
   },
   follows: {
-    /** Every dashboard is sent the list of games, so it must not grow all term. An earlier release's games decide its grades. */
+    /**
+     * Drops old deleted games from the list, which every dashboard is sent. An earlier release's games stay, because its
+     * grades depend on them.
+     */
     'meeting-ended'(state) {
       const gone = state.played.filter(({ session, gone }) => gone && state.marking.games.has(session));
       const old = new Map(gone.slice(0, -LISTED_GONE).map(({ session, room }) => [session, room]));
@@ -113,7 +116,7 @@ function scopeOfRoom({ attempts, meeting }: ClassState, room: string): Scope {
   return assignment === undefined ? { meeting } : { assignment };
 }
 
-/** Rooms close with their meeting, so a game keeps what it was called at the time. */
+/** The room number and label to store with a game. Rooms close with their meeting, so these can't be looked up later. */
 function placeInMeeting(state: ClassState, room: string): Partial<Played> {
   const { rooms, plan } = state;
   if (!rooms.includes(room)) return {};

@@ -252,7 +252,10 @@ export function withTerms(
   return { assignments: assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one)) };
 }
 
-/** The decision on a press that a colleague has overtaken, by assigning its homework or by preparing another. */
+/**
+ * Handles an assign command that lost a race with a colleague. It does nothing if they assigned the same homework, and is
+ * refused if they drafted another for that meeting. Null if there was no race.
+ */
 function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assigning): ClassDecision | null {
   if (after === undefined || draftIn(state, draft) !== undefined) return null;
   const meetings = meetingSummaries(state);
@@ -264,7 +267,10 @@ function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assign
   return state.drafts?.some(({ homework }) => followsMeeting(homework)) ? refuse('changed-meanwhile') : null;
 }
 
-/** A draft keeps its meeting unless the command names one, and a deleted lesson lives on for as long as its draft names it. */
+/**
+ * A new draft inherits the replaced draft's meeting unless it names one, and its copy of a deleted lesson if it still
+ * plays that.
+ */
 function inheriting<Next extends Draft>(next: Next, replaced: Draft | undefined): Next {
   const copy = replaced && 'copy' in replaced ? replaced.copy : undefined;
   return {

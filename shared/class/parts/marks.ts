@@ -115,7 +115,7 @@ export const marks: ClassPart<Marks> = {
       if (term.counted?.[meeting]?.[activity] === on) return done();
       const counted = { type: 'activity-counted', meeting, activity, on } as const;
       const who = earlier?.[1] ?? rulesOf(plan.steps[plan.at]).activity?.expected(state) ?? [];
-      // Who has missed a step of games is known from its `turnout`.
+      // For a step of games, `turnout` already records who missed it.
       if (!on || who.length === 0 || isPlay(activity)) return done(counted);
       const isLeftTicket = earlier !== undefined && activity === 'ticket';
       return done(counted, ...(isLeftTicket ? offeringTicket(outline, state, who) : offering(state, activity, who)));
@@ -188,9 +188,9 @@ export const marks: ClassPart<Marks> = {
   },
   follows: {
     played: ({ marking }, { session, scope }) => (scope ? { marking: withGame(marking, session, scope, false) } : {}),
-    // The gradebook shows the topic.
+    // The gradebook shows the topic, so pages must fetch it again.
     'topic-set': ({ marking }, { meeting }) => (typeof meeting === 'string' ? {} : { marking: changed(marking) }),
-    // The dashboard's grid shows which question a student has reached.
+    // The dashboard's grid shows which question a student has reached, so pages must fetch it again.
     skipped: ({ marking }) => ({ marking: changed(marking) }),
     stepped: (_, { afresh }) => (afresh ? { closed: undefined } : {}),
     'meeting-ended': (state) => ({
@@ -238,7 +238,7 @@ export function evolvePortfolio(portfolio: Portfolio, event: EvidenceEvent): Por
     else {
       const done = event.done || activities[event.activity] === true;
       const miss = event.misses?.[who];
-      // The class may pass through a step again. Its longest visit says the most.
+      // The class may visit a step several times. Keep the miss from the longest visit.
       const isLongest = miss !== undefined && miss.seconds >= (work.misses?.[event.activity]?.seconds ?? 0);
       const misses = isLongest && { misses: { ...work.misses, [event.activity]: miss } };
       all = withEntry(all, who, { ...work, ...misses, activities: { ...activities, [event.activity]: done } });
@@ -274,7 +274,10 @@ export function decideUpload({ marking }: ClassState, command: CommandOf<'add-up
   });
 }
 
-/** A meeting keeps the rule under which it began, so an older class changes rules with the first one that hasn't. */
+/**
+ * Switches an older class to grading by exit ticket. A meeting keeps the rule that it began under, so only one that
+ * hasn't begun switches.
+ */
 export function adoptTickets(state: ClassState, from = state.meeting): readonly ClassEvent[] {
   const { term, meeting, portfolio } = state;
   if (term.ticketsFrom !== null) return [];
@@ -284,12 +287,15 @@ export function adoptTickets(state: ClassState, from = state.meeting): readonly 
   return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
 }
 
-/** A sitting that an older dashboard has begun keeps the earlier rule: an activity counts once any student takes part. */
+/**
+ * Lets the instructor decide which activities count. A sitting that an older dashboard has begun keeps the legacy rule:
+ * an activity counts once any student takes part.
+ */
 export function beginCounting(state: ClassState): readonly ClassEvent[] {
   return hasSittingBegun(state) || !isGradedByTicket(state, state.meeting) ? [] : [{ type: 'counting-begun' }];
 }
 
-/** The scheme of the current meeting once a step is taken. One that any section has begun keeps its own. */
+/** The current meeting's marking scheme once a step is taken. A meeting that any section has begun keeps its scheme. */
 export function schemeAfter(state: ClassState, { scheme }: Schemed): Schemed {
   const isHeld = ({ began, marks }: Meeting): boolean => began !== null || Object.keys(marks).length > 0;
   const earlier = sittingsOf(state, sittingOf(state).meeting).flatMap((sitting) => state.term.ended[sitting - 1] ?? []);

@@ -76,7 +76,7 @@ export const meetingList: ClassPart<MeetingList> = {
       if (found === undefined) return refuse('unknown-meeting');
       return rename(found.topic, topic, seen, { type: 'topic-set', meeting: found.number ?? found.key, topic });
     },
-    /** A copied class has dates for sections that its roster has yet to bring, so any name is allowed, up to a limit. */
+    /** Any section name is allowed, up to a limit, because a copied class has dates for sections that aren't on its roster yet. */
     'set-dates'(state, { dates: sent }) {
       const meetings = meetingSummaries(state);
       if (sent.some(({ meeting }) => findMeeting(meetings, meeting) === undefined)) return refuse('unknown-meeting');

@@ -40,13 +40,16 @@ import { newSeed } from '../../engine/room/campaign.ts';
 interface Planning {
   state: {
     readonly plan: Plan;
-    /** When the server didn't run during this sitting, in milliseconds since 1970. `to` is null until the class is loaded again. */
+    /**
+     * The periods of this sitting in which the server wasn't running, in milliseconds since 1970. `to` is null until the
+     * class is loaded again.
+     */
     readonly standstills?: readonly { readonly from: number; readonly to: number | null }[] | undefined;
   };
   commands:
     /**
-     * Does nothing unless the class is at `from`, so a repeated request takes one step. The same step again plays on. Only the
-     * step that begins a meeting sets its `scheme`.
+     * Does nothing unless the class is at `from`, so a repeated request takes one step. Going to the same step starts its
+     * next games. Only the step that begins a meeting sets its `scheme`.
      */
     | (Schemed & {
         readonly type: 'go';
@@ -70,7 +73,7 @@ interface Planning {
       }
     /** While it is on, and until the next step, no room starts its next night. */
     | { readonly type: 'hold-nights'; readonly on: boolean }
-    /** Null: the wall follows the plan again. */
+    /** Holds a scene on the projector. Null: the projector follows the plan again. */
     | { readonly type: 'hold-wall'; readonly scene: HeldScene | null };
   events:
     /** The whole plan. `step`: the current step's new index. */
@@ -117,7 +120,7 @@ export const plan: ClassPart<Planning> = {
       return done({ type: 'slide-shown', slide, ...(beat > 0 && { beat }) });
     },
     'set-steps'(stored, command, context) {
-      // The steps that were edited are those that the page was shown.
+      // The edit was made to the plan as pages see it, so compare it with that form.
       const state = withShownPlans(stored);
       const { meeting, steps } = command;
       if (meeting !== undefined && !isCurrentMeeting(state, meeting))
@@ -155,7 +158,7 @@ export const plan: ClassPart<Planning> = {
   },
 };
 
-/** A running step takes the changes to the plan's step, except for the fields that it was started without. */
+/** Applies an edit of the plan's step to the version that is running, except for the fields that it was started without. */
 function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep): StoredStep | undefined {
   if (edited === undefined || edited.kind !== old?.kind) return undefined;
   if (edited.kind !== startedAs.kind) return startedAs;
@@ -166,7 +169,7 @@ function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep)
 function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Plan {
   if (event.afresh) return newPlan(plan.steps, round, plan.previous);
   const { step: at, slide = 0, at: since, campaign, roads, preview, idle, paused } = event;
-  // An instructor who looks through the plan alone finishes nothing.
+  // A step doesn't count as finished if the instructor passes through it with no students present.
   const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
   const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
   const startedAs = keepsGames ? plan.startedAs : event.startedAs;
@@ -207,8 +210,9 @@ export function gamesStep(plan: Plan): string | null {
 }
 
 /**
- * What a move does to the games. Back must lose nothing, so it pauses them. Returning to a finished step starts none,
- * because a game that is cut short again would count against the students' participation. Null: the move does nothing.
+ * What a `go` command does to the games, or null if it does nothing. Going back must lose nothing, so it pauses them.
+ * Returning to a finished step starts none, because a game that is cut short again would count against the students'
+ * participation.
  */
 export function effectOf(plan: Plan, { from, to }: CommandOf<'go'>, isPlaying: boolean) {
   const { steps, at, finished } = plan;
@@ -220,7 +224,7 @@ export function effectOf(plan: Plan, { from, to }: CommandOf<'go'>, isPlaying: b
   return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
 }
 
-/** Null if the move does nothing. */
+/** The change of step that a `go` command makes. Null if it does nothing. */
 export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Deciding): StepChange | null {
   const { protocol, policy, playing, inTurn } = context;
   const { plan, rooms } = state;
@@ -248,7 +252,7 @@ export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Decid
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
-      // Without this, a step's missions are those of the ladder, which older dashboards still start.
+      // Without this flag, a step plays the legacy ladder of missions, which older dashboards still start.
       campaign: true,
       ...(effect === 'start' && step !== planned && { startedAs: step }),
       ...(effect === 'start' && go.tracksRules && { tracksRules: true }),
@@ -261,7 +265,10 @@ export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Decid
   };
 }
 
-/** Students never see the hash of the instructor's link. The plan keeps the result, because the link can be replaced. */
+/**
+ * The secret seed of the meeting's roads. It is derived from the hash of the instructor's link, which students never see.
+ * The plan stores it, because the link can be replaced.
+ */
 function roadsOf({ plan, link, meeting }: ClassState): string {
   const dice = new Dice(`${link} roads ${meeting}`);
   return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
@@ -289,7 +296,7 @@ export function takeStep(state: ClassState, change: StepChange, context: Decidin
     adoptTickets,
     (now) => setScheme(now, change),
     (now) => (policy.countedBy === 'instructor' ? beginCounting(now) : []),
-    // Starting afresh forgets the questions, on which nobody has voted.
+    // Starting afresh discards the questions, on which nobody has voted, so there is no vote to close.
     (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
     (now) => rulesOf(now.plan.steps[change.stepped.step]).approach?.(now, change.stepped.step, context) ?? [],
     endWaiting,
@@ -307,7 +314,7 @@ export function leaveStep(outline: Outline, state: ClassState, now: number): rea
   const closed = rulesOf(plan.steps[plan.at]).activity?.close(outline, state, now) ?? [];
   const hadGames =
     gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLasted(state, plan, now);
-  // Each room has its own games, at its own pace, so somebody who comes later has missed them as one.
+  // Each room has its own games, at its own pace, so a latecomer is counted as missing one activity for the whole step.
   return hadGames && schemeOf(state, { meeting: state.meeting }).scheme
     ? [...closed, { type: 'activity-closed', activity: `game ${stepId(plan)}`, who: [...students.keys()] }]
     : closed;
@@ -318,7 +325,10 @@ function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
   return (step && rulesOf(step).enter?.(outline, state, step)) ?? [];
 }
 
-/** The class stays at its step, wherever that now is. Only the first step can be replaced under it. */
+/**
+ * Replaces the plan's steps. The class stays at its current step, even if that has moved. The edit may remove it only if
+ * it is the first.
+ */
 export function setSteps(state: ClassState, steps: readonly Step[], { protocol, inTurn }: Deciding): ClassDecision {
   const { plan } = state;
   const found = steps.findIndex(

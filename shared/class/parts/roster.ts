@@ -101,7 +101,7 @@ export const roster: ClassPart<Roster> = {
     lock: ({ locked }, { on }) => (locked === on ? done() : done({ type: 'locked', on })),
     'require-links'({ linksOnly }, { on }) {
       if (linksOnly === on) return done();
-      // Anybody may have opened a worksheet under a classmate's name until now.
+      // Sign everybody out: before links are required, anybody can open a worksheet under a classmate's name.
       return done({ type: 'links-required', on }, ...(on ? [{ type: 'signed-out', people: null } as const] : []));
     },
     remove(state, { student }, { peopleOf }) {
@@ -115,7 +115,7 @@ export const roster: ClassPart<Roster> = {
   internalCommands: {
     arrive(state, { token, student, isInvited }, { protocols, mostStudents: most }) {
       if (state.locked && !isInvited) return refuse('class-locked');
-      // Students who have left free their places, but their records remain, so those are limited too.
+      // Students who have left free their places, but their records remain, so the number who have left is limited too.
       const isFull =
         state.students.size + state.absent.size >= most || (student === null && state.left.size >= 2 * most);
       if (isFull) return refuse('class-full');

@@ -18,12 +18,12 @@ import { withTerms } from './homework.ts';
 interface Sections {
   state: {
     readonly sections?: SectionEdits;
-    /** The last sitting for which the whole class was chosen rather than assumed. */
+    /** The last sitting that was explicitly labelled as being for the whole class, rather than by default. */
     readonly confirmedSitting?: number;
   };
   commands:
     | { readonly type: 'add-section'; readonly section: Section }
-    /** Another section's name merges the two, and null removes it. */
+    /** Renaming to another section's name merges the two, and null removes the section. */
     | { readonly type: 'rename-section'; readonly section: Section; readonly to: Section | null }
     | { readonly type: 'move-to-section'; readonly records: readonly RecordId[]; readonly section: Section | null }
     /** Corrects who the current sitting is for, or with `ended` who an earlier one was for. */
@@ -52,7 +52,7 @@ interface Sections {
         readonly section: Section | null;
       }
     | { readonly type: 'sitting-corrected'; readonly sitting: number; readonly section: Section | null }
-    /** `confirmed`: somebody chose the whole class, which is also what a sitting is for until anybody chooses. */
+    /** `confirmed`: somebody explicitly chose the whole class, which is also the default. */
     | { readonly type: 'sitting-labelled'; readonly section: Section | null; readonly confirmed?: true }
     | {
         readonly type: 'section-deadline-set';
@@ -125,7 +125,7 @@ export const sections: ClassPart<Sections> = {
   events: {
     'section-added'(state, event) {
       const { added, renamed } = state.sections ?? NO_SECTION_EDITS;
-      // A section that was removed gets the roster's students back.
+      // Adding a removed section again gives it back its students from the roster.
       const kept = [...renamed].filter(([listed, name]) => listed !== event.section || name !== null);
       return edited(state, { added: [...added, event.section], renamed: new Map(kept) });
     },

@@ -36,7 +36,10 @@ interface Sittings {
         /** Nobody is invited to the next one until `hold-meeting` or its first step starts it. */
         readonly recess?: true;
       }
-    /** Ends sitting `from`, unless it has yet to begin, and prepares this one. Without a `section`, who meets is left open. */
+    /**
+     * Ends sitting `from`, unless it has yet to begin, and prepares a sitting of `meeting`. Without `section`, its
+     * section is undecided.
+     */
     | {
         readonly type: 'hold-meeting';
         readonly from: number;
@@ -103,7 +106,7 @@ export const term: ClassPart<Sittings> = {
       if (!prepared || !current || !isCurrentMeeting(state, current.key) || isStale(command, plan.steps))
         return refuse('changed-meanwhile');
       if (current.began !== null || hasSittingBegun(state)) return refuse('meeting-begun');
-      // The two plans may use the same ids, and the class must not follow its step into the middle of the other.
+      // Clear the old steps first. The plans may share step ids, and the class would otherwise jump into the middle of the new one.
       const emptied = { ...state, plan: { ...plan, steps: [] } };
       const planned = setSteps(emptied, prepared.steps, context);
       const taken = withProtocol(state, prepared, planned, context);

@@ -30,7 +30,7 @@ export function blueprint(
   return rounds.flat().slice(0, size);
 }
 
-/** The same, except that the last repeats give way to concepts that would be missing, if the set has room for all. */
+/** Like `blueprint`, but replaces the last repeats with concepts that would be missing, if the set has room for all. */
 export function coveringBlueprint(
   protocols: Outlined,
   concepts: readonly Concept[],

@@ -61,7 +61,7 @@ export interface DeskDiscussion extends DiscussionView {
   readonly voted: { readonly first: number; readonly second: number };
 }
 
-/** The instructor's notes. They are in no view, because the projector gets the same view as the dashboard. */
+/** The instructor's notes. They are kept out of the views, because the projector gets the same view as the dashboard. */
 export interface DiscussionNotes extends Subject {
   readonly number: number;
   readonly votes: readonly {
@@ -150,7 +150,7 @@ export interface ShortlistEntry extends RankedSubject {
   readonly asked: { readonly number: number; readonly stage: DiscussionStage; readonly voters: number } | null;
 }
 
-/** The entry that Next opens: the instructor's choice, or else the first that the class hasn't met. */
+/** The entry that Next opens: the instructor's choice, or else the first that the class hasn't been asked. */
 export function highlightedIn(entries: readonly ShortlistEntry[], moment: string | null): ShortlistEntry | undefined {
   return entries.find(({ id }) => id === moment) ?? entries.find(({ asked }) => asked === null) ?? entries[0];
 }

@@ -1,4 +1,4 @@
-/** The vote after a puzzle. Whoever still holds the belief that the puzzle refuted must get it wrong. */
+/** Picks the question for the vote after a puzzle, so that anyone who still holds the misconception it refuted answers wrongly. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { conceptOfMisconception, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import { newQuestion, type Question } from '../../learning/questions/question.ts';
@@ -28,7 +28,7 @@ export function conceptsToCome(protocol: ClassProtocol, state: ClassState): read
     .map((belief) => conceptOfMisconception([protocol], belief));
 }
 
-/** Draws questions until the belief leads to a wrong option. It only chooses a seed, so the generators stay as they are. */
+/** Draws questions until the misconception leads to a wrong option. It only chooses a seed, so the generators need no change. */
 export function questionAgainst(
   protocol: ClassProtocol,
   belief: Misconception,

@@ -71,7 +71,7 @@ function withUpset(turns: readonly Turn[], upset: Upset | null): readonly (Turn 
   const blamed = new Map(
     upset.causes.map(({ seq, seat, rule }) => {
       const own = turns.filter((turn) => turn.seat === seat);
-      // The first copy of a letter stands for them all. Rain is nobody's move, so the seat's next move stands for it.
+      // A letter's copies all map to the turn that sent the first. Rain is nobody's move, so it maps to the seat's next turn.
       const turn = rule === null ? own.find((one) => one.seq >= seq - 1) : own.findLast((one) => one.seq < seq);
       return [turn ?? own.at(-1), rule];
     }),
@@ -84,7 +84,7 @@ function withUpset(turns: readonly Turn[], upset: Upset | null): readonly (Turn 
 export const FEWEST_MOMENTS = 3;
 const MOST_MOMENTS = 6;
 
-/** Each try folds a game, so only this many moves of one kind are tried. */
+/** Each try replays a game's log, so only this many moves of one kind are tried. */
 const TRIES = 8;
 
 const TIERS = { split: 4, upset: 3, alone: 2, broken: 2, stopped: 2, staged: 1, correct: 0 } as const;
@@ -93,7 +93,7 @@ function tierOf({ upset, what }: Candidate): number {
   return TIERS[upset === undefined ? what : upset === 'split' ? upset : 'upset'];
 }
 
-/** Gives each question its own seed, so that the keys of a shortlist don't share a letter. */
+/** Gives each question its own seed, so that a shortlist's correct answers aren't all at the same option letter. */
 type Seeds = (name: string) => string;
 
 export interface Found extends RankedSubject {
@@ -181,7 +181,7 @@ export function mostInstructive(
   return [...moments, ...generated] as [RankedSubject, ...RankedSubject[]];
 }
 
-/** Compares by the first merit that differs. */
+/** Compares two lists of scores by the first that differs, highest first. */
 function descending(a: readonly number[], b: readonly number[]): number {
   return a.map((merit, i) => (b[i] ?? 0) - merit).find((difference) => difference !== 0) ?? 0;
 }
@@ -258,7 +258,7 @@ function originOf({ game, seq, seat, what, rule, student }: Candidate, similar: 
   return { session: game.session, seq, at, seat, what, rule, students: student === null ? [] : [student], similar };
 }
 
-/** Equal for questions that read the same, although they come from different games or seats. */
+/** A key that is equal for questions that read the same, even if they come from different games or seats. */
 function gistOf(question: Question): string {
   const { prompt, options, key, explanation } = question;
   return GISTS([question], () =>
@@ -273,7 +273,10 @@ interface Point {
   readonly letters: readonly unknown[];
 }
 
-/** Cuts the story's turning points at the move. Until the answer is out, only letters are shown, so the others are left out. */
+/**
+ * Splits the game's turning points into those before and after the move. Only letters are shown before the answer is
+ * revealed, so earlier points without letters are left out.
+ */
 export function filmAround({ seq, what }: Pick<Origin, 'seq' | 'what'>, points: readonly Point[]): Film {
   const where = (fits: (point: Point) => boolean) => points.flatMap((point, i) => (fits(point) ? [i] : []));
   const isInStory = what !== 'stopped' && points.some((point) => point.seq === seq + 1);

@@ -3,13 +3,13 @@ import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Evidence } from '../model/evidence.ts';
 import type { Posed } from '../model/questions.ts';
 
-/** This bounds the log. A limit for the whole homework would let anybody use up the tries of a classmate, under that name. */
+/** Bounds the log. The limit is per day, because anybody could use up a limit on the whole homework under a classmate's name. */
 const MOST_A_DAY = 100;
 const DAY_MS = 24 * 60 * 60_000;
 
 /**
- * A question that was answered wrongly takes some time for every mistake `among` the latest answers, up to `most`. That time is
- * `shared` among the concepts, because luck goes further if there are few, but it is at `least` this much.
+ * The wait after a wrong answer. Each mistake in the latest `among` answers adds `shared` divided by the number of
+ * concepts, because guessing pays more with few concepts, but at least `least`. The total is capped at `most`.
  */
 const MISTAKE_MS = { shared: 20_000, least: 3000, among: 12, most: 45_000 };
 
@@ -58,7 +58,7 @@ export function waitAfterMistake(
   return Math.max(0, least - Math.max(0, now - (posed.at(-1)?.at ?? 0)));
 }
 
-/** The milliseconds until the student has had fewer questions in the last day than they may. */
+/** The milliseconds until the student is back under the daily limit of questions. */
 export function waitForTomorrow(posed: readonly Posed[], now: number): number {
   return Math.max(0, (posed.at(-MOST_A_DAY)?.at ?? -Infinity) + DAY_MS - now);
 }

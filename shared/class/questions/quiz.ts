@@ -32,7 +32,7 @@ import { conceptAfter, type Mastery } from './mastery.ts';
 import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
 import { traitsAt } from '../steps/traits.ts';
 
-/** How many seeds are tried for a question about a new situation, and how many for one that is new at all. */
+/** How many seeds are tried to find a question about a new situation, and how many to find any question that isn't a repeat. */
 const TRIES = { situation: 12, question: 100 };
 /** Per student and meeting. It bounds the log, and lasts for half an hour of waiting. */
 const MOST_PREDICTIONS = 120;
@@ -60,7 +60,7 @@ export interface Quiz {
   readonly mastery?: Mastery;
 }
 
-/** A question as its student sees it: with its key and explanation once it is answered, unless the homework is sealed. */
+/** A question as its student sees it. It has its key and explanation once it is answered, unless the homework is sealed. */
 export interface QuizQuestion {
   readonly id: string;
   readonly question: PosedClassQuestion | ClassQuestion;
@@ -130,7 +130,10 @@ export function quizAtStep(
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
 
-/** Whether the student has more to answer of a ticket that they have been shown. The first scheme drops a short one that they haven't begun. */
+/**
+ * Whether the student has been shown a ticket and has questions left. Under the first marking scheme, a ticket that
+ * doesn't count yet is dropped if they haven't answered anything.
+ */
 function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean {
   const [counted, { length }] = [state.term.counted?.[state.meeting], answersTo(state, ticket)];
   const hasBegun = length > 0 || 'scheme' in schemeOf(state, { meeting: state.meeting });
@@ -193,7 +196,7 @@ function posing(protocols: QuestionSources, state: ClassState, quiz: Quiz): read
   const generated = generatedIn(posed);
   const event = { type: 'posed', quiz: quizId(quiz) } as const;
   if (posed.length < quiz.size - quiz.own.length) return [{ ...event, ...draw(protocols, state, quiz, generated) }];
-  // The student may have skipped every question so far, or answered them under a release that didn't fix tickets.
+  // Freeze the ticket here too: the student may have only skipped so far, or answered under a release that didn't freeze tickets.
   return [{ ...event, own: posed.length - generated.length }, ...fixing(state, quiz)];
 }
 
@@ -400,7 +403,7 @@ function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: 
   }
 }
 
-/** A question is needed to draw it, to show it, to mark it and to draw the next, and generating it takes a millisecond. */
+/** Caches recent questions. Each takes a millisecond to generate, and is needed to draw, show and mark it, and to draw the next. */
 const RECENT = new Map<string, Question>();
 const MOST_RECENT = 1000;
 
@@ -415,7 +418,7 @@ function questionOf(protocols: QuestionSources, { concept, seed }: Generated): Q
 /** Hashes that two questions share if they differ only in the order of their options, or only in seats and letters. */
 type Likeness = Readonly<Record<keyof typeof TRIES, string>>;
 
-/** Each new question is compared with all before it, which would otherwise be generated again and again. */
+/** Caches the hashes. Each new question is compared with all earlier ones, which would otherwise be generated again each time. */
 const LIKENESSES = new WeakMap<Generated, Likeness>();
 
 function likenessOf(protocols: QuestionSources, posed: Generated): Likeness {

@@ -1,4 +1,4 @@
-/** The exit ticket's answers by student, for the dashboard. They are in no view, because the projector gets the same view. */
+/** The exit ticket's answers by student, for the dashboard. They are kept out of the views, which the projector gets too. */
 import type { Outline } from '../../engine/game/outline.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import type { QuestionSources } from '../../learning/questions/question.ts';

@@ -16,7 +16,10 @@ const GENERATED = { least: 5, most: 8 };
 interface TicketContents {
   /** The number of all its questions. */
   readonly size: number;
-  /** Those that the plan names for the generated questions. Without any, the meetings share out the protocol's. */
+  /**
+   * The concepts that the plan names for the generated questions. If empty, the protocol's concepts are spread over the
+   * meetings.
+   */
   readonly concepts: readonly Concept[];
   readonly own: readonly KeyedOwn[];
   readonly fixed: boolean;

@@ -25,12 +25,12 @@ import type { ClassState } from '../model/class.ts';
 import type { StudentRecord } from '../students/records.ts';
 import type { Section } from '../model/sections.ts';
 
-/** A generated set that is long enough to tell a misconception from a slip: about two questions on each lesser concept. */
+/** A generated set that is long enough to tell a misconception from a slip: about two questions on each non-core concept. */
 export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
   return { kind: 'questions', concepts, count: Math.min(25, Math.max(6, 3 * concepts.length)) };
 }
 
-/** Homework until it is mastered. A student who makes no mistake gets no more questions than in one attempt. */
+/** Homework that goes on until it is mastered. A student who makes no mistake gets no more questions than in one attempt. */
 export function masterySet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
   const each = Math.floor(questionSet(concepts).count / concepts.length);
   const inARow = Math.min(IN_A_ROW.most, Math.max(IN_A_ROW.least, each));
@@ -107,7 +107,7 @@ export function peopleIn(state: Assigning, known?: ReadonlySet<Person>): Readonl
 const PEOPLE = memo<ReadonlySet<Person>>();
 
 function findPeople(state: Assigning): ReadonlySet<Person> {
-  // A restart must not cost a student their name and record.
+  // Include people whose homework was restarted, or they would lose their name and record.
   const seen = new Set(state.assignments.flatMap(({ gone, restarted = [] }) => (gone ? [] : restarted)));
   for (const [assignment, sheets] of state.worksheets) {
     if (assignmentIn(state, assignment) !== null) for (const person of sheets.keys()) seen.add(person);
@@ -121,7 +121,7 @@ export function attemptWith({ attempts }: Assigning, tokenHash: string): Attempt
   return null;
 }
 
-/** Whether somebody may still work on it. A student's extension holds even after it was closed by hand. */
+/** Whether a student may still work on the assignment. An extension holds even after the assignment was closed by hand. */
 export function isTaking(
   terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>,
   now: number,

@@ -51,7 +51,7 @@ export function currentDiscussion(state: ClassState): Discussion | null {
   return discussionsOfStep(state).findLast(({ aside }) => aside !== true) ?? null;
 }
 
-/** Whether the answer of the open question is hidden. At the shortlist, that of any question which may be taken up again. */
+/** Whether the open question's answer is still hidden. At the shortlist: whether that of any question opened at this step is. */
 export function isAnswerSecret(state: ClassState): boolean {
   const current = currentDiscussion(state);
   return (current === null ? discussionsOfStep(state) : [current]).some(({ stage }) => stage !== 'revealed');
@@ -91,7 +91,7 @@ export function roundOf(stage: DiscussionStage): 'first' | 'second' | null {
   return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
 }
 
-/** It stays the same when the shortlist is drawn up again. */
+/** Identifies a moment. The id stays the same when the shortlist is computed again. */
 export function momentId({ question, origin }: Subject): string {
   return origin === null ? `generated ${question.concept}` : `${origin.session} ${origin.seq} ${origin.seat}`;
 }

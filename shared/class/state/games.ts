@@ -43,7 +43,7 @@ export function hasLegacyGrades({ played, marking, term }: ClassState, scope: Sc
   return played.some(({ session, assignment }) => assignment === wanted && !marking.games.has(session));
 }
 
-/** The grades that an earlier release gave for the first meeting still depend on its games. */
+/** Whether an earlier release's grades for the first meeting are not stored yet, and so still depend on its games. */
 export function hasUnstoredGrades(state: ClassState): boolean {
   return state.term.legacyGrades === null && hasLegacyGrades(state, { meeting: 1 });
 }

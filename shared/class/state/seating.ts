@@ -81,15 +81,18 @@ export function rotated(outline: Outline, armies: number, places: RoomPlaces): R
   return next;
 }
 
-/** Whether each room's game grows with its company. Otherwise, and in a lesson, all rooms have the same seats. */
+/**
+ * Whether each room's game is sized to its company (the students in it). Otherwise, as in a lesson, all rooms have the
+ * same seats.
+ */
 export function isSeatedByCompany(outline: Outline, settings: RoomSettings): boolean {
   return settings.lesson === undefined && outline.seating !== undefined;
 }
 
-/** A company of this size has no red army, so everybody plays. It grows to `most` to take in those who are left over. */
+/** The number of students in a room. At the `usual` size there is no red army, so everybody plays. Leftovers raise it to `most`. */
 export const COMPANY = { usual: 4, most: 6 };
 
-/** Fewer latecomers than this join the existing rooms rather than a room of bots. */
+/** Fewer latecomers than this join the existing rooms, instead of getting a new room that would be mostly bots. */
 export const FEWEST_IN_NEW_ROOM = 3;
 
 /** Anything that has a place or waits for one. */
@@ -108,8 +111,8 @@ export function seatsIn(outline: Outline, settings: RoomSettings, students: Plac
 }
 
 /**
- * Gives everybody in a company a place in the game that fits their number. Those who have such a place keep it, or with
- * `rotate` move on to the next one. If there are too many people, the last places are beside a player.
+ * Seats a room's students in the game that fits their number. Those who have a place in it keep it, or with `rotate` move
+ * on to the next one. If there are too many people, the last ones become players' partners.
  */
 export function seatCompany(
   outline: Outline,

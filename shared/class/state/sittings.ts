@@ -70,7 +70,7 @@ export function hasEarlierTicket(state: ClassState, pseudonyms: readonly string[
 export const hasFinalTicket = ({ incomplete, partial, ungraded }: MarkPair): boolean =>
   !incomplete && !partial && !ungraded;
 
-/** Whether a student of this section would be sitting in. One without a section belongs to every sitting. */
+/** Whether a student of this section is a guest at another section's sitting. One without a section belongs to every sitting. */
 export function isGuest(sitting: Pick<Sitting, 'section'>, section: Section | null): boolean {
   return sitting.section !== null && section !== null && sitting.section !== section;
 }
@@ -81,8 +81,8 @@ export function isInRecess({ plan, rooms }: ClassState): boolean {
 }
 
 /**
- * From the first step to the wrap-up, or until the last step's time is up. Instructors don't always get that far, so a step
- * that is an hour overdue is over too.
+ * Whether a meeting is in progress: from the first step to the wrap-up, or until the last step's time is up. Instructors
+ * don't always get that far, so it is also over once a step is an hour overdue.
  */
 export function isMeetingOn({ plan: { steps, at, since } }: ClassState, now: number): boolean {
   const step = steps[at];
@@ -90,7 +90,7 @@ export function isMeetingOn({ plan: { steps, at, since } }: ClassState, now: num
   return since !== null && !traitsOf(step).isWrapUp && now < since + ((step?.minutes ?? 0) + grace) * 60_000;
 }
 
-/** The milliseconds from `since` to `now` in which the server was running. Students could do nothing in the others. */
+/** The milliseconds from `since` to `now`, excluding the time in which the server wasn't running and students could do nothing. */
 export function timeSince({ standstills = [] }: Pick<ClassState, 'standstills'>, since: number, now: number): number {
   const lost = standstills.map(({ from, to }) => Math.max(0, Math.min(to ?? now, now) - Math.max(from, since)));
   return lost.reduce((left, one) => left - one, now - since);

@@ -1,6 +1,6 @@
 /**
- * A step of battles is one activity, however many a room plays, and so is a step in which the class is just playing. Who took
- * part is kept aside, so that the instructor can decide at any time whether it counts.
+ * Tracks who took part in a step whose games count as one activity: battles, or optional play. This is kept apart from
+ * the marks, so that the instructor can decide at any time whether the step counts.
  */
 import { withEntry } from '../collections.ts';
 import {
@@ -29,7 +29,10 @@ export function playActivity(plan: Plan, at = gamesAt(plan)): Activity | null {
 export const isPlay = (activity: Activity): boolean => activity.startsWith('play ');
 export const isGame = (activity: Activity): boolean => activity.startsWith('game ');
 
-/** Under the earlier rule of counting, the instructor has no say. */
+/**
+ * Whether this participation goes into the marks. A `play` activity must be counted by the instructor, except under the
+ * legacy rule.
+ */
 export function isCounted({ term }: ClassState, { scope, activity }: Participated): boolean {
   const counted = 'meeting' in scope ? term.counted?.[scope.meeting] : undefined;
   return !isPlay(activity) || counted === undefined || counted[activity] === true;
@@ -52,9 +55,9 @@ export function withoutOffers(portfolio: Portfolio, { meeting, activity }: Activ
 }
 
 /**
- * A student's work as it is marked. Under today's scheme, they have also missed whatever counted while they weren't in the
- * sitting. That is stored only when the sitting ends, so a latecomer isn't listed as struggling, and somebody who only
- * looks in at the wrap-up stays without marks.
+ * A student's work as it is marked. Under the current scheme, they have also missed whatever counted while they weren't
+ * in the sitting. That is stored only when the sitting ends, so a latecomer isn't listed as struggling, and somebody who
+ * only looks in at the wrap-up stays without marks.
  */
 export function markedWork(state: ClassState, scope: Scope, who: string): Work {
   const { portfolio, meeting, term, closed = [] } = state;

@@ -81,7 +81,7 @@ export const battles: StepRules<BattlesStep> = {
       return set && { battle: set.number };
     },
   },
-  // The meeting after the prepared first one goes on to the campaign.
+  // In the next meeting, an unedited step of battles from a prepared plan becomes the campaign.
   repeat: ({ sets, ...step }) =>
     step.minutes === null || (step.title ?? step.notes ?? step.story ?? step.optional) !== undefined
       ? { ...step, ...(sets && { sets }) }
@@ -102,7 +102,7 @@ export function settingsOfBattle(outline: Outline, { plan }: ClassState, earlier
   return scene === undefined ? battleSettings(outline, 'sets' in step) : storySettings(outline, scene);
 }
 
-/** Players keep their roles from one set to the next, and so meet each trick from the other side. */
+/** Whether the next battle begins a later set. Players then keep their roles, and so meet each trick from the other side. */
 function followsSet({ story }: Outline, { plan }: ClassState, earlier: number): boolean {
   const step = stepAt(plan) ?? {};
   const fought = earlier - ('story' in step ? (story?.scenes.length ?? 0) : 0);
@@ -127,7 +127,7 @@ export function currentBattle(state: ClassState, room: string): BattleSet | unde
 
 const placed = (student: Student, place: SeatPlace | null): ClassEvent => ({ type: 'placed', student, place });
 
-/** The free seat that does most for the battle: people get both roles equally, and then an army each. */
+/** The best free seat for a newcomer. It first balances people between the two roles, and then spreads them over the armies. */
 function bestSeat(free: readonly Seat[], taken: readonly Seat[]): Seat | undefined {
   const needsOfficer = 2 * taken.filter(isProposer).length <= taken.length;
   const cost = (seat: Seat): number =>
@@ -201,7 +201,7 @@ export function seatWaiting(
   );
   if (waiting.length + fresh.length === 0) return { events: [], lacking: 0 };
   const rooms = [...state.rooms, ...fresh].map((room) => seatsOf(outline, state, room));
-  // A room that has been left empty is used only if the others are full, so that people play with people.
+  // Use an abandoned room only if the others are full, so that people play with each other rather than with bots.
   const isSpare = ({ room, taken }: RoomSeats): number => Number(taken.length === 0 && !fresh.includes(room));
   const seated = seatAmong(waiting, rooms, mayTake, (a, b) => isSpare(a) - isSpare(b) || byFewest(a, b));
   return {
@@ -214,9 +214,9 @@ export function seatWaiting(
 }
 
 /**
- * Who leaves a room that is between two battles, so that people play with people. A room in which they have fewer than half of
- * the seats joins the others. If it can't, a fuller room sends it some of its own. They take bots' seats as latecomers do, so
- * no room waits for another.
+ * The students who leave a room between two battles, so that people play with each other rather than with bots. If they
+ * fill fewer than half of its seats, they all join other rooms. If a small room can't, a fuller one sends it some
+ * players. They take bots' seats as latecomers do, so no room waits for another.
  */
 function regroup(
   outline: Outline,
