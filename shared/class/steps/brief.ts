@@ -9,7 +9,7 @@ export const brief: StepRules<BriefStep> = {
       campaign: v.exactOptional(v.literal(true)),
       slideNotes: v.exactOptional(v.strictObject(v.entriesFromList(SLIDES, v.exactOptional(notesText)))),
     }),
-  // A campaign has fewer, but an older dashboard takes its briefing for the usual one.
+  // A campaign's briefing has fewer slides, but an older dashboard treats it as the usual briefing.
   slides: () => SLIDES.length,
   shown: ({ campaign }, { slide, beat }) => ({ briefing: { slide, beat, ...(campaign && { campaign }) } }),
   activity: null,

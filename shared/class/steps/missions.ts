@@ -112,7 +112,7 @@ function fitArmies(outline: Outline, protocols: Outlined, { settings }: ClassSta
     : [{ type: 'settled', settings: { ...settings, room: { ...defaultSettings(outline), armies } } }];
 }
 
-/** An earlier step's lesson may have had another number of armies. */
+/** Resets the settings if they name a lesson, because an earlier step's lesson may have had another number of armies. */
 function withoutLesson(outline: Outline, { settings }: ClassState): readonly ClassEvent[] {
   if (settings.room.lesson === undefined) return [];
   return [{ type: 'settled', settings: { ...settings, room: defaultSettings(outline) } }];
@@ -140,8 +140,8 @@ function needsRooms(outline: Outline, state: ClassState): boolean {
 }
 
 /**
- * A latecomer takes a bot's seat, in the smallest room that has people. If no room has a bot, they look over a player's
- * shoulder until the next mission.
+ * A latecomer takes a bot's seat, in the smallest room that has people. If no room has a bot, they become a player's
+ * partner until the next mission.
  */
 export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace | null {
   const rooms = state.rooms
@@ -187,7 +187,7 @@ export function decideNextMission(
       number,
       after,
       ...(campaign && { campaign }),
-      // Dawn tells a night's road, so each night has its own. Otherwise the first would give the others away.
+      // Each night has its own seed, because dawn reveals it. With a shared seed, the first night would give the others away.
       ...(roads !== undefined && { road: newSeed(new Dice(`${roads}${opening ?? ''} ${number}`)) }),
       ...(clock !== undefined && { clock }),
       ...(opening !== undefined && { opening }),
@@ -196,7 +196,10 @@ export function decideNextMission(
   ];
 }
 
-/** Somebody without a seat of their own, or else an officer. Undefined if the room is small, or has a commander already. */
+/**
+ * Picks the red army's commander: somebody without a seat, or else an officer. Undefined if the room is small or has one
+ * already.
+ */
 function commanderAmong(places: RoomPlaces, present: readonly Student[]): Student | undefined {
   if (places.size < FEWEST_WITH_RED || [...places.values()].some(({ role }) => role === 'red')) return undefined;
   const here = [...places].filter(([student]) => present.includes(student));
@@ -244,7 +247,10 @@ function nextPlaces(
   return seatCompany(outline, room, company, rotate);
 }
 
-/** The onlookers in other rooms who could play in this one. A room that plays other missions may have older clients. */
+/**
+ * The onlookers in other rooms who could play in this one. Rooms with another kind of mission are skipped, as they may
+ * have older clients.
+ */
 function leftOverElsewhere(state: ClassState, room: string, present: readonly Student[]): readonly Student[] {
   const kindIn = (code: string): string => {
     const { campaign, road } = state.missions.get(code) ?? { campaign: state.plan.campaign, road: state.plan.roads };

@@ -36,7 +36,7 @@ export const play: StepRules<PlayStep> = {
   activity: null,
 };
 
-/** Gives a place back to the students who still command the red army because the missions ended on its night. */
+/** Reseats the students who still command the red army because the missions ended on the night for which they were drafted. */
 export function undraft(outline: Outline, state: ClassState): readonly ClassEvent[] {
   return state.rooms.flatMap((room) => {
     const back = returnOfDrafted(outline, state, room);

@@ -5,7 +5,7 @@ import { playActivity } from '../state/turnout.ts';
 import { gamesAt } from '../model/plan.ts';
 import type { ActivityRules } from './step-rules.ts';
 
-/** Time alone never makes an optional step count, nor one to which the class has only returned. */
+/** The step's activity. Elapsed time alone never makes it count if the step is optional, or the class has only returned to it. */
 function open({ plan }: ClassState): OpenActivity | null {
   const activity = playActivity(plan, plan.at);
   const isTimed = gamesAt(plan) === plan.at && !('optional' in (plan.steps[plan.at] ?? {}));
@@ -15,7 +15,7 @@ function open({ plan }: ClassState): OpenActivity | null {
 export const playing: ActivityRules = {
   kind: 'play',
   open,
-  // Only a student who left a move undone has missed it.
+  // Nobody is expected in advance: a student misses this activity only by leaving a due move unmade.
   expected: () => [],
   close: (_outline, state, now) =>
     closing(state, open(state), now, { who: [...state.students.keys()], anybodyTookPart: false }, []),

@@ -1,4 +1,4 @@
-/** The instructor's own slides. */
+/** A step that shows the instructor's own slides. */
 import * as v from 'valibot';
 import { SLIDE_LIMITS, type SlidesStep } from '../model/plan.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';

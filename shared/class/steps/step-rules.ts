@@ -1,4 +1,4 @@
-/** What a kind of step tells the class about itself, and the schemas that several kinds share. */
+/** The interface that each kind of step implements, and the schemas that several kinds share. */
 import * as v from 'valibot';
 import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import type { Named } from '../../engine/game/protocol-id.ts';
@@ -21,15 +21,15 @@ export interface ActivityRules {
   open(state: ClassState): OpenActivity | null;
   /** The students who have missed it so far, if the instructor says now that it counts. */
   expected(state: ClassState): readonly Student[];
-  /** Whether a student has begun it in this meeting, which their work doesn't show yet. */
+  /** Whether a student has begun the activity in this meeting, even if their stored work doesn't show that yet. */
   isBegun?(outline: Outline, state: ClassState): boolean;
   /** Marking: the events that end it when the class leaves the step, in either direction. */
   close(outline: Outline, state: ClassState, now: number): readonly ClassEvent[];
   /** The portfolio, with the answers that the step keeps in its own state during a sitting. */
   file?(state: ClassState): Portfolio;
-  /** The names that the activity may have which this command answers. An answer that comes too late explains a miss. */
+  /** The possible names of the activity that this command answers. They are used to explain a miss by a late answer. */
   answeredBy(command: StudentCommand): readonly Activity[];
-  /** Describing: what stands in a student's list of activities. */
+  /** Describing: the activity's entry in a student's list of activities. */
   describe(
     protocols: Outlined,
     state: ClassState,
@@ -47,9 +47,9 @@ export interface StepRules<Step> {
   slides?(step: Step): number;
   /** What students are sent of the current slide. */
   shown?(step: Step, place: SlidePlace): Pick<StepView, 'slide' | 'rich' | 'briefing'>;
-  /** What the step has the rooms play. A plan's file takes the class's own lessons along. */
+  /** The lesson or settings that the rooms play at this step, so that a plan's file can include the class's own lessons. */
   plays?(step: Step): { readonly lesson?: string | null; readonly settings?: Named };
-  /** Present if its traits say that the rooms play. */
+  /** Present if the step's traits say that the rooms play games. */
   readonly games?: {
     /** Gets the rooms ready. No game is running. */
     prepare(state: ClassState, step: Step, context: Deciding): readonly ClassEvent[];
@@ -60,9 +60,9 @@ export interface StepRules<Step> {
     /** What a game that begins in this room is called. */
     label?(state: ClassState, room: string): Pick<Played, 'night' | 'battle'> | undefined;
   };
-  /** The class is about to go to the step at this index. */
+  /** Called just before the class goes to the step at this index. */
   approach?(state: ClassState, at: number, context: Deciding): readonly ClassEvent[];
-  /** The class is at the step: it has arrived, or come back, or the step has been edited. */
+  /** Called when the class arrives at the step or returns to it, and when the current step is edited. */
   enter?(outline: Outline, state: ClassState, step: Step): readonly ClassEvent[];
   /** If the command opens a question at this step, where the host finds it. */
   subject?(state: ClassState, command: ClassCommand): SubjectSource | null;

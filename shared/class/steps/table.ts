@@ -50,7 +50,7 @@ export function openActivity(state: ClassState): OpenActivity | null {
   return rulesOf(state.plan.steps[state.plan.at]).activity?.open(state) ?? null;
 }
 
-/** The students' work, including what the steps still hold of the current sitting's. */
+/** The students' work, including the current sitting's work that is still kept in the steps' own state. */
 export const filedWork = (state: ClassState): Portfolio =>
   ACTIVITIES.reduce((portfolio, rules) => rules.file?.({ ...state, portfolio }) ?? portfolio, state.portfolio);
 
@@ -69,7 +69,7 @@ export const misfitIn = (outline: Outline, steps: readonly StoredStep[]): Return
 
 const knownKind = v.looseObject({ kind: v.picklist(STEP_KINDS) });
 
-/** A whole plan, in a request or in a file. */
+/** The schema of a whole plan, in a request or in a file. */
 export function planSteps(protocols: SettingsSources) {
   const schemas = new Map<unknown, v.GenericSchema>(
     STEP_KINDS.map((kind) => [kind, STEP_RULES[kind].schema(protocols)]),

@@ -1,4 +1,7 @@
-/** The exit ticket, and the wrap-up that it runs on into. `questions/quiz.ts` poses and marks its questions, as it does for homework. */
+/**
+ * The exit ticket, and the wrap-up during which it can be finished. `questions/quiz.ts` poses and marks its questions, as
+ * it does for homework.
+ */
 import * as v from 'valibot';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import type { StepBase, TicketStep } from '../model/plan.ts';
@@ -79,7 +82,7 @@ export const ticket: StepRules<TicketStep> = {
       questions: v.exactOptional(v.pipe(v.array(ownQuestion(protocols)), v.maxLength(QUESTION_LIMITS.inTicket))),
     }),
   activity: answering,
-  // The students have seen the answers, and the concepts were that meeting's.
+  // Don't repeat the questions, whose answers the students have seen, or the concepts, which were specific to that meeting.
   repeat: ({ questions: _asked, concepts: _covered, ...step }) => step,
 };
 

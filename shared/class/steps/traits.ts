@@ -1,6 +1,7 @@
 /**
- * The facts about each kind of step that the fold, the marks and the pages ask for. They stand apart from its rules
- * (`table.ts`), which are built on the fold and the marks. Code outside this folder asks for a trait or a rule instead of a kind.
+ * The traits of each kind of step, which the fold, the marks and the pages read. They are separate from the step's rules
+ * (`table.ts`), because those depend on the fold and the marks. Code outside this folder checks a trait or a rule instead
+ * of a kind.
  */
 import { gamesAt, stepAt, type Plan, type StepKind, type StoredStep } from '../model/plan.ts';
 
@@ -53,5 +54,5 @@ export function traitsOf(step: Pick<StoredStep, 'kind'> | undefined): Traits {
 
 export const traitsAt = ({ steps, at }: Pick<Plan, 'steps' | 'at'>): Traits => traitsOf(steps[at]);
 
-/** The games that are running or paused. */
+/** The kind of the games that are running or paused. */
 export const gamesIn = (plan: Plan): Traits['games'] => traitsOf(stepAt(plan, gamesAt(plan))).games;

@@ -34,7 +34,7 @@ interface Discussions {
     readonly highlight?: { readonly meeting: number; readonly step: string; readonly moment: string | null };
   };
   commands:
-    /** Opens the next question, unless another one than `after` is open already. 0 stands for none. */
+    /** Opens the next question, unless one other than `after` is open already. An `after` of 0 means no question. */
     | { readonly type: 'discuss'; readonly after: number }
     /** Does nothing unless `stage` is one ahead or one back, so a double press moves once. `skip` reveals after the first vote. */
     | {
@@ -43,11 +43,14 @@ interface Discussions {
         readonly stage: DiscussionStage;
         readonly skip?: true;
       }
-    /** Sets question `after` aside, or none for 0, and highlights an entry of the shortlist. Null stands for the default, and no `moment` for that question. */
+    /**
+     * Sets question `after` aside (0 for none), and highlights the shortlist's entry `moment`. Null highlights the
+     * default entry. If `moment` is missing, that question is highlighted.
+     */
     | { readonly type: 'show-shortlist'; readonly after: number; readonly moment?: string | null }
     /** Opens the shortlist's highlighted entry, unless a question is open. It begins with its film, or with `ask` at the question. */
     | { readonly type: 'open-moment'; readonly ask?: true }
-    /** Shows a picture of the film. Null shows the question. */
+    /** Shows a frame of the film. Null shows the question. */
     | { readonly type: 'show-shot'; readonly discussion: number; readonly shot: number | null };
   /** Replaces the student's earlier vote in the same round. */
   studentCommands: {
@@ -235,7 +238,7 @@ const voting: ActivityRules = {
   answeredBy: (command) => (command.type === 'vote' ? [`vote ${command.discussion}`] : []),
   describe(_protocols, { discussions }, { activity }) {
     const asked = discussions[Number(activity.split(' ')[1]) - 1];
-    // Students read this too, and the class may yet return to a question that it left unanswered.
+    // Students read this too, so omit the key of an unrevealed question, to which the class may yet return.
     return {
       kind: 'vote',
       question: asked ? (wasRevealed(asked) ? asked.question : withoutKey(asked.question)) : null,
@@ -251,7 +254,8 @@ export const discuss: StepRules<StepBase<'discuss'>> = {
 
 export const vote: StepRules<VoteStep> = {
   schema: (protocols) => stepSchema('vote', { question: ownQuestion(protocols) }),
-  // Votes belong to the wording that students saw. After the first, an edit can only correct the key, until it is revealed.
+  // Votes belong to the wording that students saw. Once somebody has voted, an edit can only correct the key, and only
+  // until it is revealed.
   enter: (outline, state, step) => {
     const question = keyedOwn(outline, step.question);
     const open = currentDiscussion(state);

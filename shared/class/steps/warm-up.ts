@@ -21,7 +21,7 @@ import type { ClassPart, Deciding, FromStudent } from '../model/class-part.ts';
 interface WarmUps {
   state: {
     readonly warmUp: WarmUp;
-    /** The same for each puzzle that a step of this meeting names. */
+    /** A separate warm-up for each puzzle that a step of this meeting names. */
     readonly namedWarmUps?: ReadonlyMap<string, WarmUp> | undefined;
   };
   commands:
@@ -107,7 +107,7 @@ export const warmUp: StepRules<WarmUpStep> = {
   },
 };
 
-/** Files the current sitting's solutions with their students' other work, with which they are shelved and deleted. */
+/** Adds the current sitting's solutions to their students' other work, so that they are shelved and deleted with it. */
 function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: ClassState): Portfolio {
   const named = [...(namedWarmUps ?? [])].map(([puzzle, one]) => [`warm-up ${puzzle}`, one] as const);
   const before = workIn(portfolio, { meeting });
@@ -122,8 +122,8 @@ function withSolutions({ portfolio, meeting, warmUp, namedWarmUps }: ClassState)
 }
 
 /**
- * If the step at this index is a warm-up whose default puzzle the class has been set elsewhere, names one that it hasn't.
- * Once anybody may have seen the default in this meeting, it stays, so that every section gets the same.
+ * If the step at this index is a warm-up whose default puzzle the class has been given elsewhere, picks an unused puzzle
+ * for it. Once anybody may have seen the default in this meeting, it stays, so that every section gets the same.
  */
 function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): readonly ClassEvent[] {
   const { plan } = state;
@@ -141,7 +141,10 @@ function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): reado
 
 const takesDefault = (step: StoredStep | undefined): boolean => step?.kind === 'warm-up' && step.puzzle === undefined;
 
-/** Those of homework and its drafts, those that any plan names, and the defaults of the other meetings that were held. */
+/**
+ * The puzzles already in use: in homework and its drafts, in any plan, and as the defaults of the other meetings that
+ * were held.
+ */
 function puzzlesSet(outline: Outline, state: ClassState): readonly string[] {
   const homework = [
     ...state.assignments.filter(({ gone }) => !gone),
@@ -189,7 +192,7 @@ function decideWarmUp(
   if (type === 'try') {
     if (!isAttempt([protocol], puzzle, moves)) return { ok: false, code: 'not-offered' };
     const { activities } = workIn(state.portfolio, { meeting: state.meeting }).get(student) ?? {};
-    // Under the earlier rule, only a solution earns it.
+    // Under the legacy rule of counting, only a solution earns participation.
     const isEarlier = state.plan.since !== null && state.term.counted?.[state.meeting] === undefined;
     const earns = !isEarlier && activities?.[warmUpActivity(state.plan)] !== true;
     return { ok: true, events: earns ? [participation(state, student)] : [] };

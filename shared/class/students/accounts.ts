@@ -1,12 +1,12 @@
 /**
- * Which student a campus account is (ADR 56). An account is tied to a personal link, and signing in yields that link. It is
- * matched to the roster once, by what its provider vouches for, and never by its name.
+ * Maps campus accounts to students (ADR 56). An account is tied to a personal link, and signing in yields that link. It
+ * is matched to the roster once, by the identifiers that its provider vouches for, and never by its name.
  */
 import type { Account, RecordId } from '../model/people.ts';
 import { recordOf, recordsIn, withRecords, type Register, type StoredRecord, type StudentRecord } from './records.ts';
 import { IDENTIFIERS, type RosterEntry } from './roster.ts';
 
-/** An account that waits for the instructor, as they see it. */
+/** An account that awaits the instructor's decision, as the instructor sees it. */
 export interface WaitingView extends Omit<Account, 'identifiers'> {
   /** Whether `label` is vouched for. */
   readonly verified: boolean;
@@ -46,7 +46,7 @@ export function firstMatch(register: Register, account: Account): StudentRecord 
   return hasAccount(record) || record.parts.some(({ untied }) => untied) ? null : record;
 }
 
-/** `link` becomes the record's, unless it has one. */
+/** Ties an account to a record. `link` becomes the record's personal link, unless it has one. */
 export function withAccount(
   register: Register,
   part: StoredRecord,

@@ -4,7 +4,7 @@ import type { RecordId } from '../model/people.ts';
 
 export const LONGEST_NOTE = 300;
 
-/** The instructor's last word on one cell. A mark given here replaces the computed one. */
+/** The instructor's changes to one cell. A mark given here replaces the computed one. */
 export interface Adjustment extends Readonly<Partial<Record<MarkKind, number>>> {
   readonly excused?: true;
   readonly note?: string;
@@ -37,7 +37,10 @@ export interface CellEdit {
 export interface Holder {
   readonly id: RecordId;
   readonly adjustments?: Adjustments | undefined;
-  /** The fields of later holders that were edited after a merge. They keep their values in case it is undone. */
+  /**
+   * The fields of later holders that an edit after the merge has overridden. Those holders keep their values, in case it
+   * is undone.
+   */
   readonly replaces?: readonly string[] | undefined;
 }
 
@@ -126,7 +129,7 @@ export function replacing<One extends Holder>(
   return keys.length === 0 ? holder : { ...holder, replaces: [...new Set([...(holder.replaces ?? []), ...keys])] };
 }
 
-/** Forgets what these holders have replaced in records that have left them since. */
+/** Drops the `replaces` entries that refer to records which are no longer merged with these holders. */
 export function onTheirOwn<One extends Holder>(holders: readonly One[]): readonly One[] {
   const isOwn = (key: string): boolean => holders.some(({ id }) => key.startsWith(`${id} `));
   return holders.map((one) => ({ ...one, replaces: one.replaces?.filter(isOwn) }));

@@ -1,6 +1,6 @@
 /**
  * Turns stored rows that are damaged beyond repair into records that are marked as damaged. Nothing in such a row is
- * believed. It only helps to say whose it was, and is kept for the instructor to read.
+ * trusted. It is used only to guess whose it was, and is kept for the instructor to read.
  */
 import { recordOf, withRecords, type NameOf, type Register, type StoredRecord } from './records.ts';
 import { COUNTER, PREFIX, recordsInRows, registerIn, WAITING } from './stored-records.ts';
@@ -41,7 +41,7 @@ export function salvagedRegister(
     else register = withRecords(register, [{ ...record, damaged: `${record.damaged ?? ''} ${damaged}`.trim() }]);
   };
 
-  // The counter is recomputed from the ids, and an account that waits can sign in again.
+  // These rows can be dropped: the counter is recomputed from the ids, and a waiting account can sign in again.
   const rows = [...roster.damaged].filter(([row]) => row !== COUNTER && !row.startsWith(WAITING));
   for (const [row, text] of rows) {
     const owner = hasRecords ? null : recordOf(register, row.split('.')[0] ?? '');
@@ -49,7 +49,7 @@ export function salvagedRegister(
     for (const who of own) strays.delete(who);
     const name = own.length === 0 ? /"name":"([^"]+)"/.exec(text)?.[1] : undefined;
     const entry = name === undefined ? undefined : { name, id: null, email: null, username: null };
-    // Under its former id, it keeps the records that were merged into it and the homework that was assigned to it.
+    // Reuse the record's former id, so that it keeps the records merged into it and the homework assigned to it.
     const formerId = /^record (r[sp]?\d+)$/.exec(row)?.[1] ?? /"id":"(r[sp]?\d+)"/.exec(text)?.[1];
     if (owner === null) add({ pseudonyms: own, entry, damaged: text }, formerId);
     else mark(owner.parts[0], text);

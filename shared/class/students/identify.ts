@@ -1,6 +1,6 @@
 /**
- * Which student is this? A name is only a label: it is matched to a record once, when somebody joins or when the roster
- * arrives, and from then on the record decides.
+ * Matches people to student records. A name is only a label: it is matched to a record once, when somebody joins or when
+ * the roster arrives, and from then on the record identifies them.
  */
 import { MOST_NAMES, isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../../engine/room/names.ts';
 import { grouped } from '../collections.ts';
@@ -93,15 +93,15 @@ export type Identity =
       readonly fits: readonly StudentRecord[];
       /** The name is on the roster. */
       readonly isListed: boolean;
-      /** An identifier has told this person from their namesakes. */
+      /** An identifier has distinguished this person from their namesakes. */
       readonly isProven: boolean;
       /** The student whose identifier was typed in place of a name. */
       readonly identified: StudentRecord | null;
     };
 
 /**
- * Decides who is at the door. The result is shown to a stranger, so an identifier is compared only with those of the
- * roster's namesakes.
+ * Works out which student is joining. The result is shown to a stranger, so an identifier is compared only with those of
+ * the roster's namesakes.
  */
 export function identify(register: Register, nameOf: NameOf, { name, identifier }: Introduction): Identity {
   const records = recordsIn(register);
@@ -158,12 +158,12 @@ export function withRoster(
   return withEarlyComers(next, nameOf, register);
 }
 
-/** Matches those who came before their roster entry did. An exact name goes first, and an entry takes one attendee. */
+/** Matches students who joined before their roster entry was uploaded. Exact names go first, and an entry takes one attendee. */
 function withEarlyComers(register: Register, nameOf: NameOf, before: Register): Register {
   const roster = indexRoster(rosterOf(register));
   const matches = recordsIn(register).flatMap((record) => {
     const [own] = record.parts;
-    // A name must not lead a campus account to somebody's line on the roster.
+    // A campus account must never be matched to a roster entry by name.
     if (own.entry !== undefined || own.apart || hasAccount(record)) return [];
     const names = record.pseudonyms.flatMap((who) => nameOf(who) ?? []);
     const [entry, ...others] = new Set(names.flatMap((name) => roster.only(name) ?? []));
@@ -176,7 +176,7 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
     .reduce((now, { record, entry }) => {
       const target = recordsIn(now).find(({ listed }) => listed?.entry === entry);
       if (target === undefined || (attends(target) && attends(record))) return now;
-      // Only the instructor can accept that something which they entered stops counting.
+      // Don't merge automatically if something that the instructor entered would stop counting. Only they can accept that.
       if (clashesBetween(target, record).length > 0) return now;
       const [own] = record.parts;
       const [line] = target.parts;

@@ -3,7 +3,7 @@ import type { ColumnId } from '../model/marks.ts';
 import type { Authorship } from '../model/team.ts';
 import { FIELDS, type Adjustment, type Changes } from './adjustments.ts';
 
-/** The latest changes that are kept for each cell. */
+/** How many of the latest changes are kept for each cell. */
 const MOST_CHANGES = 20;
 
 /** Has the fields that were changed. A note's text is left out, so that deleting the note deletes it. */
@@ -15,7 +15,7 @@ export interface MarkChange extends Authorship, Omit<Changes, 'note'> {
   readonly action?: 'restart' | 'correct-key' | 'merge' | 'separate' | 'excuse' | 'unexcuse';
 }
 
-/** Stands for the column of a change that can affect any of a student's marks. */
+/** The column key for a change that can affect any of a student's marks. */
 export const EVERY_COLUMN = 'all';
 
 /** Oldest first. */

@@ -27,7 +27,7 @@ import type { Authorship } from '../model/team.ts';
 /** Merging only sets `into` and `rank`, so that undoing it restores both records exactly. */
 export interface StoredRecord extends Holder {
   readonly pseudonyms: readonly string[];
-  /** It outlasts the student's line on the roster, so that a later upload can tell them from a namesake. */
+  /** The roster entry. It is kept after the student leaves the roster, so that a later upload can tell them from a namesake. */
   readonly entry?: RosterEntry | undefined;
   /** The position on the roster. */
   readonly line?: number | undefined;
@@ -62,7 +62,7 @@ export interface StudentRecord {
   readonly id: RecordId;
   /** Null unless the student is on the roster. */
   readonly listed: { readonly entry: RosterEntry; readonly key: StudentKey } | null;
-  /** Those of meetings first, and each kind in order of arrival. */
+  /** The pseudonyms from meetings come before those from homework, each in order of arrival. */
   readonly pseudonyms: readonly string[];
   readonly adjustments: Adjustments;
   /** Where merged records have a mark in the same column, the first one's counts. */
@@ -128,12 +128,12 @@ interface Index {
   readonly records: readonly StudentRecord[];
   readonly dormant: readonly StudentRecord[];
   readonly roster: readonly RosterEntry[];
-  /** By pseudonym, and by the id of each part. */
+  /** Each student's record, by pseudonym and by the id of each of its parts. */
   readonly owners: ReadonlyMap<string, StudentRecord>;
 }
 
 const INDEXES = new WeakMap<Register, Index>();
-/** Every arrival makes a new register, in which all the other students are unchanged. */
+/** Caches the students' records, because every arrival makes a new register in which all the other students are unchanged. */
 const JOINED = memo<StudentRecord>();
 
 function indexOf(register: Register): Index {
@@ -183,7 +183,10 @@ function joinParts(parts: StudentRecord['parts'], key: StudentKey | undefined): 
   };
 }
 
-/** In a merge by an earlier release, a record's adjustment of a cell replaced those of the later records entirely. */
+/**
+ * Orders a student's merged records. In a merge by an earlier release, a record's adjustment of a cell replaces those of
+ * the later records entirely.
+ */
 function ranked(own: StoredRecord, group: readonly StoredRecord[]): StudentRecord['parts'] {
   const others = group.filter((part) => part !== own).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
   const upgraded = (part: StoredRecord, later: readonly StoredRecord[]): StoredRecord => {
@@ -232,7 +235,10 @@ export function recordWithLink(register: Register, link: string): StudentRecord 
   return null;
 }
 
-/** The part of a merged record that has used this name. New work goes there, so that undoing the merge takes it along. */
+/**
+ * The part of a merged record that has used this name. New work is stored there, so that it stays with it if the merge is
+ * undone.
+ */
 export function partCalled({ parts }: StudentRecord, name: string, nameOf: NameOf): StoredRecord {
   const isCalled = ({ entry, pseudonyms }: StoredRecord): boolean =>
     [entry?.name, ...pseudonyms.map(nameOf)].some((label) => sameName(label ?? '', name));
@@ -313,7 +319,7 @@ export function withoutPseudonyms(
   );
 }
 
-/** The record that is on the roster always takes in the other. */
+/** Merges two records. If one is on the roster, the other is always merged into it. */
 export function merged(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
   if (from.id === into.id) return register;
   if (from.listed !== null) return into.listed === null ? merged(register, into, from) : 'both-listed';

@@ -14,7 +14,7 @@ export type StudentChange = { readonly student: RosterEntry } & (
   | { readonly kind: 'moved'; readonly from: Section | null; readonly to: Section | null }
   /** An instructor has moved them, so the roster's section doesn't apply. */
   | { readonly kind: 'kept'; readonly section: Section | null }
-  /** They get the work of the student off the roster who has this name. */
+  /** They get the work of the student with this name who wasn't on the roster. */
   | { readonly kind: 'matched'; readonly name: string | null }
 );
 

@@ -27,7 +27,10 @@ export function sectionIn({ section, meetsWith }: RosterEntry): string | null {
 /** What may stand between two groups. Moodle writes "A, B", and Canvas "A, B, and C" in the user's language. */
 export const GROUP_SEPARATOR = /,? (?:and|und|et|en|och|og|[ey&/]) | ?[,;|，；、和] ?/g;
 
-/** A stored list of groups without `meetsWith` is taken for an earlier release's, so every new one has the field. */
+/**
+ * Sets `meetsWith` where it is needed. Every new list of groups gets it, because one without it is read as an earlier
+ * release's.
+ */
 export function meetingWith(entry: RosterEntry, meetsWith: string | null): RosterEntry {
   const isPlain = meetsWith === sectionIn(entry) && (entry.section ?? '').search(GROUP_SEPARATOR) === -1;
   return isPlain ? entry : { ...entry, meetsWith };
@@ -65,7 +68,7 @@ function agree(a: RosterEntry, b: RosterEntry): boolean | null {
   return strongest === -1 ? null : one[strongest] === other[strongest];
 }
 
-/** Without an identifier in common they are two students, whatever their names. */
+/** Entries without an identifier in common are different students, whatever their names. */
 export function sameStudent(a: RosterEntry, b: RosterEntry): boolean {
   return agree(a, b) === true;
 }
@@ -158,7 +161,7 @@ export function rosterChange(
 /** Adding a list with fewer columns keeps what is already known. */
 function filledIn(entry: RosterEntry, old: RosterEntry): RosterEntry {
   const { id, email, username } = entry;
-  // A file without names is read with an identifier in their place.
+  // In a file without names, an identifier stands in for the name, so keep the old name.
   const name = identifiersOf(entry).includes(entry.name) ? old.name : entry.name;
   const { family, ...known } = 'section' in entry || 'meetsWith' in entry ? withoutGroups(old) : old;
   return {
@@ -219,7 +222,7 @@ export function recognise(
   const identifiers = [0, 1, 2, 3].map((i) => (entry: RosterEntry) => comparable(entry)[i] ?? null);
 
   pairBy(textOf, (olds, news) => mode === 'add' || news.length >= olds.length);
-  // A list without the school's ids has Canvas's in their place.
+  // A list without the school's ids has Canvas's ids in their place.
   const ofCanvas = (entry: RosterEntry): string | null => comparable(entry)[1] ?? comparable(entry)[0] ?? null;
   for (const of of [...identifiers, ofCanvas])
     pairBy((entry) => of(entry) && `${of(entry)} ${nameKey(entry.name)}`, isUnique);

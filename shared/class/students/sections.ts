@@ -22,7 +22,7 @@ export function listedSection({ sections }: Edited, register: Register, handle: 
   return name !== null && renamed.has(name) ? (renamed.get(name) ?? null) : name;
 }
 
-/** Puts Lab 2 before Lab 10. */
+/** A natural sort key, which puts Lab 2 before Lab 10. */
 const sortKey = (name: Section): string => name.toLowerCase().replaceAll(/\d+/g, (digits) => digits.padStart(9, '0'));
 
 const SECTIONS = memo<readonly Section[]>();

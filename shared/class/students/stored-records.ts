@@ -17,7 +17,7 @@ const TEXTS = new WeakMap<StoredRecord, string>();
 
 const ROWS = memo<Rows>();
 
-/** The same register gives the same map. */
+/** The register's rows. They are cached, so the same register returns the same map. */
 export const rowsOf = (register: Register): Rows => ROWS([register], () => serialise(register));
 
 function serialise({ stored, numbered, waiting = [] }: Register): Rows {
@@ -33,7 +33,7 @@ function serialise({ stored, numbered, waiting = [] }: Register): Rows {
 
 const MOST_CHARACTERS = 8 * 1024 * 1024;
 
-/** Records are in no log, so they need a limit of their own. It has room for a note in every cell of a term. */
+/** Records aren't in the log, so they need a size limit of their own. It has room for a note in every cell of a term. */
 export function isFull(register: Register): boolean {
   return [...rowsOf(register).values()].reduce((sum, { length }) => sum + length, 0) > MOST_CHARACTERS;
 }
@@ -46,8 +46,8 @@ export function recordsInRows(rows: Rows): readonly StoredRecord[] {
 export const isDamagedRecord = (text: string): boolean => text.includes('"damaged":');
 
 /**
- * `pseudonyms`: all that the log knows. Those that no stored record has are matched as 0.3.0 matched them, so they
- * appear in the rows of its gradebook.
+ * Reads the register from its rows. `pseudonyms`: all that appear in the log. Those without a stored record are matched
+ * as release 0.3.0 matched them, so they stay in the same rows of the gradebook.
  */
 export function registerIn(rows: Rows, pseudonyms: Iterable<string>, nameOf: NameOf): Register {
   const known = [...recordsInRows(rows).toSorted((a, b) => byArrival(a.id, b.id)), ...earlierRoster(rows)];
@@ -84,7 +84,7 @@ function earlierRoster(rows: Rows): readonly StoredRecord[] {
   });
 }
 
-/** A row named after a pseudonym held the key of its entry. Without one, the name decided. */
+/** Matches pseudonyms to entries as earlier releases did: by the key in the row named after the pseudonym, or else by name. */
 function matchesOf(strays: readonly string[], known: readonly StoredRecord[], rows: Rows, nameOf: NameOf) {
   const lines = known.filter(({ line }) => line !== undefined).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   const roster = lines.flatMap(({ entry }) => entry ?? []);
@@ -129,7 +129,10 @@ function spellingIndex(roster: readonly RosterEntry[]): (name: string) => Roster
   };
 }
 
-/** A key that fits no entry kept a namesake from being matched by name, until their own entry returned. */
+/**
+ * In earlier releases, a key that fits no entry kept its student from being matched to a namesake, until their own entry
+ * returned.
+ */
 function keyedApart(key: StudentKey | undefined, name: string | null): Pick<StoredRecord, 'apart' | 'entry'> {
   if (key === undefined) return {};
   const field = IDENTIFIERS.find((one) => key.startsWith(`${one}:`));

@@ -12,8 +12,8 @@ import { adjusted, recordOf, withRecords, type Register, type StoredRecord, type
 export interface UploadedMark {
   readonly record: RecordId;
   /**
-   * A percentage. Null removes the student's mark. An excuse leaves it, like one that is entered by hand. `rescaled` keeps
-   * the student's points, and counts them on the sheet's scale.
+   * A percentage. Null removes the student's mark. `excused` keeps it, like an excuse that is entered by hand. `rescaled`
+   * keeps the student's points, and counts them on the sheet's scale.
    */
   readonly mark: number | 'excused' | 'rescaled' | null;
   readonly points?: Points[ColumnId];
@@ -53,7 +53,7 @@ export function withBonus(percent: number, bonus?: Bonus): number {
   return Math.min(percent, bonus === 'keep' ? HIGHEST_BONUS : 100);
 }
 
-/** For a mark that was stored without its points: the roundest number that gives it, so that rounding errors don't grow. */
+/** Infers the points of a mark stored without them: the roundest number that gives the mark, so that rounding errors don't grow. */
 export function pointsBehind(mark: number, outOf = 100): number {
   const exact = (mark * outOf) / 100;
   const candidates = [1, 2, 4, 10, 100].map((steps) => Math.round(exact * steps) / steps);

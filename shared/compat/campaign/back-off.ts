@@ -13,7 +13,7 @@ export interface BackOff {
   readonly starts: readonly (number | null)[];
   /** The time that each officer gets for a later ballot before the next one may outbid it. */
   readonly turn: number;
-  /** Before the same letter may be sent again. */
+  /** The wait before the same letter may be sent again. */
   readonly resend: number;
 }
 
@@ -53,12 +53,15 @@ export function notBefore(sender: Sender, command: PlayerCommand): number {
   return sent.length === 0 ? 0 : Math.max(...sent) + backOff.resend;
 }
 
-/** The first ballots overlap, which makes the rivalry. If all retry as soon as they may, the later ones take turns. */
+/**
+ * When this officer may start its next ballot. First ballots overlap, to create a rivalry. If all retry as soon as they
+ * may, later ballots take turns.
+ */
 export function nextBallotAt({ header, seat, sendings: { ballots } }: Sender): number {
   const { starts = [], turn = 0 } = backOffIn(header) ?? {};
   const rivals = starts.filter((start) => start !== null);
   const last = rivals.at(-1) ?? 0;
-  // A latecomer who takes over from a bot without a start goes last.
+  // A latecomer goes last if they take over from a bot that had no start time.
   const start = starts[armyOf(seat) - 1] ?? last + turn;
   if (ballots.size === 0) return start;
   const place = rivals.filter((other) => other <= start).length;

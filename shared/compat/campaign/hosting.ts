@@ -49,7 +49,7 @@ function nightPolicy(view: NightView, table: BotTable<PlayerView>): BotPolicy<Pl
   };
 }
 
-/** Unlike in a mission, an officer owes the army's order, and owes a ballot exactly when it is their turn. */
+/** Unlike in a mission, an officer must also give the army's order, and a ballot is due exactly when it is their turn. */
 function isMoveDueAtNight(state: NightState, seat: Seat, now: number): boolean {
   const { referee } = state;
   const isDue = isMoveDue(state, seat);
@@ -61,7 +61,7 @@ function isMoveDueAtNight(state: NightState, seat: Seat, now: number): boolean {
 
 /** A general is raided once its notebook holds a vote, and an officer once its proposal has left. */
 function isRaidDue({ referee }: GameState, seat: Seat): boolean {
-  // A raid burns the seat's letters, so this also holds after a restart.
+  // Raid only once. A raid leaves burnt letters, so this check also works after a restart.
   if (referee.messages.burnt.size > 0 || referee.messages.down.size > 0) return false;
   if (isAcceptor(seat)) return generalIn(referee, seat).acceptor.accepted !== null;
   return officerIn(referee, seat).proposer.accepts.size > 0 && officerIn(referee, seat).proposer.promises.size > 0;

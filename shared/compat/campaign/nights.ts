@@ -13,7 +13,7 @@ interface Stage extends NightTable {
   /** The officers who start a ballot, in order, and the first of them. */
   readonly rivals: readonly Seat[];
   readonly opener: Seat;
-  /** The general who alone gets a proposal that goes astray. It is a person if possible, who then has a vote to report. */
+  /** The only general who receives a half-lost proposal. It is a person if possible, who then has a vote to report. */
   readonly keeper: Seat;
 }
 
@@ -28,7 +28,7 @@ interface Plot {
 const RIVALRY_MS = 15_000;
 /** However many officers there are, the last one starts this long after the second at the latest. */
 const OPENING_MS = 30_000;
-/** Each officer could finish undisturbed, so it is the red army's catches that start a duel. */
+/** With this head start, each officer could finish undisturbed, so only the red army's catches start a duel. */
 const RED_LEAD_MS = 30_000;
 
 const PLOTS: Readonly<Record<string, (stage: Stage) => Plot>> = {
@@ -43,7 +43,7 @@ const PLOTS: Readonly<Record<string, (stage: Stage) => Plot>> = {
   'red-army': (stage) => ({ lead: RED_LEAD_MS, script: stage.red ? [] : ambush(stage) }),
 } satisfies Record<(typeof outline.nights)[number], (stage: Stage) => Plot>;
 
-/** Two rivalries fit, with time to spare. */
+/** Long enough for two rivalries, with time to spare. */
 const NIGHT_MS = 300_000;
 const extraFor = (armies: number): number => 30_000 * Math.max(0, armies - 3);
 
@@ -96,7 +96,7 @@ const SETBACK_MS = 45_000;
 function raceFor({ id, armies, earlier, dice }: Stage): number {
   const lengths = earlier.map(({ length, red }) => length - (red ? SETBACK_MS : 0)).sort((a, b) => a - b);
   const usual = lengths[lengths.length >> 1] ?? UNTRIED_MS + extraFor(armies);
-  // On the other nights, the plot costs the team time too.
+  // Nights other than `red-army` get a larger margin, because their plot costs the team time too.
   const margin = (id === 'red-army' ? -5000 : 15_000) + 10_000 * dice.below(3);
   const race = Math.max(usual, QUICK_MS + extraFor(armies)) + margin;
   return Math.min(NIGHT_MS + extraFor(armies), Math.round(race / 5000) * 5000);

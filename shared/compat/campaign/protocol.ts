@@ -20,7 +20,7 @@ export function senderIn({ header, sendings }: NightState, seat: Seat): Sender {
   return { header, seat, sendings: sendings.get(seat) ?? newSendings() };
 }
 
-/** A page's clock may run a little ahead, and its stamp must work as soon as it is offered. */
+/** The tolerance for a page whose clock runs a little ahead. A move must be accepted as soon as the page offers it. */
 const CLOCK_SKEW_MS = 1000;
 
 /** Paxos, which plays as it does today unless the header has a `campaign`. */

@@ -36,7 +36,7 @@ export class MixedClassroom extends Classroom {
     this.older = new OlderStudents({ log, rooms, presence, names }, deps);
   }
 
-  /** What follows the command needs no timer or store, so it goes into the command's commit. */
+  /** The follow-up work awaits no timer or store, so it goes into the same commit as the command. */
   override async teach(
     id: string,
     command: AnyClassCommand,
@@ -85,7 +85,10 @@ export class MixedClassroom extends Classroom {
     };
   }
 
-  /** An older program doesn't know that a moment offline at the first step makes a student absent, so it can still seat them. */
+  /**
+   * Readmits students who have just disconnected, so that an older client can still seat them. It doesn't know that being
+   * offline at the first step makes a student absent.
+   */
   #recallDisconnected(command: AnyClassCommand): void {
     const { decided, presence } = this;
     if (schemeOf(decided, { meeting: decided.meeting }).scheme === undefined) return;

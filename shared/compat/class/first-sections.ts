@@ -45,7 +45,7 @@ export function earlierUpload(
   students: readonly RosterEntry[],
   mode: UploadMode,
 ): readonly RosterEntry[] {
-  // A client that edits the dashboard's roster sends `meetsWith` back without knowing it.
+  // Ignore `meetsWith`: an older client that edits the dashboard's roster sends it back without understanding it.
   const entries = students.flatMap((one) => tidyEntry({ ...withoutGroups(one), section: one.section ?? '' }) ?? []);
   const firstIn = firstSectionIn(state, rosterChange(before, entries, mode).roster);
   const { earlier } = rosterChange(before, entries, mode === 'add' ? 'replace' : mode);

@@ -40,7 +40,7 @@ import { withKeptMastery } from '../wire/mastery.ts';
 import { fitted, startedBy, withHiddenFields } from '../wire/steps.ts';
 import type { Deciding } from '../../class/model/class-part.ts';
 
-/** What the release that has this wire version did. */
+/** The policy of the release that has this wire version. */
 function policyOf(version: number): Policy {
   return {
     ...POLICY,
@@ -64,7 +64,7 @@ function policyOf(version: number): Policy {
 function policyIn(state: ClassState, command: ClassCommand, version: number, isPlaying: boolean): Policy {
   const policy = policyOf(version);
   const { plan, rooms, missions, sittings } = state;
-  // Battles are repeated like the `play` step that the sender takes them for.
+  // The sender sees a step of battles as a `play` step, so repeat it like one.
   const nextPlan: Policy['nextPlan'] = (outline, stored) => {
     const last = command.type === 'next-meeting' && sittings === undefined ? withoutRounds(stored, version) : stored;
     const shown = last.map((step) => (policy.shown(step).kind === step.kind ? step : policy.shown(step)));
@@ -72,7 +72,7 @@ function policyIn(state: ClassState, command: ClassCommand, version: number, isP
   };
   if (command.type !== 'go') return { ...policy, nextPlan };
   const effect = effectOf(plan, command, isPlaying);
-  // Paused games stay what they are, whoever pauses or resumes them.
+  // Paused games keep their kind of mission, whichever client pauses or resumes them.
   if (effect === 'pause' || effect === 'resume') return { ...policy, marches: plan.roads !== undefined };
   const playsOldCampaign = (room: string) => missions.get(room)?.campaign && missions.get(room)?.road === undefined;
   return plan.roads === undefined && rooms.some(playsOldCampaign) ? { ...policy, marches: false } : policy;
@@ -104,7 +104,7 @@ export function anyInstruction(
   };
 }
 
-/** Null unless the command did less in the sender's release, or a poll forbids it. */
+/** Decides a command as the sender's release did. Null unless the command did less in that release, or a poll forbids it. */
 function decideAsBefore(
   protocols: ClassProtocols,
   state: StoredClass,
@@ -122,13 +122,13 @@ function decideAsBefore(
   if (version >= RECORDS_SINCE) return null;
   if (command.type === 'slide' && state.plan.steps[state.plan.at]?.kind !== 'brief') return refuse('unknown-step');
   if (command.type === 'remove') {
-    // The student goes, and their homework stays.
+    // In these releases, `remove` takes the student out of the class but keeps their homework.
     const { student } = command;
     const decision = decideClass(protocols, state, { type: 'dismiss', student }, context);
     if (!decision.ok) return decision;
     return done(...decision.events.filter(({ type }) => type !== 'withdrew'), { type: 'left', student });
   }
-  // Such a client can't take a discussion back, so it names an earlier stage only if it lags behind.
+  // Such a client can't move a discussion back, so an earlier stage only means that its view is stale.
   const stage = currentDiscussion(state)?.stage;
   const lags = command.type === 'advance-discussion' && stage !== undefined && command.stage !== stageAfter(stage);
   return lags && decideClass(protocols, state, command, context).ok ? done() : null;
@@ -175,7 +175,7 @@ function decideWithoutBattles(
   }
 }
 
-/** A full log still takes these, so each is charged like one of today's commands for which that holds. */
+/** These commands must work even when the log is full, so each is charged as a current command that does. */
 const CHARGED_AS: Readonly<Record<string, ClassCommand['type']>> = { thaw: 'close', 'drop-sheets': 'drop-draft' };
 
 function retiredInstruction(
@@ -184,7 +184,7 @@ function retiredInstruction(
   version: number,
   games: () => PolledGames,
 ): Instruction {
-  // Apart from these two, rounds are played in the same way whichever version sends their commands.
+  // Apart from `shown` and `keepsPairs`, rounds are played in the same way whichever version sends their commands.
   const { shown, keepsPairs } = policyOf(version);
   const policy = { ...policyOf(OLDEST_WIRE_VERSION), shown, keepsPairs };
   const step = command.type === 'step' ? command : null;
@@ -214,7 +214,7 @@ function decideRetired(state: StoredClass, command: RetiredCommand, context: Dec
       const { protocol: id = protocol.outline.id } = command;
       const stored = id === protocol.outline.id ? state.plan.steps : [];
       const steps = withStoredFields(command.steps, stored);
-      // The class stays at its index, so battles may have come to be its current step.
+      // The class stays at the same index, so its current step may have become a step of battles.
       const current = steps[state.plan.at];
       const isNew = current?.kind === 'battles' && gamesIn(state.plan) !== 'battles' && !isPaused(state.plan);
       const events = [{ type: 'planned', steps, ...(isNew && { startedAs: policy.shown(current) }) }] as const;

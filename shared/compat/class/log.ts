@@ -1,4 +1,7 @@
-/** A class's log may have the events of polls and progress sheets. Their fold wraps today's, which keeps their fields. */
+/**
+ * Folds class logs that contain the events of polls and progress sheets. It wraps the current fold, which preserves their
+ * fields.
+ */
 import type { ClassEvent } from '../../class/model/class.ts';
 import { evolveClass } from '../../class/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';

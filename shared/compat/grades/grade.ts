@@ -57,7 +57,7 @@ function isCounted({ on, guesses }: Pick<Asked, 'on' | 'guesses'>): boolean {
   return !on && guesses.length > 0;
 }
 
-/** Only asked questions count. Everybody gets at least the same two questions. No answer counts as both wrong. */
+/** Only asked questions count. Everybody gets at least the same two questions, and not answering counts as both wrong. */
 const AT_LEAST = 2;
 
 export function answersOf(student: Student | null, asks: readonly Asked[]): Pick<Part, 'count' | 'all'> {

@@ -27,7 +27,7 @@ export function scriptLessonFaults(given: Lesson, shape: Shape): readonly Lesson
   ];
 }
 
-/** For a room's settings, whose shape has been checked already. */
+/** Checks the script in a room's settings, whose shape has been validated already. */
 export function isSoundStage(stage: Stage, armies: number): boolean {
   return scriptsIn(stage).every(([seat, script]) => scriptFaults(seat, script, armies, () => true).length === 0);
 }

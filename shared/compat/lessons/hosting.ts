@@ -19,7 +19,7 @@ export function withScripts(hosting: typeof paxosHosting): typeof paxosHosting {
       const { scene, stage = {} } = state.header;
       const parts = newParts(stage as Stage);
       if (parts.size === 0) return hosted;
-      // A scene's director plays its bots. If it has only secret orders, they merely get the fields of a script.
+      // A scene's director plays its bots. If the script has only secret orders, just add the script fields that clients expect.
       if (scene !== undefined && [...parts.values()].every(({ cues }) => cues.length === 0)) {
         const orders = new Map([...parts].map(([seat, part]) => [seat, viewOf(part, undefined)]));
         return { ...hosted, parts: () => orders };

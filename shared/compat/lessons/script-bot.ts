@@ -34,8 +34,8 @@ export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, no
 }
 
 /**
- * A player left the script, and this bot's next act has not become due for a while. Then the officer proposes by
- * itself.
+ * Whether a player left the script at least `patience` ago while this officer still has a ballot scripted. It then
+ * proposes by itself.
  */
 function waitsInVain({ astray, cues, done }: Part, { patience }: OfficerTemper, now: number): boolean {
   if (astray === null || now - astray < patience) return false;

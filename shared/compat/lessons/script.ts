@@ -46,7 +46,7 @@ export interface Cue {
 export const TEMPERS = ['stubborn', 'hasty', 'notebook', 'echo'] as const;
 export type Temper = (typeof TEMPERS)[number];
 
-/** In milliseconds of game time: a bot that waits for less would never stop writing. */
+/** The minimum `patience`, in milliseconds of game time. A bot that waits for less would never stop writing. */
 export const LEAST_PATIENCE = 1000;
 
 /** A lesson's script for one seat. An empty script means an honest player. */

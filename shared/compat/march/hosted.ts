@@ -1,4 +1,4 @@
-/** Deals a night of the march's first edition to a room with an older client, and plays its turncoat. */
+/** Sets up a night of the march's first edition for a room with an older client, and plays its turncoat. */
 import * as v from 'valibot';
 import { number } from '../../engine/game/schemas.ts';
 import { viewAt } from '../../engine/game/state.ts';
@@ -14,7 +14,7 @@ import { hosting } from '../../protocols/paxos/march/hosted.ts';
 
 const AMBUSH = v.strictObject({ type: v.literal('ambush'), fort: number });
 
-/** After a restart, a room goes on as it was until its players are back. */
+/** After a restart, clients' versions are unknown until they reconnect, so the room keeps its previous edition. */
 function needsFirstEdition({ versions, previous }: Pick<NightTable, 'versions' | 'previous'>): boolean {
   const wasFirst = previous?.protocol === 'march' && isFirstEdition(previous as MarchHeader);
   return versions.some((version) => (version === undefined ? wasFirst : version < LONG_LETTERS_SINCE));

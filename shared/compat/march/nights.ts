@@ -1,4 +1,4 @@
-/** How the march's first edition deals its nights, so that a road stays the same for an older client. */
+/** Generates nights as the march's first edition did, so that an older client gets the same road from the same seed. */
 import type { Dice } from '../../engine/game/dice.ts';
 import { acceptorsOf, proposersOf, type Seat } from '../../engine/game/seats.ts';
 import { fortsOf, RAID_MS, type MarchHeader } from '../../protocols/paxos/march/header.ts';

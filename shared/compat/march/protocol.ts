@@ -103,7 +103,7 @@ function ambush({ referee: { turncoat, messages }, treason, messengers, onFoot }
   return null;
 }
 
-// Today's folds pass over events that they don't know, so the casts are safe.
+// The current folds ignore events that they don't know, so the casts are safe.
 export const protocol = defineProtocol<Types>({
   ...today,
   newReferee: (header) => ({ ...today.newReferee(header), march: header.march }),

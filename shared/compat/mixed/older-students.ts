@@ -1,4 +1,7 @@
-/** Does for students with older clients what they can't ask for: to attend the next meeting, and to sit where they can play. */
+/**
+ * Acts for students whose older clients lack the requests: it marks them present at the next meeting, and seats them
+ * where they can play.
+ */
 import type { Student } from '../../class/model/people.ts';
 import { isGuest, sittingOf } from '../../class/state/sittings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
@@ -41,7 +44,10 @@ export class OlderStudents {
     };
   }
 
-  /** A client that is never told of its absence attends by being connected, unless another section is meeting. */
+  /**
+   * Marks older clients as present while they are connected, unless another section is meeting. They are never told of an
+   * absence.
+   */
   callRoll(): void {
     const { log, presence, names } = this.#class;
     const { decided } = log;
@@ -52,7 +58,7 @@ export class OlderStudents {
       this.#stayed.add(student);
       log.runInternal({ type: 'return', student });
     }
-    // The instructor can say which section is meeting after the last meeting has ended.
+    // The instructor may choose the section only afterwards, so undo this for students who turn out to be in another.
     const students = [...this.#stayed].filter((student) => decided.students.has(student) && !isExpected(student));
     if (decided.plan.since === null && students.length > 0) log.runInternal({ type: 'went-home', students });
   }
@@ -66,7 +72,10 @@ export class OlderStudents {
     }
   }
 
-  /** A client would be refused by a room that is still set up for the march, so it waits until the room's next night. */
+  /**
+   * Hides an older client's place while its room is set up for the march and would refuse it. It waits until the room's
+   * next night.
+   */
   withoutMarch(view: ClassView, version: number): ClassView {
     if (version >= MARCH_SINCE || view.role !== 'student' || view.place === null) return view;
     const { rooms, protocols } = this.#deps;
@@ -91,7 +100,7 @@ export class OlderStudents {
       if (room?.playing !== true || canPlayIn(log.decided, place.room, version, versions)) return;
     }
     const { decided } = log;
-    // Coming and going must not open rooms without end.
+    // Limit the number of rooms, so that repeated reconnecting can't open them without end.
     const opens =
       knownPlace(protocols, decided, version, versions) === null && decided.rooms.length <= decided.students.size;
     const fresh = opens ? (await rooms.open()).code : null;

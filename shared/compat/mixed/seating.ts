@@ -18,7 +18,7 @@ import { done, evolveStored, refuse, type StoredDecision, type StoredEvent } fro
 export interface Versions {
   /** Undefined if the student hasn't connected since the class was loaded. */
   readonly versionOf: (student: Student) => number | undefined;
-  /** The oldest among the teachers who are connected. */
+  /** The oldest wire version among the connected teachers. */
   readonly teachersVersion: () => number;
   /** Whether this room is in the middle of a night of the march's second edition. */
   readonly playsSecondEdition: (room: string) => boolean;
@@ -52,9 +52,9 @@ export function decideKnownMission(
   const needed = neededIn(state, command.room);
   const seated = placesIn(afterEvents(protocols, state, events), command.room);
   const oldest = Math.min(
-    // After a restart, a room goes on as it was until its students are back.
+    // After a restart, a student's version is unknown until they reconnect, so assume the one that the room already needs.
     ...[...seated.keys()].map((student) => versionOf(student) ?? needed ?? MARCH_SINCE),
-    // A teacher's program that looks in later doesn't send the rooms back to their first night.
+    // A teacher's older client that connects later must not send the rooms back to their first night.
     Math.max(teachersVersion(), needed ?? OLDEST_WIRE_VERSION),
   );
   if (oldest >= MARCH_SINCE) return events;

@@ -1,4 +1,3 @@
-/** Folds the events of a poll. */
 import { withEntry } from '../../class/collections.ts';
 import { legacyGrades } from './legacy-grades.ts';
 import type { Ask, ClassWithPolls, PollEvent } from './model.ts';

@@ -62,7 +62,7 @@ export function freeze(
 
 export function decideGuess(state: ClassWithPolls, guess: Guess, by: Student): StoredDecision {
   const ask = askThatIsOn(state);
-  // Once time goes on, more can be known than was asked for.
+  // Once the games resume, students can learn more than they knew at the pause, so no more answers are accepted.
   if (ask === null || ask.closed) return refuse('not-frozen');
   const place = state.students.get(by)?.place ?? null;
   const truth = ask.truths[place?.room ?? ''];

@@ -6,7 +6,7 @@ import type { Hosting } from '../../engine/room/hosting.ts';
 import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
 import { programSeats, type RoomState } from '../../engine/room/state.ts';
 
-/** Today's `decision`, except that `start` after a mission of the ladder begins the next one. */
+/** Returns `decision` unchanged, except that `start` after a mission of the ladder begins the next mission. */
 export function withLadder(
   { outline, hosting }: { readonly outline: Outline; readonly hosting: Hosting },
   room: RoomState,

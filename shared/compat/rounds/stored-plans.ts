@@ -17,7 +17,7 @@ export function needsUpgrade(state: ClassState, command: ClassCommand, version: 
   if (version < RECORDS_SINCE && type !== 'go') return false;
   if (type === 'set-steps' && !isCurrentMeeting(state, command.meeting)) return false;
   if (type === 'slide') {
-    // Older clients turn slides too, but not at a step that today's pages take for the briefing before it.
+    // Older clients send `slide` too, but never at a hidden step that current pages show as the briefing before it.
     const { steps, at } = state.plan;
     const [step, shown] = [steps[at], shownPlan(state.plan)];
     return step !== undefined && isHidden(step, at) && shown.steps[shown.at]?.kind === 'brief';
@@ -71,7 +71,7 @@ export function withStoredFields(sent: readonly OldStep[], stored: readonly Stor
   }
   const steps = sent.map((step, i) => ({ ...(stored[origins.get(i) ?? -1] ?? step), minutes: step.minutes }));
   if (steps.every((step) => !('id' in step))) return steps;
-  // A step without an id is known by its index, which another may have as its id.
+  // A step without an id is identified by its index, which could collide with another step's id.
   const taken = stored.map((_, at) => stepId({ steps: stored, at }));
   const free = Array.from({ length: stored.length + sent.length }, (_, i) => String(i)).filter(
     (id) => !taken.includes(id),

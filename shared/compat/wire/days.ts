@@ -19,13 +19,13 @@ export function withoutDays(view: ClassView, version: number): ClassView {
 }
 
 /**
- * Material goes to classes that don't know its days, so they travel as the ids of a meeting's steps, one day in each:
- * `v10-1799697600000-2027-01-11`. A day comes back only to a date that still has this time.
+ * An older client may copy material to another class, so each `day` is encoded in the id of one of the meeting's steps:
+ * `v10-1799697600000-2027-01-11`. A day is restored only to a date that still has this time.
  */
 export function withPackedDays(meeting: Material['meetings'][number], version: number): Material['meetings'][number] {
   if (version >= DAYS_SINCE || meeting.dates === undefined) return meeting;
   const ids = [...new Set(meeting.dates.flatMap(({ at, day }) => (day === undefined ? [] : `v10-${at}-${day}`)))];
-  // A step's id may already end in what `packed` has taken from it.
+  // Keep the digits that `packed` may already have put at the end of the step's id.
   const steps = meeting.steps.map((step, i) =>
     ids[i] === undefined ? step : { ...step, id: `${ids[i]}${step.id?.split('-')[2] ?? ''}` },
   );

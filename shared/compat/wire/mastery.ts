@@ -7,7 +7,7 @@ import { isRaw, type Raw } from './raw-request.ts';
 
 const PACKED = /^(.*?) ?\[(\d)✓\]$/;
 
-/** An older release refuses material that has the field, so it travels at the end of the title: `Week 1 [3✓]`. */
+/** An older release refuses material that has `inARow`, so it is encoded at the end of the title: `Week 1 [3✓]`. */
 export function withPackedMastery(draft: Draft, version: number): Draft {
   if (version >= MASTERY_SINCE || !('task' in draft) || draft.task.kind !== 'questions') return draft;
   const { inARow, ...task } = draft.task;

@@ -1,6 +1,6 @@
 /**
- * An older client may copy material to a class that doesn't have the original, perhaps by way of a file. Its steps have no
- * ids, so a step that loses something on the way gets one that says what, such as `v9-3-04` for a set of battles.
+ * An older client may copy material to a class that doesn't have the original, perhaps by way of a file. Its steps have
+ * no ids, so whatever is hidden from that client is encoded in a generated id, such as `v9-3-04` for a set of battles.
  */
 import type { ClassState } from '../../class/model/class.ts';
 import type { MeetingKey } from '../../class/model/meetings.ts';
@@ -14,9 +14,12 @@ import { withUnpackedMastery } from './mastery.ts';
 import { changedAt, isRaw, type Raw } from './raw-request.ts';
 import { HIDDEN, shownTo, stepsForVersion } from './steps.ts';
 
-/** The digits come last, also in an id that carries a day. */
+/** Matches a packed id and captures its digits. They come last, even in an id that also encodes a day. */
 const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
-/** A word's digit is its index in base 36. Files keep these ids, so concepts can only be appended, and other words go at the end. */
+/**
+ * The words that an id can encode, each as its index in base 36. Files keep these ids, so concepts can only be appended,
+ * and other words take indices from the end.
+ */
 const wordsOf = (protocols: Outlined): readonly string[] =>
   Object.assign(['battles', 'story', 'optional', 'concepts', 'sets', ...allConcepts(protocols)], { 35: 'campaign' });
 
@@ -59,7 +62,7 @@ export function unpacked(protocols: Outlined, request: unknown, version: number,
   );
 }
 
-/** Changes only a meeting, which has both dates and steps. */
+/** Restores the days in a value that has both dates and steps, which only a meeting does. */
 function withDays(value: Raw): Raw {
   const { dates, steps } = value;
   if (!Array.isArray(dates) || !Array.isArray(steps)) return value;
@@ -72,8 +75,9 @@ function withDays(value: Raw): Raw {
 }
 
 /**
- * A packed id may have taken the place of the client's own, so the step keeps it, and is the same step when it is sent again.
- * Among steps that have no ids, it is known by its index as they are. `stored`: the plan that these steps replace.
+ * Restores the fields encoded in the steps' ids. A packed id may have replaced the client's own, so the step keeps it and
+ * is recognised when it is sent again. Among steps without ids, it is identified by its index like them. `stored`: the
+ * plan that these steps replace.
  */
 function unpackedSteps(
   protocols: Outlined,

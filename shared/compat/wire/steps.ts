@@ -1,6 +1,6 @@
 /**
- * The steps of a plan, for a client that doesn't know all of their kinds and fields. If it sends a step back, the step gets
- * what the client didn't know again.
+ * Adapts a plan's steps for a client that doesn't know all of their kinds and fields. When it sends a step back, whatever
+ * was hidden from it is restored.
  */
 import type { ClassCommand, ClassState } from '../../class/model/class.ts';
 import type { Step, StepKind, StoredStep } from '../../class/model/plan.ts';
@@ -22,7 +22,7 @@ const SINCE: Readonly<Record<string, number>> = {
 
 /** The version that introduced each kind, and the kind that is shown in its place before that. */
 const STAND_INS: Readonly<Record<string, { readonly since: number; readonly kind: StepKind }>> = {
-  // At a `play` step, too, the rooms play what they are set up for.
+  // `play` is the closest kind, because there too the rooms play whatever they are set up for.
   battles: { since: CLASS_BATTLES_SINCE, kind: 'play' },
 };
 
@@ -35,11 +35,14 @@ function kindShownTo<Kind extends string>(version: number, kind: Kind): Kind | S
   return standIn && version < standIn.since ? standIn.kind : kind;
 }
 
-/** Earlier releases sent every client the other fields, and it may pass them on. */
+/**
+ * The fields hidden from clients that don't know them. The others aren't: earlier releases sent them to every client,
+ * which may pass them on.
+ */
 export const HIDDEN = ['story', 'optional', 'sets', 'campaign'];
 const STARTED_WITHOUT = HIDDEN.filter((field) => field !== 'optional');
 
-/** The same object, unless the step has something that this version isn't shown. */
+/** The step as this version is shown it. Returns the same object if nothing has to be hidden. */
 export function shownTo<One extends StoredStep>(version: number, step: One, hidden = HIDDEN): One {
   const kind = kindShownTo(version, step.kind);
   const fields = Object.entries(step).filter(([field]) => !hidden.includes(field) || !isUnknown(version, field));
@@ -74,7 +77,7 @@ export function withKnownSteps(view: ClassView, version: number): ClassView {
   };
 }
 
-/** In a protocol that has no battles, they become the `play` steps that this version takes them for. */
+/** If the protocol has no battles, converts steps of battles to the `play` steps that this version sees them as. */
 export function fitted<One extends StoredStep>(
   protocols: Outlined,
   meeting: Named,
@@ -123,7 +126,10 @@ export function withHiddenFields(
   return { ...checked, steps: fitted(protocols, { ...meeting, ...checked }, steps, version) };
 }
 
-/** Ids repeat from one plan to the next, so this is the first of the plans from which the most steps come, if most of them do. */
+/**
+ * The plan that the sent steps came from: the first with the most matching steps, if over half match. Ids alone can't
+ * tell, because they repeat between plans.
+ */
 function sourceOf(sent: readonly Step[], plans: readonly (readonly Step[])[], version: number) {
   const texts = sent.map(canonical);
   const counts = plans.map((steps) => steps.filter((one) => texts.includes(canonical(shownTo(version, one)))).length);
@@ -133,7 +139,7 @@ function sourceOf(sent: readonly Step[], plans: readonly (readonly Step[])[], ve
 
 function restored(sent: Step, steps: readonly Step[], version: number): Step {
   const stored = steps.find((one) => one.id === sent.id && shownTo(version, one).kind === sent.kind);
-  // A `play` step that has been given a lesson or settings is meant as one.
+  // If the client gave a `play` step a lesson or settings, it means a real `play` step, so restore nothing.
   if (stored === undefined || 'lesson' in sent || 'settings' in sent) return sent;
   const unknown = Object.entries(stored).filter(([field]) => isUnknown(version, field));
   return { ...Object.fromEntries(unknown), ...sent, kind: stored.kind } as Step;

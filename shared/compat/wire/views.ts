@@ -23,7 +23,7 @@ export interface OldStudentView {
   readonly round: number;
   /** The kind of the plan's current step. */
   readonly step: OldKind;
-  /** The last question that this student was asked, as long as it is on or shown. */
+  /** The last question that this student was asked, as long as it is active or its answers are shown. */
   readonly ask: StudentAsk | null;
   /** Whether the instructor is asking for progress sheets, and how this student has uploaded one. */
   readonly collecting: boolean;
@@ -58,7 +58,7 @@ export interface PlanView {
   readonly elapsed: number | null;
   /** The round that is played at this step. */
   readonly round: number;
-  /** What the wall shows. */
+  /** What the projector shows. */
   readonly scene: WallScene;
   /** The instructor holds this scene until the next step. */
   readonly held: boolean;
@@ -102,7 +102,7 @@ const TALLIES = memo<Tally>();
 
 /** Adds the old fields to a view that has just been built. Every client gets them, whatever its version. */
 export function withOldFields(view: ClassView, state: StoredClass): ClassView {
-  // A poll lists the answers of every section.
+  // A poll lists the answers of every section, so hide it from a teacher who is limited to some sections.
   const isLimited = view.role === 'instructor' && Boolean(view.you?.sections);
   const old =
     view.role === 'instructor' ? oldDeskView(state, view.agenda.elapsed) : oldStudentView(state, view.student);

@@ -9,7 +9,7 @@ export interface Point {
 
 export interface HeadSize {
   readonly length: number;
-  /** Half its width. */
+  /** Half the arrowhead's width. */
   readonly half: number;
   /** The gap between the tip and the lane, and between the tip and an eye mark. */
   readonly gap: number;

@@ -180,7 +180,7 @@ export function placeLabels(
 
 /** A label moves away in steps. More than `most` leaders in 1,000 units of height would be mistaken for letters. */
 const LEADER = { step: 9, longest: 162, most: 12 };
-/** What a flaw in a position counts, in units of its leader's length. */
+/** The cost of each flaw in a position, expressed as an equivalent length of leader line. */
 const PENALTY = { onLetter: 50, onLane: 110, throughMark: 60, throughLabel: 150 };
 
 /** Positions of the shape on all four sides of the point, `gap` away from it. Those above and below are kept in view. */

@@ -10,7 +10,7 @@ export interface MessengerProgress {
   readonly gone: number;
 }
 
-/** Where a messenger of a side line stands. */
+/** How far along its way (0 to 1) a messenger waits in a side line. */
 const WAITS_AT = 0.45;
 
 /** The progress of a messenger that departs, or that is diverted at its current position. */
@@ -24,7 +24,7 @@ export function walkOn(
   return { messenger, letter, since: at, gone: before === null ? 0 : progressOf(before, at) };
 }
 
-/** A scene holds a letter back before it sets out. The red army and the host stop messengers on the way. */
+/** Whether a scene is holding the letter back before it sets out. The red army and the host only stop messengers on the way. */
 export function isWaitingItsTurn(
   { messenger, gone }: MessengerProgress,
   { scene }: { readonly scene?: object },
@@ -32,7 +32,7 @@ export function isWaitingItsTurn(
   return scene !== undefined && messenger.due === null && gone === 0;
 }
 
-/** Somebody has stopped the messenger. In a side line, every messenger only waits for the reader. */
+/** Whether somebody has stopped the messenger. One that merely waits for the reader of a side line isn't held. */
 export const isHeld = ({ messenger }: MessengerProgress): boolean => messenger.due === null && !messenger.byHand;
 
 /** A captured messenger never comes further than this. */

@@ -37,7 +37,7 @@ export interface Words {
   readonly rule: (id: string) => string;
 }
 
-/** Labels are placed in this order, so the moments that an account of the game tells get the room first. */
+/** Labels are placed in this order, so the moments that matter most to the game's account get the free space first. */
 const RANKS = ['decision', 'offence', 'proposal', 'breach', 'crucial', 'proof', 'refusal', 'routine'] as const;
 
 interface LabelRequest extends Wanted {
@@ -296,7 +296,7 @@ function boxAround(view: View, { mark, point }: PlacedMark): Box {
   return { x: x - glow, y: y - glow, width: width + 2 * glow, height: height + 2 * glow };
 }
 
-/** A walking messenger's letter, or a captured one's cross. */
+/** The box at the end of a line, around a walking messenger's letter or a captured one's cross. */
 function endBox({ flight, line: { end } }: Drawn): readonly Box[] {
   return flight.fate !== 'arrived' ? [{ x: end.x - 10, y: end.y - 7.5, width: 20, height: 15 }] : [];
 }
@@ -324,7 +324,7 @@ function besidePlaces(view: View, line: Line): readonly Place[] {
   const { start, end } = line;
   return partsOf(view, line).flatMap((part): Place[] => {
     const middle = { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part + 4 };
-    // A slanted line comes nearer within the height of the words.
+    // A slanted line drifts towards the text over the text's height, so add that much clearance.
     const lean = Math.min(60, Math.abs((end.x - start.x) / (end.y - start.y || 1)) * 9);
     return [
       { at: { x: middle.x + 9 + lean, y: middle.y }, anchor: 'start' },
@@ -356,7 +356,7 @@ function cornerPlaces({ start, end }: Line, lines: number): readonly Place[] {
   ];
 }
 
-/** Where a line crosses the space between the lanes. Places near the middle of the line come first. */
+/** The fractions of a line's length at which it lies between two lanes. Those near the middle of the line come first. */
 function partsOf({ lanes }: View, { start, end }: Line): readonly number[] {
   const parts = lanes.slice(1).flatMap(({ at }, i) => {
     const gutter = (at + (lanes[i]?.at ?? at)) / 2;
@@ -384,7 +384,10 @@ function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly P
   ];
 }
 
-/** Lanes are obstacles, because a lane would strike through a label. If time runs down, a diamond's rule would. */
+/**
+ * Lanes are obstacles, because they would strike through a label. If time runs down, the diamonds' lines are the
+ * obstacles instead.
+ */
 function laneBoxes({ frame, lanes, within }: View, marks: readonly PlacedMark[]): readonly Box[] {
   if (frame.turned) {
     const rules = marks.filter(({ mark }) => mark.shape === 'diamond');

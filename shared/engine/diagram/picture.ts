@@ -23,7 +23,7 @@ import {
   type View,
 } from './view.ts';
 
-/** Does not match the filter. */
+/** `pale` is set on an item that doesn't match the filter. */
 interface Paled {
   readonly pale: boolean;
 }
@@ -99,7 +99,7 @@ export interface Look {
 /** On a page narrower than this, time runs down. */
 export const TURNED_BELOW = 760;
 
-/** A picture is as many units wide as it has pixels, within limits. So words keep their size. */
+/** The picture's width in units: one for each pixel, within limits, so that text keeps its size. */
 export function unitsFor(width: number): number {
   return width === 0 ? UNITS : Math.min(1300, Math.max(TURNED_BELOW, width)) - EDGE - AFTER;
 }
@@ -119,7 +119,7 @@ const AFTER = 16;
 export const MARGIN = 56;
 const SPACING: Spacing = { start: 78, gap: 84, silentGap: 48 };
 const TURNED: Spacing = { start: 38, gap: 56, silentGap: 30 };
-/** A page is wider than a stamp. */
+/** The gap between lanes if they have `page` marks, which are wider than stamps. */
 const PAGE_GAP = 74;
 const HEAD = { length: 10, half: 4.2, gap: 2, eyeGap: 15 };
 const SMALL_HEAD = { length: 7, half: 3, gap: 2, eyeGap: 9 };
@@ -176,7 +176,7 @@ export function sheetOf(state: SpaceTime, { turned, units = UNITS, breadth = 0, 
   return { spacing, lanes, edge, units, frame, ...size };
 }
 
-/** Vertical lanes are spread evenly. If that leaves too little room for their marks, silent officers make way. */
+/** Vertical lanes are spread evenly. If that leaves too little room for their marks, silent officers' lanes get less space. */
 function turnedSpacing(state: SpaceTime, breadth: number): Spacing {
   const { start } = TURNED;
   const least = state.marks.some(({ shape }) => shape === 'page') ? PAGE_GAP : TURNED.gap;

@@ -77,7 +77,7 @@ export function inRows(drawing: SpaceTime, setting: Setting, seen: readonly Judg
   row = Math.max(row, floor);
   const open = [...state.flights.open];
   open.forEach((flight, i) => {
-    // A held messenger may not have left its lane, where its line wouldn't show whom the letter is for.
+    // Ignore the messenger's progress. A held one may still be on its lane, where its line wouldn't show whom the letter is for.
     flight.walker = null;
     flight.end = (row + ROOM.label * (1 + (i % OPEN_ROWS))) * PER_UNIT;
   });

@@ -89,9 +89,9 @@ export interface ProtocolMark extends MarkAt {
   /** The ballot number, in a protocol that has them. */
   readonly n?: number;
   readonly value?: string | null;
-  /** For a stamp: the event since which it belongs to a diamond's quorum. */
+  /** For a stamp: the seq of the event that made it part of a diamond's quorum. */
   golden?: number | null;
-  /** For a diamond: the stamps that a thread joins. */
+  /** For a diamond: the stamps of its quorum, which are joined by a line. */
   readonly quorum?: readonly MarkAt[];
 }
 
@@ -187,11 +187,14 @@ const MIN_GAP = {
   /** From a letter's arrival to its reader's act, and from one answer to the next. */
   act: 500,
   answers: 900,
-  /** Before a mishap, which would otherwise cover the act that ended the step before. */
+  /** Before a mishap, whose mark would otherwise cover the last act of the previous step. */
   mishap: 1500,
 };
 
-/** While no messenger walks, a wait is shortened to this, so that the letters get the room and not the thinking. */
+/**
+ * While no messenger walks, a wait is shortened to this many milliseconds, so that the space goes to letters, not
+ * thinking time.
+ */
 export const LONGEST_LULL = 2000;
 
 function isLull({ flights }: SpaceTime): boolean {

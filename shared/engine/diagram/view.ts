@@ -126,7 +126,7 @@ export function markBox(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shape
   return { x: x - width / 2, y: top, width, height };
 }
 
-/** Everything that overlaps a part of drawn time. A span that ends over `longest` after it also starts after it. */
+/** The spans that overlap this range of drawn time. One that ends more than `longest` after the range must also start after it. */
 export function spansIn<T extends Span>({ open, done, longest }: Spans<T>, from: number, to: number): readonly T[] {
   const ended = done.slice(
     binarySearch(done, ({ end }) => (end ?? 0) >= from),

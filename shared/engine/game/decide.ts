@@ -101,7 +101,7 @@ function catchMessenger(state: GameState, command: EngineCommand, at: number): O
   return 'code' in caught ? caught : [{ type: 'captured', letter: command.letter, copy: command.copy, byRed: true }];
 }
 
-/** Against friends, each command is paid for out of an allowance, and none stops a messenger or a seat for long. */
+/** With `redLimits`, each red army command costs part of an allowance, and none stops a messenger or a seat for long. */
 function spendMove(protocol: Protocol, state: GameState, command: EngineCommand, at: number): Outcome {
   let outcome: Outcome;
   if (command.type === 'raid') outcome = raid(protocol, state, command, at);
@@ -141,7 +141,7 @@ function decideForHost({ ends }: GameState, command: HostCommand, at: number): O
   }
 }
 
-/** The world acts, and the letters that were waiting for this step set out. */
+/** Begins a scene's step: applies its rain, raid or recovery, and sends off the letters that were held for it. */
 function beginStep(protocol: Protocol, state: GameState, index: number, at: number): Outcome {
   const step = state.scene === null ? null : stepAt(state.scene.scene, index);
   if (step === null) return refuse('not-your-act', { act: 'step' });
@@ -219,7 +219,7 @@ export function stamp(event: UnstampedEvent, seq: number, at: number): GameEvent
     case 'departed':
     case 'diverted': {
       const { type, letter, copy, due, fate, until, byRed } = event;
-      // Every letter departs, so the usual case is kept free of a spread.
+      // `departed` is logged for every letter, so the usual case avoids the cost of a spread.
       const stamped = { seq, at, type, letter, copy, due, fate, until };
       return byRed ? { ...stamped, byRed } : stamped;
     }

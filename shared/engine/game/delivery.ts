@@ -108,7 +108,7 @@ export function sendOn(protocol: Protocol, state: GameState, step: Step, at: num
   });
 }
 
-/** The event that a script line waits for may be part of the same decision. Then the letter is not held. */
+/** The script's progress, including this decision's events. If one of them is what a line waits for, the letter is not held. */
 function scriptAfter(
   state: GameState,
   acts: readonly UnstampedEvent[],

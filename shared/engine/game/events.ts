@@ -14,7 +14,7 @@ export interface Stamp {
   readonly at: number;
 }
 
-/** What happens, before a log has numbered and timed it. */
+/** An event before the log has given it a sequence number and a time. */
 export type Unstamped<Event> = Event extends Stamp ? Omit<Event, keyof Stamp> : never;
 
 /** A letter leaves without answering one. Replies leave inside `answered`. */
@@ -35,7 +35,7 @@ export interface Captured extends Stamp {
   readonly letter: string;
 }
 
-/** One move: a player reads a letter, leaves the notebook like this, and replies or stays silent. */
+/** One move: a player reads a letter, sets the notebook to this content, and replies or stays silent. */
 export interface Answered extends Stamp {
   readonly type: 'answered';
   readonly by: Seat;
@@ -53,7 +53,7 @@ export interface Wrote extends Stamp {
   readonly world?: true;
 }
 
-/** No act follows. */
+/** The game is over. No act follows. */
 export interface Ended extends Stamp {
   readonly type: 'ended';
 }
@@ -68,7 +68,7 @@ export interface Diverted extends Stamp, Messenger {
   readonly type: 'diverted';
 }
 
-/** Game time stops, and goes on. */
+/** Game time stops or resumes. */
 export interface Paused extends Stamp {
   readonly type: 'paused';
 }

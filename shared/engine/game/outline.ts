@@ -1,4 +1,4 @@
-/** The little that rooms, classes and lists need to know of a protocol. Every page loads it, so keep it to data. */
+/** The few facts that rooms, classes and lists need about a protocol. Every page loads it, so keep it to data. */
 import { protocolIn, type Named } from './protocol-id.ts';
 import type { Seat } from './seats.ts';
 import type { SettingTable } from './setting-table.ts';
@@ -22,7 +22,7 @@ export interface Outline {
   readonly settings?: SettingTable;
   /** Turns a room's settings into the header's secrets, where a plain copy of them won't do. */
   readonly deal?: (settings: never) => object;
-  /** For a protocol whose free games grow with the company and rotate their seats: how this many people play. */
+  /** For a protocol whose free games grow with the number of players and rotate their seats: the setup for this many people. */
   readonly seating?: (people: number) => { readonly armies: number; readonly red: boolean };
   /** For a protocol with a story that rooms can act out: its scenes in order, and the seats that have a part in them. */
   readonly story?: { readonly scenes: readonly [string, ...string[]]; readonly seats: readonly Seat[] };
@@ -30,7 +30,7 @@ export interface Outline {
   readonly nights?: readonly string[];
   /** The night on which one of the players is drafted to command the red army. */
   readonly redNight?: string;
-  /** This is played only as the campaign of the protocol with that id, whose rules it shares. Lists of protocols omit it. */
+  /** Set if this is played only as the campaign of the protocol with that id, whose rules it shares. Lists of protocols omit it. */
   readonly campaignOf?: string;
   /** The field of a record's header which says that its game was one instance among many. */
   readonly instanceField?: string;

@@ -8,19 +8,19 @@ import type { Outline } from './outline.ts';
 import type { Seat } from './seats.ts';
 
 export type ImpossibleCode =
-  /** Something after `ended`. */
+  /** An event after `ended`. */
   | 'after-end'
-  /** A seat that this game has not, or one that has no such act. */
+  /** A seat that this game doesn't have, or one that can't perform this act. */
   | 'unknown-seat'
-  /** A letter whose kind does not go that way. */
+  /** A letter of a kind that can't be sent in that direction. */
   | 'wrong-way'
   /** A letter id that is taken. */
   | 'id-reused'
   /** A letter that was never sent. */
   | 'letter-unknown'
-  /** An answer by another than the addressee. */
+  /** An answer by someone other than the addressee. */
   | 'not-addressee'
-  /** An order for an army by a player of another. */
+  /** An order for an army by a player of another army. */
   | 'not-own-army'
   /** A move by, a delivery to, or a raid on a seat that is down. */
   | 'seat-down'
@@ -28,7 +28,7 @@ export type ImpossibleCode =
   | 'seat-up'
   /** An answer to a letter that never arrived, or was burnt. */
   | 'not-delivered'
-  /** A reply not from the one who answers, not to the letter's writer, or not naming the letter. */
+  /** A reply that isn't from the answering seat, isn't to the letter's sender, or doesn't name the letter. */
   | 'reply-misaddressed'
   /** A reply with another number (or, for accepted, another value) than the letter's. */
   | 'reply-misnumbered'
