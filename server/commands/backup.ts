@@ -14,7 +14,7 @@ function fileOf([file, ...more]: readonly string[], { cwd }: Invocation): string
   return path.resolve(cwd, file);
 }
 
-/** PostgreSQL has better tools of its own, so `advice` names the one to run. */
+/** The data folder. Throws if the games are in PostgreSQL, which has better tools of its own. `advice` names the one to run. */
 function folderOf(option: string | undefined, invocation: Invocation, advice: string): string {
   if (option === undefined && process.env['DATABASE_URL']) {
     throw new CommandError(`DATABASE_URL is set, so the games are in PostgreSQL. ${advice}`);

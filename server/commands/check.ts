@@ -62,7 +62,7 @@ interface Summary {
   remarks: readonly { id: string; text: string }[];
 }
 
-/** A breakdown, with the game that leads to it. */
+/** An error that ends the check because the program broke down, together with the game that leads to it. */
 class BrokenGame extends ProgramError {
   readonly record: string;
   /** Where it is saved, and how to use that file. */
@@ -155,7 +155,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
     const patience = patienceOf(more);
     const absent = absentProgram(command, cwd);
     const search = absent === undefined ? null : await import('../programs/grading/misplaced-program.ts');
-    // On Gradescope the command is the instructor's, so a student can't correct its path.
+    // Search for a misplaced program only on Gradescope, where the command is the instructor's and a student can't correct it.
     const place = more.gradescope === undefined ? null : await search?.relocate(role, command, cwd);
     const launch = place?.launch ?? { command, cwd };
     if (place?.launch) say(place.note);
@@ -239,7 +239,7 @@ function directionsTo(
     `The game is saved in ${saved}`,
     ...(opens ? [] : ['Add --open to watch its replay in the browser.']),
     ...(stage === undefined || stage === summary.stage ? [] : [`Add --stage ${stage} to check only that stage.`]),
-    // Alone, a game that fails only after an earlier one would pass without any correction.
+    // Don't suggest --replay for a game that fails only after an earlier one. Played alone, it would pass without any correction.
     ...(isLeftover ? [] : [`To try a correction on this game alone:\n  ${commandWith('--replay', file)}`]),
   ].join('\n');
 }

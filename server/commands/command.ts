@@ -58,7 +58,7 @@ export function quoted(word: string): string {
   return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
 
-/** Whatever follows `--` belongs to another program. */
+/** The arguments before `--`. Whatever follows it belongs to another program. */
 const ownOf = (args: readonly string[]): readonly string[] =>
   args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
 

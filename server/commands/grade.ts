@@ -18,7 +18,7 @@ import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
 const DEFAULT_OUT = 'grades.csv';
 const DEFAULT_SEED = '1';
 const DEFAULT_SECONDS = 300;
-/** A job is several processes, and a program must answer in time, so the machine is not filled. */
+/** Half the cores, because a job is several processes, and a program must answer in time. */
 const DEFAULT_JOBS = Math.ceil(availableParallelism() / 2);
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const SHELL = process.platform === 'win32' ? ['cmd', '/d', '/c'] : ['/bin/sh', '-c'];
@@ -106,7 +106,7 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
   },
 };
 
-/** A command follows a role and a download. A second download, as from a wildcard, is not mistaken for one. */
+/** The program's command starts after the role and the download. A second download, as from a wildcard, isn't taken for it. */
 function programAt([role, , word]: readonly string[], cwd: string): number | undefined {
   if (!word || !ROLES.some(({ name }) => name === role)) return undefined;
   const file = path.resolve(cwd, word);

@@ -72,7 +72,7 @@ Options:
   },
 };
 
-/** Null for a list. A code that is typed in two halves arrives as two arguments. */
+/** The class code, or null with --list. A code that is typed in two halves arrives as two arguments. */
 function codeIn(operands: readonly string[], isList: boolean): string | null {
   const typed = operands.join(' ');
   if (isList && typed !== '') throw new UsageError('Give either a class code or --list, not both.');
@@ -141,7 +141,7 @@ async function findClass(
   throw new CommandError(`${fault} To see the classes, run: ${name} --list`);
 }
 
-/** An instructor's text must not control the operator's terminal. */
+/** Replaces control characters, so that an instructor's text can't control the operator's terminal. */
 const printable = (text: string): string => text.replaceAll(/[\p{Cc}\p{Bidi_Control}]/gu, ' ');
 
 function table(classes: readonly StoredClassSummary[], place: string): string {

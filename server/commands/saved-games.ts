@@ -22,7 +22,7 @@ export function saveGame(record: string, name: string, cwd: string): string {
   }
 }
 
-/** `roles` are all that the file may have been saved for. */
+/** `roles`: all the roles for which the file may have been saved. */
 export function loadGame(file: string, role: Role, roles: readonly Role[]): SavedGame {
   const refusal = (cause: string): UsageError => new UsageError(`Cannot replay ${file}: ${cause}`);
   let text: string;

@@ -14,7 +14,7 @@ import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 /** Marks a folder as one that this command may overwrite. */
 const MARK = '.three-armies-site';
 
-/** A static host can't redirect a link that has taken in the punctuation after it, so its 404 page does. */
+/** A script for the 404 page. It strips punctuation that became attached to a link, since a static host can't redirect it. */
 const DROP_PUNCTUATION = String.raw`<script>
       const path = location.pathname.replace(/(?:[^\w/%-]|%[\da-f]{2})+$/i, '');
       if (path !== location.pathname) location.replace(location.origin + path + location.search + location.hash);

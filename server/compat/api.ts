@@ -36,13 +36,13 @@ const RETIRED_NEEDS: Readonly<Record<RetiredCommand['type'], Need>> = {
   'drop-sheets': MANAGE,
 };
 
-/** A request whose `command` may also be one of these. */
+/** Extends a request's schema, so that its `command` may also be one of the `retired` ones. */
 function orCommands({ entries }: { readonly entries: v.ObjectEntries }, retired: v.VariantOptions<'type'>) {
   const { options } = entries['command'] as v.VariantSchema<'type', v.VariantOptions<'type'>, undefined>;
   return v.strictObject({ ...entries, command: v.variant('type', [...options, ...retired]) });
 }
 
-/** Today's handlers pass a retired command on unread, and the parts of `MIXED_HOST` decide it. */
+/** The request schemas of all releases. The current handlers pass a retired command on unread, and `MIXED_HOST` decides it. */
 export function allSchemas(protocols: BaseProtocols): RequestSchemas {
   const today = requestSchemas(protocols);
   const plan = v.exactOptional(v.union([planSteps(protocols), oldSteps]));

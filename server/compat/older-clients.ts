@@ -162,7 +162,7 @@ const removeStudent = asInstructor(
   },
 );
 
-/** A name belonged to one pseudonym, so changing it leaves the student's other work under the name that it had. */
+/** For older clients, a name belongs to one pseudonym, so changing it leaves the student's other work under its old name. */
 const nameStudent = asInstructor(async ({ names, state }, request: Requests['nameStudent'], session) => {
   const { student: who, name, key } = request;
   // Unlike the `split` command, this signs nobody out.
@@ -172,7 +172,7 @@ const nameStudent = asInstructor(async ({ names, state }, request: Requests['nam
     if (answer.ok) await split(who);
     return answer;
   }
-  // A roster entry had one student in meetings. Only one who had come before the roster could lose it to another.
+  // For older clients, a roster entry has one student in meetings. Only one who came before the roster can lose it to another.
   const entry = recordsIn(names.register).find(({ listed }) => listed !== null && listed.key === key);
   const rival = entry?.pseudonyms.find((one) => one !== who && isStudent(state, one));
   if (rival !== undefined && isStudent(state, who) && tidyName(name) !== null) {

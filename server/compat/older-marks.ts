@@ -87,8 +87,8 @@ function bookFor(version: number, book: Gradebook): Gradebook {
 }
 
 /**
- * Null unless this version would count a mark that is blank today. Its cell is then shown as pending, which blanks both marks,
- * and an override stands in for one that isn't blank.
+ * The overrides with which to show a cell to an older client. Null unless that version would count a mark that should be
+ * blank. The cell is then shown as pending, which blanks both marks, and an override stands in for one that isn't blank.
  */
 function standInsFor(version: number, book: Gradebook, row: GradebookRow, index: number): Adjustment | null {
   const { id = '' } = book.columns[index] ?? {};
@@ -118,7 +118,7 @@ function withKnownBlanks(version: number, book: Gradebook, whole: GradebookRow):
   }, whole);
 }
 
-/** A stand-in that the client sends back is not an override of its own. */
+/** Removes the stand-ins of `standInsFor` that a client sends back, so that they aren't stored as real overrides. */
 async function withoutStandIns(
   session: Session,
   command: Extract<RecordCommand, { type: 'adjust' | 'edit' }>,

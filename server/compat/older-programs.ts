@@ -13,7 +13,7 @@ import { newToken } from '../system/random-ids.ts';
 import type { Handlers, Session } from '../socket/session.ts';
 import { JOIN } from '../socket/handlers/join.ts';
 
-/** An older bot has no words for the refusal, but prints its parameters. */
+/** An older bot has no message for this refusal but prints its parameters, so the advice goes in one. */
 const ADVICE = 'This program cannot play what the room is set to. Ask the host to choose One battle, with Paxos.';
 const NIGHT_ADVICE =
   'This night began with newer rules for the turncoat. Take a seat once it is over, and the next will have the rules that this program knows.';
@@ -53,7 +53,7 @@ export const OLDER_PROGRAMS = {
       return result;
     }
     if (result.code !== 'old-version') return result;
-    // It can't leave without entering, and the others would wait for its moves.
+    // The program can't leave without entering first, so free its seat here. Otherwise the others would wait for its moves.
     if (member !== room.state.host && room.presence.tabsOf(member) === 0) {
       room.turnedAway.unseated.add(member);
       await arrangeFor(room, member, 'stand');

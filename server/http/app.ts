@@ -53,7 +53,7 @@ const POLICY = {
 /** Any page may frame /embed. Leaving the directive out also admits notes opened from disk, which `*` would not. */
 const EMBED_POLICY = { ...POLICY, workerSrc: ["'none'"], formAction: ["'none'"], frameAncestors: null };
 
-/** A frame's sandbox gives the page an origin of its own. Only the built page's scripts, styles, texts and fonts allow that. */
+/** A sandboxed frame has an origin of its own, so it needs these headers. Only scripts, styles, texts and fonts get them. */
 const FOR_ANY_ORIGIN = { 'Access-Control-Allow-Origin': '*', 'Cross-Origin-Resource-Policy': 'cross-origin' };
 
 export function createApp(options: AppOptions): Express {

@@ -24,7 +24,10 @@ import type {
 import { hashOf } from '../system/random-ids.ts';
 import { accessTo, viewOf, type Sharing } from './replay-links.ts';
 
-/** A large class has thousands of games. Until a search needs them, older ones are listed unread, and the page drops any that it can't show. */
+/**
+ * The most games that are read for a list, since a large class has thousands. Older ones are listed unread until a search
+ * needs them, and the page drops any that it can't show.
+ */
 const MOST_READ = 200;
 
 const textOf = (view: GameView): string => ('text' in view ? view.text : JSON.stringify(view.log.events));

@@ -35,7 +35,7 @@ export class DiskBudget {
     return this.#share >= 1;
   }
 
-  /** If the measurement fails, the last one stands. The store's own failures are reported elsewhere. */
+  /** If the measurement fails, the previous one is kept. The store's own failures are reported elsewhere. */
   async refresh(): Promise<void> {
     if (this.#measure === undefined || !this.#shouldMeasure) return;
     this.#shouldMeasure = false;

@@ -7,7 +7,6 @@ import type { Clock } from '../../shared/host/base/clock.ts';
 import { consume, TEN_MINUTES } from './consume-quota.ts';
 import type { SharedGuessCounter } from './shared-guess-counter.ts';
 
-/** A connected client. */
 export interface Client {
   /** The client's address, as the rate limits group it. */
   readonly address: string;

@@ -6,9 +6,9 @@ import type { Limits } from './limits.ts';
 import type { RateLimits } from './rate-limiters.ts';
 import type { Lane, Priority } from './scheduler.ts';
 
-/** These are cheap, and a quick program or a dragged slider sends many, so they never wait for spare time. */
+/** Moves are cheap, and a quick program or a dragged slider sends many, so they never get background priority. */
 const MOVES: ReadonlySet<RequestName> = new Set(['act', 'lead'] as const);
-/** These hash a passphrase, or read or rewrite a whole class. */
+/** Costly requests, which hash a passphrase, or read or rewrite a whole class. */
 const BULK: ReadonlySet<RequestName> = new Set([
   'openClass',
   'passphrase',
@@ -24,7 +24,7 @@ const WEIGHTS: Readonly<Partial<Record<RequestName, number>>> = { open: 5, attem
 
 /** A person's pace as a share of the rate limit, so that it rises when an operator raises that limit. */
 const PERSON = { perSecond: 1 / 10, atOnce: 1 / 3 };
-/** What a waiting request counts for apart from its payload. */
+/** The bytes counted for each waiting request, in addition to its payload. */
 const OVERHEAD_BYTES = 100;
 
 interface Deps {
@@ -59,7 +59,7 @@ export class RequestQueue {
     if (!isPerson && priority === 'background') void rateLimits.floods.count(this.#lane.address);
     if (this.#lane.jobs.length === 0) this.#lane.isInstructor = factor > 1;
     rateLimits.scheduler.add(this.#lane, priority, () => {
-      // Being held back doesn't count as slowing down.
+      // Time spent waiting in the queue earns no tokens, or a delayed flood would look as if it had slowed down.
       if (priority === 'background') this.#pace.at = clock.now();
       this.#bytes -= bytes;
       serve();

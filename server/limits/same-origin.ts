@@ -1,4 +1,3 @@
-/** Checks which origins may send requests to this server. */
 import type { IncomingMessage } from 'node:http';
 
 /** Non-browser clients send no origin. A browser always does, and it must match this host or one of `origins`. */

@@ -1,9 +1,9 @@
 /**
- * Decides when the server starts on each request, so that a flood waits and its neighbours don't. A flood and a class
+ * Decides when the server starts on each request, so that a flooding client waits and others don't. A flood and a class
  * may share an address, so what tells them apart is the pace of each connection.
  *
- * Most of a request's cost comes later, in commits, broadcasts and garbage collection. So background work is paced by
- * how busy the whole event loop has been, rather than by timing each request.
+ * Most of a request's cost comes later, in commits, broadcasts and garbage collection. So background work is paced by how
+ * busy the whole event loop has been, rather than by timing each request.
  */
 import type { Clock } from '../../shared/host/base/clock.ts';
 
@@ -24,7 +24,7 @@ export interface Lane {
 }
 
 const SLICE_MS = 2;
-/** When other work makes the turns long, a slice grows with them. Otherwise a busy server would start one job in each. */
+/** When other work makes event loop turns long, the time slice grows too. Otherwise a busy server would start one job a turn. */
 const LONG_SLICE = { share: 1 / 4, mostMs: 100 };
 /** The most waiting jobs that start in one turn. */
 const MOST_PER_TURN = 32;
@@ -70,7 +70,7 @@ export class Scheduler {
     return () => this.#remove(lane);
   }
 
-  /** A client may send a last command and hang up, so its jobs start now, as far as the first background job. */
+  /** Starts a closed connection's jobs at once, up to the first background job. A client may send a last command and hang up. */
   close(lane: Lane): void {
     for (const { priority, start } of this.#remove(lane)) {
       if (priority === 'background') return;
@@ -134,7 +134,7 @@ export class Scheduler {
     return isInstructorsTurn ? (instructors.take() ?? others.take()) : (others.take() ?? instructors.take());
   }
 
-  /** A job that starts with no time to spare is followed by a pause. */
+  /** The next lane with a background job. If the spare time is used up, background work pauses after this job. */
   #nextInBackground(): Lane | undefined {
     const at = this.#clock.now();
     if (this.#isPaused) return this.#background.take(at - LONGEST_WAIT_MS);
@@ -161,7 +161,7 @@ export class Scheduler {
 
 /** Addresses take turns, and so do the lanes of each address. */
 class RoundRobin {
-  /** Each lane has the time at which it joined the line. */
+  /** For each address, its lanes and the time at which each joined the queue. */
   readonly #byAddress = new Map<string, Map<Lane, number>>();
 
   get isEmpty(): boolean {

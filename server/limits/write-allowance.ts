@@ -24,7 +24,7 @@ export class WriteAllowance {
     return { tokens: -this.#limits.connectionLogPerSecond, at: this.#clock.now(), refusedInARow: 0 };
   }
 
-  /** The bucket to charge for the next request, or null if both are empty. An instructor saves `times` as much. */
+  /** The bucket to charge for the next request, or null if both are empty. An instructor's own holds `times` as much. */
   bucketFor(address: string, own: TokenBucket, times: number): TokenBucket | null {
     const { addressLogAtOnce, connectionLogPerSecond: pace } = this.#limits;
     const now = this.#clock.now();

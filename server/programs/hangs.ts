@@ -10,7 +10,7 @@ export class Hangs {
   readonly advice = new Map<string, string>();
   #slowest = 0;
 
-  /** A slow program or a busy machine lengthens the wait. */
+  /** Records an answer's time. The slowest lengthens the shortened wait, to allow for a slow program or a busy machine. */
   noteAnswer(milliseconds: number): void {
     this.#slowest = Math.max(this.#slowest, milliseconds);
   }

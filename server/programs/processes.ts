@@ -24,14 +24,14 @@ interface Running {
   lastInput: Input;
 }
 
-/** A recording has this much stderr for each of this many inputs. */
+/** A recording keeps at most `DEBUG_LENGTH` characters of stderr for each of its first `DEBUG_INPUTS` inputs. */
 const [DEBUG_LENGTH, DEBUG_INPUTS] = [4000, 600];
 /** Stderr is a pipe of its own, so it may arrive just after the answer. */
 const DEBUG_WAIT_MS = 3;
 
 export class Processes implements Subject {
   readonly logs = new Logs();
-  /** The full report comes only after the remaining games. */
+  /** Called at the first hang with an early notice, because the full report comes only after the remaining games. */
   onFirstHang: ((notice: string) => void) | undefined;
   /** Keeps lines that belong to no game out of --verbose. */
   isMuted = false;
@@ -41,13 +41,16 @@ export class Processes implements Subject {
   readonly #show = verboseWriter();
   /** The stderr of the process that broke down, at that moment. */
   readonly #lastWords = new WeakMap<Breakdown, string>();
-  /** By node, what else gets its stderr. */
+  /** Extra listeners for each node's stderr. */
   readonly #recorders = new Map<number, (text: string) => void>();
   #lastAsked: Running | null = null;
   #isBroken = false;
   #hasHung = false;
   #hasLogged = false;
-  /** A surplus line shows up some inputs later, so from then on each answer of a shrinking game is watched for one. */
+  /**
+   * Set once a surplus output line is seen. It shows up some inputs late, so while a game is shrunk, each answer is then
+   * checked for one.
+   */
   #hasWrittenTooMuch = false;
   readonly watched: Subject = {
     restart: (node) => this.restart(node),
@@ -64,7 +67,7 @@ export class Processes implements Subject {
 
   ask(input: Input, node = 0): Promise<object> {
     if (this.#isBroken) {
-      // They all run the same code, so the others may be out of step too.
+      // After a breakdown, restart all processes. They run the same code, so the others may be out of step too.
       this.stop();
       this.logs.clear();
     }
@@ -81,7 +84,7 @@ export class Processes implements Subject {
     });
   }
 
-  /** The subject for one game, which adds the stderr of each input to `debug`. */
+  /** Wraps `subject` for one game, so that the stderr of each input is added to `debug`. */
   recording(subject: Subject, debug: string[]): Subject {
     return {
       restart: (node) => subject.restart(node),
@@ -107,7 +110,7 @@ export class Processes implements Subject {
     return Promise.resolve();
   }
 
-  /** Ends them all. Another game starts new ones. */
+  /** Ends all the processes. Another game starts new ones. */
   stop(): void {
     for (const { program } of this.#running.values()) program.stop();
     this.#running.clear();

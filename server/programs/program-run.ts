@@ -7,7 +7,7 @@ import { ProgramError } from './program.ts';
 
 /** How long to search for a game in which a violation does harm. */
 const PLAY_ON_MS = 2000;
-/** How long to question the program for a replay. */
+/** How long to spend on the extra inputs that examine the program for a replay. */
 const EXAMINE_MS = 8000;
 
 const UNREPEATED =
@@ -70,7 +70,7 @@ export class Run {
       this.cutShort = checked.cutShort;
       if (failed === null) return { ...checked, longer: null, isLeftover: false };
       if (failed.breakdown !== null) {
-        // In a new process, the log and the number of the input line are those of the shrunk game.
+        // Replay the shrunk game in a new process, so that the log and the input's line number refer to that game.
         const { breakdown } = await this.#play(failed, processes.watched);
         const error = this.#report(breakdown ?? failed.breakdown);
         if (breakdown) await this.#examine(failed);
@@ -124,7 +124,7 @@ export class Run {
     return role.play(setup, role.examine ? this.#processes.recording(subject, this.#debug) : subject, () => steps);
   }
 
-  /** Call it last. Its questions are no part of any game, so nothing that the program does with them is reported. */
+  /** Sends the program extra inputs for a replay. Call it last. They belong to no game, so no fault that they cause is reported. */
   async #examine(trial: Trial): Promise<void> {
     const processes = this.#processes;
     this.#log = this.log;
@@ -148,7 +148,7 @@ export class Run {
     return error;
   }
 
-  /** The log stays that of the failed game. */
+  /** Plays on from a failed game, looking for one in which the violation does harm. It keeps the failed game's log. */
   async #playOn(failed: Trial): Promise<Trial | null> {
     this.#log = this.#processes.logs.show();
     const deadline = performance.now() + PLAY_ON_MS;

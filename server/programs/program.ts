@@ -101,7 +101,7 @@ export class Program<I extends Input = Input, O extends object = object> {
     this.#wake();
   }
 
-  /** Call this once at a time, beginning with `init`. After a `ProgramError`, the program can only be stopped. */
+  /** Calls must not overlap, and the first must be `init`. After a `ProgramError`, the program can only be stopped. */
   async ask(input: I): Promise<O> {
     if (this.#lines > 0 && this.#unread !== '') throw this.#surplus();
     const init = input.type === 'init' ? input : this.#init;
@@ -219,7 +219,7 @@ export class Program<I extends Input = Input, O extends object = object> {
       const isAnswer = this.#hasAnswered || this.#unread.trimStart().startsWith('{');
       return isAnswer ? 'Expected a newline after the answer.' : `${STARTING}\n${ONE_LINE}`;
     }
-    // A program that has buffered its answer writes it out when it exits. One that was nearly ready answers now too.
+    // Close stdin, so that the program exits and writes any buffered answer. One that was nearly ready answers too.
     child.stdin.end();
     if (await this.#hasSurplus()) return `${EVERY_LINE} ${FLUSH}\n${this.#hasAnswered ? SLOW : SLOW_START}`;
     return this.#hasAnswered

@@ -71,7 +71,7 @@ export class Logs {
     this.#texts.clear();
   }
 
-  /** The processes share the lines, so that their logs don't push the failure off the screen. */
+  /** Shows all logs. They share one limit on lines, so that they don't push the failure off the screen. */
   show(): string {
     const names = [...this.#texts.keys()].sort();
     return names.map((name) => showStderr(this.of(name), name, Math.ceil(SHOWN_LINES / names.length))).join('');

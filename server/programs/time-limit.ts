@@ -21,7 +21,7 @@ export class TimeLimit {
     return this.#error !== null;
   }
 
-  /** Call this once at a time. */
+  /** Calls must not overlap. */
   within<Result>(task: () => Promise<Result>): Promise<Result> {
     if (this.#error !== null) return Promise.reject(this.#error);
     return new Promise((resolve, reject) => {
@@ -30,7 +30,7 @@ export class TimeLimit {
     });
   }
 
-  /** A failure that has been found is explained even after the limit. */
+  /** Removes the limit, so that a failure that has been found can still be explained. */
   lift(): void {
     clearTimeout(this.#timer);
     this.#error = null;

@@ -11,7 +11,7 @@ const LONGEST = 254;
 const MOST_IDENTIFIERS = 10;
 const ROUNDING_SECONDS = 2;
 
-/** A claim may be a number or a list. A name with dots that is no claim itself leads into objects. */
+/** A claim's values as text. It may be a number or a list. A dotted name that isn't itself a claim is a path into objects. */
 function valuesOf(claims: Claims, name: string): readonly string[] {
   const nested = () => name.split('.').reduce<unknown>((inner, key) => (inner as Claims | undefined)?.[key], claims);
   return [claims[name] ?? nested()]
@@ -27,7 +27,7 @@ function verifiedEmails(claims: Claims): readonly string[] {
   return holds(claims, { claim: 'email_verified', value: 'true' }) ? valuesOf(claims, 'email') : [];
 }
 
-/** The ID token's claims count first. But `email_verified` says nothing about an address from the other source. */
+/** Merges the claims, and the ID token's win. But one source's `email_verified` doesn't apply to the other's address. */
 export function combined(idToken: Claims, userInfo: Claims): Claims {
   const { email, email_verified } = [idToken, userInfo].find((one) => verifiedEmails(one).length > 0) ?? {
     email: idToken['email'] ?? userInfo['email'],
@@ -44,8 +44,8 @@ export function isIncomplete(claims: Claims, { matchClaim, tenant, instructors }
 }
 
 /**
- * Whether the person logged in before a sign-in that has taken `elapsedMs` began. Both claims come from the provider's
- * clock, so it may differ from ours. Without an `auth_time`, nobody can tell.
+ * Whether the person logged in before this sign-in began, `elapsedMs` ago. Both claims come from the provider's clock, so
+ * it may differ from ours. Without an `auth_time`, nobody can tell.
  */
 export function isOldLogin({ iat, auth_time }: Claims, elapsedMs: number): boolean {
   return Number(auth_time) > 0 && Number(iat) - Number(auth_time) > elapsedMs / 1000 + ROUNDING_SECONDS;

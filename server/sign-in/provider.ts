@@ -1,4 +1,4 @@
-/** The authorization code flow with one OpenID provider. Failures are thrown, and `explain` sorts them. */
+/** The authorization code flow with one OpenID provider. Failures are thrown, and `explain` classifies them. */
 import * as oidc from 'openid-client';
 import { combined, isIncomplete, type Claims } from './claims.ts';
 import { GOOGLE, type ProviderSettings } from './settings.ts';
@@ -73,11 +73,12 @@ export class Provider {
       if (response?.url !== new URL(String(metadata.token_endpoint)).href) return false;
       return response.status === 401 || ['invalid_client', 'unauthorized_client'].includes(oauthError(error) ?? '');
     };
-    // A provider's metadata doesn't say which method this client was registered with. The wrong one doesn't use up the code.
+    // The metadata doesn't say which authentication method this client was registered with, so try both. The wrong one
+    // doesn't use up the code.
     const tokens = await oidc.authorizationCodeGrant(client, url, checks).catch((first: unknown) => {
       if (!isClientRefused(first)) throw first;
       return oidc.authorizationCodeGrant(this.#client(metadata, basic), url, checks).catch((second: unknown) => {
-        // A provider that doesn't know Basic would hide that the secret is wrong.
+        // If the provider doesn't support Basic, report the first error. The second would hide that the secret is wrong.
         throw oauthError(second) === 'invalid_request' ? first : second;
       });
     });
@@ -108,7 +109,10 @@ export class Provider {
   }
 }
 
-/** openid-client's own also escapes `-`, `_` and `.`, which fails with providers that don't decode the header. */
+/**
+ * HTTP Basic authentication. openid-client's own also escapes `-`, `_` and `.`, which fails with providers that don't
+ * decode the header.
+ */
 function basic(secret: string): oidc.ClientAuth {
   return (_server, { client_id }, _body, headers) =>
     headers.set('authorization', `Basic ${btoa([client_id, secret].map(encodeURIComponent).join(':'))}`);

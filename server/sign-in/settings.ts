@@ -23,16 +23,16 @@ export interface ProviderSettings {
   /** The claim that the operator vouches for, and the only field of the roster that it is compared with. */
   readonly matchClaim: string | null;
   readonly matchField: keyof Identifiers | null;
-  /** Nobody else can sign in. */
+  /** If set, only people who meet this condition can sign in. */
   readonly tenant: Condition | null;
   /** Who may start a class: identifiers, `@domain`s and conditions. Null: anyone. */
   readonly instructors: readonly (string | Condition)[] | null;
 }
 
 export interface SignInSettings {
-  /** A sentence for the operator, if the variables can't work. */
+  /** The provider's settings, or an error message for the operator if the variables can't work. */
   readonly provider: ProviderSettings | string;
-  /** This holds in spite of a fault, so that a typo doesn't let everybody start a class. */
+  /** Whether only listed people may start a class. It holds even if the settings are invalid, so a typo doesn't admit everybody. */
   readonly limitsClasses: boolean;
 }
 
@@ -99,7 +99,7 @@ function providerFrom(read: (name: Variable) => string | null, { base, publicUrl
     return fail(`${variable} must be an https:// address without a query. Only localhost may use http://.`);
   };
 
-  // Given the document's own address, openid-client wouldn't check which issuer it describes.
+  // Strip the discovery path. Given the discovery document's own URL, openid-client wouldn't check which issuer it describes.
   const issuer = address('OIDC_ISSUER', required('ISSUER').replace(/\/\.well-known\/.*/, ''));
   if (MANY_TENANTS.test(issuer.href))
     fail('OIDC_ISSUER admits every Microsoft tenant. Use your own: https://login.microsoftonline.com/TENANT-ID/v2.0');

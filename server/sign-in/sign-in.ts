@@ -23,7 +23,7 @@ export interface SignedIn {
 }
 
 interface Sealed {
-  /** `freshSince`: when the provider was told to ask who it is, if it was. */
+  /** `freshSince`: when the provider was asked to make the person log in again, if it was. */
   readonly flow: Checks & { readonly to: string; readonly freshSince?: number };
   readonly proof: SignedIn;
 }
@@ -36,7 +36,7 @@ interface SignInDeps {
   readonly log: Logger;
 }
 
-/** A proof must fit in a request. */
+/** The most claim names in a proof, which must fit in a request. */
 const MOST_CLAIMS = 40;
 const LIFETIME_MS = 60 * 60_000;
 const [IV_BYTES, TAG_BYTES] = [12, 16];
@@ -154,7 +154,7 @@ export class SignIn {
   }
 }
 
-/** The token that this person's tie with this salt stands for. Hexadecimal, so that no link ends in `-` or `_`. */
+/** Derives a person's token from their secret and a salt. Hexadecimal, so that no link ends in `-` or `_`. */
 export function tokenOf({ secret }: SignedIn, salt: string): string {
   return createHmac('sha256', secret).update(salt).digest('hex').slice(0, 32);
 }

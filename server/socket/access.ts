@@ -10,7 +10,7 @@ import type { ClassViewer } from '../../shared/host/class/class-presence.ts';
 import { teacherWith } from '../../shared/class/state/students.ts';
 import type { Sitting } from '../../shared/class/model/sections.ts';
 
-/** The least role that is needed. The other fields say what must be within the sections of a limited assistant. */
+/** The minimum role for a request. The other fields say what must be within the sections of a limited assistant. */
 export interface Need {
   readonly role: TeamRole;
   /** Pseudonyms or record ids. */

@@ -84,7 +84,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
   sockets.on('connection', (socket) => {
     // Socket.IO keeps a room of its own for each socket. Nothing is sent to it.
     void socket.leave(socket.id);
-    // A client often knows before the server that its last connection is dead. Nobody else has been told that one's id.
+    // A client that reconnects names its dead connection, often before the server notices. Only that client knows the id.
     const replaced: unknown = socket.handshake.auth['replaces'];
     if (typeof replaced === 'string') sockets.sockets.sockets.get(replaced)?.disconnect(true);
     const session = new Session(socket, options);

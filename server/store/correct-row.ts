@@ -53,8 +53,8 @@ function flippedBit(syndrome: number, length: number): number | null {
 }
 
 /**
- * The line of a key's row, which has no commands. A key is the one stream that is corrected, because every link that the
- * server has signed depends on it.
+ * Corrects the line in a key's row, which has no commands. A key is the only stream that is corrected, because every link
+ * that the server has signed depends on it.
  */
 export function correctedKey(stream: string, bytes: Buffer, sum: number): string | null {
   return correctedColumns([...[stream, '0', ''].map((text) => Buffer.from(text)), bytes], sum)?.[3] ?? null;

@@ -15,7 +15,7 @@ export interface NamesTable {
 }
 
 interface Found extends Required<Name> {
-  /** Together they identify one version of a row, whatever has happened to its key. */
+  /** `place` and `writer` together identify one version of a row, whatever has happened to its key. */
   readonly place: string;
   readonly writer: string;
   /** Set if there is no `sum`: whether the row matches the checksum that PostgreSQL computed. */
@@ -36,7 +36,7 @@ const ADD_SUMS = `
   UPDATE three_armies.names SET sum = given.sum
     FROM unnest($1::tid[], $2::text[], $3::bigint[]) AS given (place, writer, sum)
     WHERE ctid = ANY($1) AND ctid = place AND xmin::text = writer`;
-/** Goes by position in the table, because the order of damaged keys can't be trusted. */
+/** Scans by physical position in the table, because the order of damaged keys can't be trusted. */
 const SCRUB = `${FIND}
   WHERE ctid >= $1::tid AND ctid < $2::tid AND (sum IS NULL OR split_part(stream, '/', 1) <> ALL($3))`;
 const PAGES = `SELECT pg_relation_size('three_armies.names') / current_setting('block_size')::integer AS pages`;
@@ -59,7 +59,7 @@ export function namesTable(pool: Pool, onDamage: OnDamage): NamesTable {
       );
     } catch (error) {
       if ((error as { readonly code?: string }).code !== DUPLICATE_KEY) throw error;
-      // The row with the same key was written later.
+      // Another row with the corrected key was written later, so delete this one.
       await pool.query(`DELETE FROM three_armies.names WHERE ${THAT_VERSION}`, [place, writer]);
     }
     onDamage(stream, sum === BEYOND_REPAIR ? 'damaged' : 'corrected');

@@ -326,7 +326,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
     },
     names: (stream) => namesIn(stream, true),
     damagedNames: (stream) => namesIn(stream, false),
-    // Checking first would let a later write of this name overtake the deletion.
+    // Delete before checking for damage. Checking first would let a later write of this name overtake the deletion.
     forgetName: async (stream, member) => {
       const forget = () =>
         writing.query('DELETE FROM three_armies.names WHERE stream = $1 AND member = $2', [stream, member]);

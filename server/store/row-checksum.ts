@@ -51,7 +51,7 @@ export const headChecksum = ({ stream, length, last, at }: Head): number =>
   crc32(`${stream}\n${length}\n${last}\n${at}`);
 export const nameChecksum = ({ stream, member, name }: Name): number => crc32(`${stream}\n${member}\n${name}`);
 
-/** Damage that shifts a head's columns makes it look like an old one without a checksum, but not with a time in this century. */
+/** A head with shifted columns can look like an old one without a checksum. Its time, which isn't in this century, reveals it. */
 const isPlausible = ({ sum = null, at }: Head): boolean => sum !== null || at === undefined || (at > 1e12 && at < 4e12);
 
 export const isIntactHead = (head: Head): boolean =>

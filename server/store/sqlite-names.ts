@@ -69,7 +69,10 @@ export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTabl
     return false;
   }
 
-  /** A damaged key can mislead the search for a stream, but the search then ends beside that key. */
+  /**
+   * Repairs the table if this stream's rows may be damaged. A damaged key can mislead the search for a stream, but the
+   * search then ends beside that key, so the neighbouring rows are checked too.
+   */
   function check(stream: string): void {
     if (isCache(stream)) return;
     if (

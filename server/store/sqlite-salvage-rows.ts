@@ -108,7 +108,7 @@ function checkedNameAmong(variants: Iterable<Values>): Name | null {
 }
 
 function shapeOf(values: Values): string {
-  // The missing part of a page reads as zeros, which an old row has no checksum to reveal.
+  // Reject text with NULs. The missing part of a page reads as zeros, and an old row has no checksum to reveal that.
   if (values.some((value) => typeof value === 'string' && value.includes('\0'))) return '';
   return values.map((value) => (value === null ? '-' : typeof value === 'string' ? 's' : 'n')).join('');
 }

@@ -9,7 +9,7 @@ export interface Chunk {
   readonly isLast: boolean;
 }
 
-/** Characters. */
+/** In characters. */
 const CHUNK_SIZE = 512 * 1024;
 
 export function* chunksOf(stretches: readonly Stretch[]): Generator<Chunk, undefined> {
@@ -40,7 +40,10 @@ interface Details {
   readonly stream: string | undefined;
 }
 
-/** Only a plain Error arrives intact, with its message and cause. The second parameter is the failed call's arguments. */
+/**
+ * Wraps an error for the other thread, which receives only a plain Error intact, with its message and cause. The second
+ * parameter is the failed call's arguments.
+ */
 export function packed(error: unknown, [stream]: readonly unknown[]): Error {
   const { message, code } = error as { readonly message: string; readonly code?: string };
   const cause: Details = {

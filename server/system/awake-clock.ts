@@ -16,7 +16,7 @@ export function awakeClock(system: Clock, wallTime: () => number): Clock {
   let [lastTime, lastWallTime] = [system.now(), wallTime()];
   let skipped = 0;
 
-  /** The caller may be in the middle of a decision, which the listeners must not interrupt. */
+  /** Notifies the listeners later, because the caller may be in the middle of a decision that they must not interrupt. */
   function announce(standstill: Standstill): void {
     for (const listener of listeners) queueMicrotask(() => listener(standstill));
   }

@@ -67,12 +67,12 @@ const machineFault = (reason: string): Obstacle => ({ status: 'ungraded', reason
 function fullDisk({ copy, stderr }: Failure): Obstacle | null {
   if (!/No space left|ENOSPC/.test(stderr)) return null;
   const { bavail, bsize } = statfsSync(copy.root);
-  // A compiler deletes its unfinished output, so some space is free again.
+  // Allow a margin, because a compiler deletes its unfinished output, which frees some space again.
   const isFull = bavail * bsize < 50 * MEGABYTE;
   return isFull ? machineFault('The disk with the temporary folder is full. Free some space, and grade again.') : null;
 }
 
-/** A module counts if the student has sent it or declared it. */
+/** Explains a failed import, if the student has submitted the module or declared it as a dependency. */
 function missingModule({ copy, stderr }: Failure): Obstacle | null {
   const name = UNKNOWN_MODULE.exec(stderr)?.[1];
   if (name === undefined) return null;
@@ -144,12 +144,12 @@ function unknownLanguage({ launch: { command, cwd } }: Failure): Obstacle | null
 function missingTool({ copy, launch: { command, cwd }, error, stderr }: Failure): Obstacle | null {
   const scripts = copy.levels.flat().flatMap((file) => {
     const source = sourceOf(path.join(copy.root, file));
-    // Make has default compilers.
+    // Make calls its default compilers even if the Makefile doesn't name them.
     if (/\bmakefile$/i.test(file)) return `${source} cc g++`;
     if (/^#!(?!.*sh\b)/.test(source)) return source.split('\n', 1);
     return isScript(file, source) || path.basename(file) === 'package.json' ? source : [];
   });
-  // In a message that a script merely prints, a colon follows the name.
+  // Whether the command or a script runs this tool. A name before a colon is only part of a message that a script prints.
   const isCalled = (tool: string): boolean => {
     const call = new RegExp(String.raw`(?<![./])${wordPattern(tool)}(?![:.])`);
     return [...command, ...scripts].some((text) => call.test(text));
@@ -177,7 +177,7 @@ function missingTool({ copy, launch: { command, cwd }, error, stderr }: Failure)
 
 const isToolName = (word: string): boolean => path.isAbsolute(word) || /^\w[\w.+-]*$/.test(word);
 
-/** As in `cat: notes: No such file or directory`, which is about a file and not a command. */
+/** Whether stderr names the word as an argument rather than a command, as in `cat: notes: No such file or directory`. */
 function isArgument(word: string, stderr: string): boolean {
   const complaint = new RegExp(String.raw`^(.*)${wordPattern(word)}[’']?: No such file`, 'm').exec(stderr)?.[1];
   return complaint !== undefined && !/\b(env|g?make(\[\d+\])?|line \d+): [‘']?$/.test(complaint);
@@ -219,7 +219,7 @@ function unrunnableFile({ launch: { command, cwd }, stderr }: Failure): Obstacle
   }
 }
 
-/** A file that the command needs isn't there. If a build failed instead, nothing complains about the file. */
+/** Finds a missing file that the command needs. If a build failed instead, stderr doesn't complain about the file. */
 function absentFile(
   { copy, role, launch: { command, cwd }, stderr }: Failure,
   hasNotStarted: boolean,

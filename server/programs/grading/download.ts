@@ -96,7 +96,7 @@ function isFromLms(layout: Layout<Entry>, lab: Lab): boolean {
   );
 }
 
-/** One student's folder has programs of its own, or a folder for each role. */
+/** Whether this is a single student's folder: it has programs of its own, or a folder for each role. */
 function isOneStudents({ submissions, strays }: Layout<Entry>, lab: Lab): boolean {
   // A role may share the lab's name, and so may every student's folder, as in `raft-ann`, or a handout beside them.
   const patterns = lab.roles.map(

@@ -74,7 +74,7 @@ function originOf(row: Row, history: readonly Row[], lab: Lab): Row {
   const exact = history.filter(({ submission }) => submission === name);
   const versions = exact.length > 0 ? exact : history.filter(({ submission = '' }) => isSame(name, submission));
   if (new Set(versions.map(({ submission }) => submission)).size !== 1) return inferOrigin(row, lab);
-  // Among the members of a group, who it is counts before all else.
+  // A group's members share a submission, so the columns that identify the student outweigh all others.
   const distance = (version: Row): number =>
     differences(row, version).reduce((sum, column) => sum + (STUDENT_COLUMNS.includes(column) ? 100 : 1), 0);
   return versions.reduce((best, version) => (distance(version) <= distance(best) ? version : best));
@@ -98,7 +98,7 @@ function inferOrigin(row: Row, { roles }: Lab): Row {
 export const rolesAmong = (columns: readonly string[], { roles }: Lab): string =>
   roles.flatMap((role) => (columns.includes(scoreColumnsOf(role)[0] ?? '') ? role.name : [])).join(' and ');
 
-/** What stays the same when a student submits again, or a download is unpacked. An LMS's name alone is not enough. */
+/** A key that stays the same when a student submits again or a download is unpacked. A name from an LMS alone isn't enough. */
 function identityOf({ submission = '', name, id, email }: Row): string {
   const stem = submission.replace(ARCHIVE, '').replace(/(?<=_assignsubmission_).*/s, '');
   return JSON.stringify([name ?? stem, id || email || stem]);

@@ -58,7 +58,7 @@ export function unusedName(file: string, isTaken: (file: string) => boolean): st
 export const wordPattern = (word: string): string =>
   String.raw`(?<![\w-])${word.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)}(?![\w-])`;
 
-/** Whether a name such as `MyRaft.java` has the role's in it. A draft has nothing to do with Raft. */
+/** Whether a name such as `MyRaft.java` contains the role's name. The word "draft" doesn't count as "raft". */
 export const namesRole = (text: string, role: { readonly name: string }): boolean =>
   text
     .replaceAll(/[Dd]raft|DRAFT/g, '')

@@ -20,7 +20,7 @@ const INTERPRETERS = new Map([
 
 /** What students add to the name of a later version. */
 const VERSION = /[ _-]?(v?\d{1,2}|final|new|fixed|latest)(?=\.\w+$)/;
-/** What they call a file that isn't meant to be graded. */
+/** Words that students put in the name of a file that isn't meant to be graded. */
 const SET_ASIDE = /(?<![a-z])(old(er)?|bak|backups?|orig(inal)?|prev(ious)?|drafts?|broken|tests?)(?![a-z])|旧|备份/i;
 /** Where Moodle and Canvas put what was typed into a form. */
 const TYPED_TEXT = /^(onlinetext|text|link)\.html$/;
@@ -36,7 +36,7 @@ export interface Launch {
   readonly note?: string;
 }
 
-/** Why a role has no result. `missing` earns nothing, and the others need a person. */
+/** Why a role has no result. `missing` scores zero, and the other statuses need a person to look at them. */
 export interface Obstacle {
   readonly status: 'missing' | 'unopened' | 'unclear' | 'ungraded';
   readonly reason: string;
@@ -177,7 +177,7 @@ function supply({ root }: WorkingCopy, file: string, name: string): string {
   return name;
 }
 
-/** A zero is only for a submission in which nothing could be the role's program. */
+/** Explains why no program was found. It gives a zero only if nothing in the submission could be the role's program. */
 export function notFound(copy: WorkingCopy, role: Role, wanted: string, ignored: readonly string[] = []): Obstacle {
   const files = copy.levels.flat().filter((file) => !ignored.includes(file));
   if (copy.unopened.length > 0) return { status: 'unopened', reason: copy.unopened.join(' ') };

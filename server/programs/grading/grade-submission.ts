@@ -159,7 +159,7 @@ async function gradeRole(
   };
 }
 
-/** A check that fails itself, as on a full disk, still prints a summary. */
+/** Whether the check judged the program. A check that itself fails, as on a full disk, still prints a summary. */
 const hasVerdict = ({ passed, error, record }: Summary): boolean => passed || error !== undefined || record !== null;
 
 /** Separates the last line from the feedback, and drops what only makes sense at a terminal or in the temporary copy. */

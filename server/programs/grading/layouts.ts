@@ -31,7 +31,7 @@ export interface Layout<Entry> {
   readonly strays: readonly Entry[];
 }
 
-/** What a name says about its owner. Entries with the same `owner` form one submission. */
+/** What an entry's name says about its owner. Entries with the same `owner` form one submission. */
 interface Claim {
   readonly owner: string;
   readonly submission: string;
@@ -167,7 +167,7 @@ export function layoutOf<Entry extends Named>(
   return { system, submissions: withUniqueNames(submissions), strays };
 }
 
-/** Whether only the name of its folder or archive says whose it is. */
+/** Whether a submission's owner is known only from the name of its folder or archive. */
 export const isPlain = ({ name, students: [student] }: Submission<unknown>): boolean =>
   student?.id === '' && [name, name.replace(ARCHIVE, '')].includes(student.name);
 

@@ -22,7 +22,7 @@ import { readTable, rolesAmong, withEdits, type Merged, type Table } from './edi
 import { unusedName } from './file-names.ts';
 import { columnsFor, rowsOf, type Result, type Row } from './grades-csv.ts';
 
-/** What earlier runs have written, which shows what people have changed. It is kept in the feedback's mark. */
+/** What earlier runs have written, which shows what people have changed. It is stored in the `FEEDBACK_MARK` file. */
 interface Memory {
   /** The hash of each file, by its path from the CSV file's folder. */
   readonly hashes: Record<string, string>;
@@ -83,7 +83,7 @@ export class Output {
     }
     const versions = [...this.#memory.history, ...fresh.rows].map((row) => JSON.stringify(row));
     this.#memory.history = [...new Set(versions.reverse())].reverse().map((text) => JSON.parse(text) as Row);
-    // If the table were newer than the history, its computed cells would look typed.
+    // Save the history first. If the table were newer than it, its computed cells would look like manual edits.
     this.#remember();
     this.#write(this.file, csvOf(merged));
     this.#remember();
@@ -162,7 +162,7 @@ export class Output {
     this.#replace(path.join(this.feedback, FEEDBACK_MARK), JSON.stringify(this.#memory));
   }
 
-  /** Renaming means that the file is whole at every moment. */
+  /** Writes a file atomically, by renaming a temporary one. */
   #replace(file: string, content: string): void {
     const draft = path.join(this.feedback, '.draft');
     makeFolder(path.dirname(file));
@@ -182,7 +182,7 @@ function memoryIn(text: string): Memory {
   try {
     return { hashes: {}, history: [], ...(JSON.parse(text) as Partial<Memory>) };
   } catch {
-    // The mark is new, or from a release that left it empty. Every file then counts as changed.
+    // The marker file is new, or from a release that left it empty. Every file then counts as changed.
     return { hashes: {}, history: [] };
   }
 }

@@ -19,7 +19,7 @@ import {
 import { FormerNames } from './former-names.ts';
 import type { Submission } from './layouts.ts';
 
-/** For all of a submission's archives together. */
+/** The limits for all of a submission's archives together. */
 const LIMITS = { megabytes: 500, files: 50_000 };
 const DEEPEST_NESTING = 4;
 const VIRTUAL_ENVIRONMENT = /^venv$/;
@@ -111,7 +111,7 @@ async function unpackArchives(root: string, names: FormerNames, stop: AbortSigna
   return unopened;
 }
 
-/** Lists the files as `WorkingCopy.levels` does. Links to folders aren't followed, because they can form a circle. */
+/** Lists the files as `WorkingCopy.levels` does. Links to folders aren't followed, because they can form a cycle. */
 export function levelsOf(root: string, depth = Infinity): string[][] {
   const levels: string[][] = [];
   let postponed: string[] = [];

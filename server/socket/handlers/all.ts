@@ -1,4 +1,3 @@
-/** The table of handlers for all requests of the wire protocol. */
 import type { Api, Handlers } from '../session.ts';
 import { ASSIGNMENT } from './assignment.ts';
 import { ADMISSION } from './admission.ts';

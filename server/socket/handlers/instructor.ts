@@ -23,7 +23,7 @@ import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
 import { meetingView } from '../../../shared/wire/meeting-view.ts';
 import { attendanceAt } from '../../../shared/class/marks/attendance.ts';
 
-/** In characters. So many arrive over a slow link before the request times out. */
+/** In characters. This many can arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;
 
 export const INSTRUCTOR_ONLY = {

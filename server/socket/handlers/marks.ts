@@ -68,7 +68,7 @@ export const MARKS = {
     if (record === null) return refused('not-student');
     if (!classroom.enrolment.isTrusted(who)) return refused('link-required');
     const book = await gradebookIn(classroom, version, record.id);
-    // A name may be all that this person has shown, so the roster's details stay with the instructor.
+    // This person may have given nothing but a name, so the roster's details aren't sent to them.
     const identity = { name: classroom.names.of(who), id: null, email: null, username: null, aliases: [], merged: [] };
     const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned, ungraded, damaged }) => ({
       record: record.id,

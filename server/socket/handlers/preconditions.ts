@@ -39,14 +39,14 @@ export async function introduce<Said extends Introduction>(
 ): Promise<Said | Refused> {
   const name = tidyName(said.name);
   if (name === null) return refused('bad-name');
-  // An older client can't be asked which namesake it is, so the instructor matches its student later.
+  // An older client can't ask which of several same-named students this is, so the instructor matches them later.
   const introduction = { ...(version < IDENTIFIERS_SINCE && { identifier: null }), ...said, name };
   if (typeof said.identifier !== 'string') return introduction;
   const isRight = () => Promise.resolve(names.identify(introduction).is !== 'mistaken');
   return (await throttle.unlock(`${code} roster`, isRight, refused('wrong-identifier'))) ?? introduction;
 }
 
-/** Tells the sender their numbered name. Any other label stays private, because it may be an id. */
+/** Returns the label only if it is the sender's name with a number. Any other label stays private, because it may be an id. */
 export function numberedAs(label: string | null, name: string): { readonly name?: string } {
   return label !== null && isNamesake(label, name) && !sameName(label, name) ? { name: label } : {};
 }

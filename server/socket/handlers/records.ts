@@ -83,7 +83,7 @@ export const RECORDS = {
   }),
 } satisfies Partial<Handlers>;
 
-/** The marks stay, under no name. */
+/** Deletes a student's name. Their marks stay. */
 async function deleteName({ enrolment, attempts }: Classroom, who: string): Promise<null> {
   await enrolment.unlist(who);
   attempts.forget(who);
@@ -103,7 +103,7 @@ async function rename(classroom: Classroom, who: string, raw: string, key?: Stud
   if (key === undefined && rivals.some((one) => sameName(names.of(one) ?? '', name)))
     return refused('name-taken', { name });
   const [only] = rivals.length === 0 && others.length === 1 ? others : [];
-  // A new name alone must not keep an override from counting.
+  // Don't match a roster entry by the new name alone if the two records clash, or an override would stop counting.
   const clashes = clashesBetween(only, names.recordOf(who) ?? {});
   const wanted = key ?? (clashes.length === 0 ? only?.listed?.key : undefined);
   const refusal = wanted === undefined ? null : await enrolment.match(who, wanted, name);

@@ -61,7 +61,10 @@ function tie(classroom: Classroom, id: TeacherId, who: SignedIn, seen: ClassStat
   return classroom.teamAccounts.tie(id, { person, label, salt, link: hashOf(tokenOf(who, salt)) }, seen);
 }
 
-/** Who starts a class, if they have signed in, or why they may not. Without a limit, only `mustTie` needs a valid proof. */
+/**
+ * The signed-in account that starts a class, null if there is none, or a refusal. A valid proof is needed only if the
+ * server limits who may start classes, or with `mustTie`.
+ */
 export async function founderOf(
   proof: string | undefined,
   mustTie: boolean,
