@@ -3,7 +3,7 @@ import type { Concept } from '../learning/questions/concepts.ts';
 import type { Habit } from './habits.ts';
 
 export interface Part {
-  /** A number is the place of a misunderstood concept among the protocol's. */
+  /** A number is the index, among the protocol's concepts, of the one that the student misunderstands. */
   readonly habit: Habit | number;
   /** Replaces the usual time for a move, in milliseconds. */
   readonly pace?: readonly [number, number];
@@ -11,7 +11,7 @@ export interface Part {
   readonly drops?: true;
 }
 
-/** Full rooms, less the seat that is left for the instructor's own phone. */
+/** Enough students to fill the rooms, except for one seat that is left for the instructor's own phone. */
 export const REHEARSAL: readonly Part[] = (
   ['correct', 4, 'correct', 2, 'guesser', 6, 4, 'correct', 3, 'help-only', 1] as const
 ).map((habit) => ({ habit }));
@@ -29,12 +29,12 @@ const DEMO_ROOMS: readonly (readonly Part[])[] = [
   [usual(), usual(), usual(), { ...usual(), drops: true }, usual(), usual(2)],
 ];
 
-/** Within a minute of their first battles, one is stuck, one is offline, and a room has broken agreement. */
+/** The demo's students. Within a minute of their first battles, one is stuck, one is offline, and a room has broken agreement. */
 export const DEMO: readonly Part[] = [0, 1, 2, 3, 4, 5].flatMap((seat) =>
   DEMO_ROOMS.flatMap((room) => room[seat] ?? []),
 );
 
-/** A phone that `drops` is offline for most of every two minutes, in milliseconds since the games began. */
+/** A phone that `drops` is offline for most of every two minutes. `elapsed`: milliseconds since the games began. */
 export function isOffline({ drops }: Part, elapsed: number): boolean {
   const inCycle = elapsed % 120_000;
   return drops === true && inCycle > 8000 && inCycle < 80_000;

@@ -220,7 +220,7 @@ export class SimulatedStudent {
     const right = teaching.playing.nextMove(view, this.#now - this.#clockOffset);
     if (right === null) return null;
     const key = `${game.session} ${right.type} ${answeredBy(right) ?? view.sent.length}`;
-    // Among many instances, the most urgent move keeps changing. A student who started afresh each time would never move.
+    // With many instances, the most urgent move keeps changing. Use one key, or the thinking time would restart for ever.
     const thought = teaching.splitting ? `${game.session} move` : key;
     return { kind: 'move', key: thought, run: () => this.#attempt(view, right, key) };
   }
@@ -244,7 +244,7 @@ export class SimulatedStudent {
     return session === this.#raided ? null : { kind: 'move', key: `raid ${session}`, run };
   }
 
-  /** The time for thinking stands for watching the dawn. A stubborn student waits for the countdown. */
+  /** Marks the student ready for the next game, after a pause that stands for watching the dawn. A stubborn one never does. */
   #ready(): Task | null {
     if (this.#options.habit === 'stubborn') return null;
     const room = this.#room;
@@ -356,7 +356,7 @@ export class SimulatedStudent {
     return this.#ask('study', { id: this.#newId(), command });
   }
 
-  /** `take` gets the answer in its turn among the frames. Code that awaits it may see a later frame first. */
+  /** `take` gets the answer in wire order among the frames. Code that awaits the promise may see a later frame first. */
   #ask<Name extends RequestName>(name: Name, request: Requests[Name], take?: Answered<Name>): Promise<Answer<Name>> {
     return new Promise((resolve) => {
       this.#socket.emit(name, request, (answer) => {

@@ -1,4 +1,4 @@
-/** Undoes what mail and chat programs do to links: they percent-encode them, and take in the punctuation that follows. */
+/** Undoes what mail and chat programs do to links: they percent-encode them, and include the punctuation that follows. */
 import { CODE, plainCode, plainText } from '../engine/room/typed-text.ts';
 import { PAGE_ADDRESSES } from './page-addresses.ts';
 
@@ -18,7 +18,10 @@ function decodeRun(escapes: string): string {
   }
 }
 
-/** A code takes its whole segment, because the page finds it among spaces and other words. */
+/**
+ * The pattern for a page's path. `:code` matches a whole segment, because the page can find a code among spaces and other
+ * words.
+ */
 const patternOf = (page: string): string =>
   page
     .replace(/\/$/, '')
@@ -31,15 +34,16 @@ const PAGE = new RegExp(
   'i',
 );
 
-/** A tracking parameter may have an encoded # of its own, so only one before a secret counts. */
+/** Matches an encoded # before a secret. Other ones don't count, because a tracking parameter may have its own. */
 const SECRET_IN_QUERY = /%(?:25)*23(?=(?:[\w-]|%[\da-f]{2}){30})/i;
 
 /** A secret or a packed game, and after a tilde a replay's side lines. Either may be missing. */
 const FRAGMENT = /^#(?=[\w~-])[\w-]*(?:\.[\w-]+)?(?:~[\w-]+)?/;
 
 /**
- * The same parts of a fragment that may hold a game. It is long enough to suffer in the middle too: Markdown escapes its
- * underscores, editors set its double hyphens as dashes, and mail wraps and quotes it. A checksum guards the result.
+ * Repairs a fragment that may hold a game, keeping the parts that `FRAGMENT` matches. It is long enough to be damaged in
+ * the middle too: Markdown escapes its underscores, editors turn its double hyphens into dashes, and mail wraps and
+ * quotes it. A checksum guards the result.
  */
 export function repairGameFragment(fragment: string): string {
   const plain = decodeLink(fragment).replaceAll('\\', '').replaceAll(/[–—]/g, '--');

@@ -27,7 +27,7 @@ const topic = v.nullable(tidyLine(LONGEST_TOPIC));
 const scheme = v.exactOptional(v.literal(SCHEME));
 const replaces = v.exactOptional(v.pipe(v.string(), v.maxLength(16)));
 
-/** An address must not take it for a meeting's number. */
+/** Not just digits, so that it can't be mistaken for a meeting's number in a URL. */
 const meetingId = v.pipe(v.string(), v.regex(/^(?!\d{1,9}$)[\w-]{1,40}$/));
 export const meetingKey = v.union([number, meetingId]);
 

@@ -52,7 +52,7 @@ export interface StuckOn {
   readonly warning?: Warning;
 }
 
-/** What lies over a player's desk at the moment, as their page reports it. */
+/** The warning or hint that a player's desk shows at the moment, as their page reports it. */
 export interface ScreenReport {
   readonly session: string;
   readonly warning?: Warning;
@@ -87,13 +87,13 @@ export interface StudentOfClass {
 export interface SittingView extends Sitting {
   /** When its first step was taken, in milliseconds since 1970. */
   readonly began: number | null;
-  /** It was more than prepared: it was taught to its end, or somebody was marked in it. */
+  /** The sitting took place: it was taught to its end, or somebody got a mark in it. */
   readonly held: boolean;
   /** For a section's current sitting: its students on the roster, and those from the roster who are sitting in. */
   readonly expected?: number;
   /** For a section's current sitting: the other section that most of those who have come belong to. */
   readonly mostlyFrom?: Section;
-  /** Set on the current sitting, to how far it has got, while nobody has said which of several sections it is for. */
+  /** The current sitting's progress, set only while nobody has said which of several sections it is for. */
   readonly unconfirmed?: 'prepared' | 'begun';
 }
 
@@ -121,7 +121,7 @@ export type AssignmentCard = AssignmentHeading & {
   readonly linksOnly?: true;
   /** It is closed, except to students with an extension. */
   readonly extended?: true;
-  /** It is only for other students than `name`. */
+  /** The student `name` is not among those to whom it is assigned. */
   readonly notAssigned?: true;
   /** It doesn't count towards the average. */
   readonly leftOut?: true;
@@ -311,7 +311,6 @@ export interface DeskView {
   readonly records: { readonly changes: number; readonly requests: number; readonly unlisted: number };
   /** How many campus accounts wait to be matched. Missing if none do, and for an assistant. */
   readonly waitingAccounts?: number | undefined;
-  /** Homework needs a personal link. */
   /** Sorted by name. Missing if the class has none. */
   readonly sections?: readonly Section[];
   /** In order, so the last is the current one. Missing unless the class has several sections, or has met by section. */

@@ -46,7 +46,7 @@ export function patchBetween(before: unknown, after: unknown): Patch {
   );
 }
 
-/** Leaves `before` as it is, and shares its unchanged parts, so that a page redraws only what has changed. */
+/** Applies a patch. It doesn't change `before`, and shares its unchanged parts, so that a page redraws only what has changed. */
 export function patched(before: unknown, patch: Patch): unknown {
   if (isList(patch)) {
     const [kind, ...rest] = patch;

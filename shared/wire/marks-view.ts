@@ -18,7 +18,7 @@ export interface MarksView {
   readonly marks: Readonly<Record<string, Marks>>;
   /** By record: the pseudonym whose marks count. */
   readonly counted: Readonly<Record<string, string>>;
-  /** It names the students by record. */
+  /** The students' difficulties. It identifies them by record, not by pseudonym. */
   readonly diagnosis: readonly Difficulty[];
   /** The instructor's questions in this homework, or in this meeting's exit ticket once somebody has begun it. */
   readonly own?: readonly OwnResult[];

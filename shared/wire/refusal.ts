@@ -51,7 +51,6 @@ export type WireRefusal =
   /** Only the host may have the record until it is released. There is no record before the game ends. */
   | 'record-closed'
   | 'unknown-class'
-  /** Only the instructor may. */
   | 'not-instructor'
   /** The sender's role in the teaching team doesn't allow it. */
   | 'not-permitted'
@@ -61,9 +60,8 @@ export type WireRefusal =
   | 'still-meeting'
   /** A colleague has this `name` already. */
   | 'colleague-exists'
-  /** The class has had `most` colleagues. */
+  /** The class has reached its limit of `most` colleagues, counting former ones. */
   | 'team-full'
-  /** Only a student may. */
   | 'not-student'
   /** This server requires its password to open a class. */
   | 'wrong-password'
@@ -94,7 +92,7 @@ export type WireRefusal =
   | 'sign-in-failed'
   /** The flow or the proof is too old, or isn't this server's. */
   | 'sign-in-expired'
-  /** The provider was told to ask who it is, but reused an earlier login. */
+  /** The provider was told to make the user log in again, but reused an earlier login. */
   | 'old-login'
   /** Sign-in returns only to pages under `address`. */
   | 'foreign-return'

@@ -87,7 +87,7 @@ export interface SeriesView {
   readonly nextIn: number | null;
   /** It starts early once every player who is connected is ready. */
   readonly ready: readonly Member[];
-  /** The room's wins and losses in this meeting's sets, less those of a person who played alone. */
+  /** The room's wins and losses in this meeting's sets, not counting those of a person who played alone. */
   readonly score?: Score;
 }
 

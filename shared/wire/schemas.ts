@@ -314,15 +314,18 @@ export function requestSchemas(protocols: BaseProtocols) {
     links: v.strictObject({}),
     /** With `preview`, it only says whose link this is. */
     signIn: v.strictObject({ code, link: token, preview: v.exactOptional(v.literal(true)) }),
-    /** Begins campus sign-in. `to`: the whole address of the page to come back to. `fresh`: the provider should ask who it is. */
+    /**
+     * Begins campus sign-in. `to`: the full URL of the page to return to. `fresh`: the provider should make the user log
+     * in again.
+     */
     beginSignIn: v.strictObject({ to: v.pipe(v.string(), v.maxLength(2000)), fresh: v.exactOptional(v.boolean()) }),
     /** `response`: the query with which the provider sent the browser back. */
     finishSignIn: v.strictObject({ flow: sealed, response: v.pipe(v.string(), v.maxLength(16_000)) }),
-    /** A student's personal link. `again`: the sender waits for the instructor already. */
+    /** Returns the personal link of a student's account. `again`: the sender is already waiting for the instructor. */
     accountLink: v.strictObject({ code, proof: sealed, again: v.exactOptional(v.boolean()) }),
     /** The classes that an account is tied to as a member of the teaching team. */
     accountClasses: v.strictObject({ proof: sealed }),
-    /** Ties the account, if there is one, to the sender's link, and returns all that are. */
+    /** Ties the account in `proof`, if there is one, to the sender's link, and returns all accounts that are tied to it. */
     tieAccount: v.strictObject({ proof: v.exactOptional(sealed) }),
     /** Carries out the command, if there is one, and returns the accounts that wait to be matched. */
     waitingAccounts: v.strictObject({ command: v.exactOptional(waitingCommand) }),

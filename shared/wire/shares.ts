@@ -50,7 +50,7 @@ export interface Link {
 export type GameView = { readonly text: string } | { readonly log: PlayerLog };
 export type Shared = { readonly until: number } & GameView;
 
-/** What a game can be found by. It tells no more than the asker would learn by opening the game. */
+/** The facts by which a game can be searched for. They reveal no more than the asker would learn by opening the game. */
 export interface GameAbout extends Subject {
   /** The times that were proposed, reported or ordered. */
   readonly times: readonly string[];

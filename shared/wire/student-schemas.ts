@@ -121,7 +121,7 @@ export const uploadCommand: v.GenericSchema<unknown, UploadCommand> = v.pipe(
   ),
 );
 
-/** One that the student hasn't missed is refused later, so this needs no list of the kinds. */
+/** Checks only the id's form. An activity that the student hasn't missed is refused later, so no list of kinds is needed. */
 const activity = v.custom<Activity>((id) => typeof id === 'string' && /^[a-z-]{1,20}( \S{1,80})?$/.test(id));
 
 export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [

@@ -72,7 +72,7 @@ export const COUNTING_SINCE = 8;
 export const MEETING_LIST_SINCE = 8;
 /** A room with an older client plays the march's first edition. */
 export const LONG_LETTERS_SINCE = 8;
-/** Before this version, homework announced every section's meeting to a reader who didn't say who they were. */
+/** Before this version, a homework's card told an anonymous reader that a meeting was on, whichever section it was for. */
 export const OWN_MEETING_SINCE = 8;
 /** The first version whose classes have a step of battles, and steps that are optional. */
 export const CLASS_BATTLES_SINCE = 9;
@@ -80,9 +80,9 @@ export const CLASS_BATTLES_SINCE = 9;
 export const NEXT_PUZZLES_SINCE = 9;
 /** The first version whose clients know that a single activity can be excused. */
 export const EXCUSES_SINCE = 9;
-/** Meetings have dates, and homework follows a meeting. */
+/** The first version in which meetings have dates, and homework can follow a meeting. */
 export const DATES_SINCE = 9;
-/** A meeting's date can have a calendar day. */
+/** The first version in which a meeting's date can have a calendar day. */
 export const DAYS_SINCE = 10;
 /** Before this, `count-activity` is refused once the class has left the activity. */
 export const EARLIER_ACTIVITIES_SINCE = 10;
@@ -90,7 +90,7 @@ export const EARLIER_ACTIVITIES_SINCE = 10;
 export const SLOW_FOR_RED_SINCE = 10;
 /** The first version that knows sets of battles, in which the red army also captures and raids. */
 export const SETS_SINCE = 10;
-/** The first version that knows the second marking scheme, whose first step makes the disconnected absent. */
+/** The first version that knows the second marking scheme, in which students who are offline at the first step count as absent. */
 export const SCHEME_SINCE = 10;
 /** The first version that knows the settings `drawn`, `versus`, `predictions` and `standingOrders`. */
 export const TOGETHER_SINCE = 11;
@@ -201,7 +201,7 @@ interface Data {
   readonly passphrase: object;
   readonly recover: object;
   readonly nameStudent: object;
-  /** Only a preview has these. */
+  /** Only the response to a preview has `effect` and `digest`. */
   readonly roster: { readonly effect?: RosterEffect; readonly digest?: string };
   readonly records: { readonly records: readonly RecordView[] };
   readonly uploads: { readonly column: ColumnId };

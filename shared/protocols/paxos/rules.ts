@@ -15,7 +15,7 @@ export type Breaker = 'general' | 'officer' | 'anyone';
  */
 type Cause = 'act' | 'notebook' | 'hidden';
 
-/** G1 is odd when the notebook still shows the higher promise; every other id has one severity. */
+/** G1 has the severity `odd` if the notebook still shows the higher promise. Every other rule has a fixed severity. */
 export const RULES = [
   { id: 'G1', name: 'promise-lower', severity: 'unsafe', by: 'general', cause: 'act' },
   { id: 'G2', name: 'promise-unwritten', severity: 'unsafe', by: 'general', cause: 'notebook' },

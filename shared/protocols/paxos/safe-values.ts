@@ -7,7 +7,7 @@ import type { Pair } from './letters.ts';
 /** For each army whose general answered: the vote that it reported, or null for none. */
 export type Reports = ReadonlyMap<number, Pair | null>;
 
-/** A set of values, and perhaps any value at all. */
+/** A set of allowed values. `open` means that any value is allowed. */
 export interface Allowed {
   readonly values: ReadonlySet<string>;
   readonly open: boolean;

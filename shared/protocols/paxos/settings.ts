@@ -8,7 +8,10 @@ export const SETTINGS = {
   acceptRule: { is: ['textbook', 'seed'], default: 'textbook', label: 'lobby_accept', advanced: true },
   /** `shared`: an officer also knows its own general's votes. */
   tent: { is: ['separate', 'shared'], default: 'separate', label: 'lobby_tent', advanced: true },
-  /** `announcements`: there are no others, so nothing is ever proven, and anybody may name a time. Left out: all. */
+  /**
+   * `announcements`: the only letters are announcements, so nothing is ever proven and anybody may name a time. Default:
+   * all letters.
+   */
   letters: { is: ['announcements'] },
   /** The time that each officer wishes for, army 1 first. */
   wishes: {

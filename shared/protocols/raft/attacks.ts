@@ -2,7 +2,7 @@ import { RAFT, type Design } from './design.ts';
 import { game } from './moves.ts';
 import { partingOf, type Challenge, type Move } from './position.ts';
 
-/** The search's bound. It isn't known to break every unsafe design. */
+/** The limits of the search for an attack. They aren't known to be enough to break every unsafe design. */
 export const BOUND = { terms: 4, entries: 2 } as const;
 
 export const attackOn = (design: Design): Challenge => ({
@@ -54,7 +54,7 @@ const STORED: readonly string[] = [
   'tA vAB1 vAC1 oA aAB1-1 aAC1-1 tB vBA2 vBC2 oB aBA2-2 aBA2-1 tA vAC3 aBC2-2 aAB1-1 vAB3 oA aAB3-2 aAC3-2',
 ];
 
-/** Plays those of the moves that are legal, and returns them if the armies part. */
+/** Plays those of the moves that are legal, and returns them if the armies' routes diverge. */
 export function tryAttack(challenge: Challenge, ids: readonly string[]): readonly Move[] | null {
   const moves: Move[] = [];
   let position = game.opening(challenge);

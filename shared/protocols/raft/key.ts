@@ -1,4 +1,4 @@
-/** What keeps the search small: positions with the same future get the same key. */
+/** Keys for the search's positions. Positions with the same future get the same key, which keeps the search small. */
 import {
   GENERALS,
   termAt,
@@ -10,7 +10,7 @@ import {
   type Position,
 } from './position.ts';
 
-/** Four bits an entry, so a character holds four entries of up to five terms. The names of places don't matter. */
+/** Packs a log at four bits per entry, so that one character holds four entries of up to five terms. Places are ignored. */
 const packed = (log: Log): number => log.reduce((bits, { term, twins }) => 16 * bits + 3 * term - twins, 0);
 
 /** All that can still matter about one general, apart from whom it has heard from. */
@@ -54,7 +54,7 @@ export function keyOf(challenge: Challenge, { generals, orders, last, isIdle }: 
     const { reigns, term } = generals[last.at];
     if (reigns.at(-1)?.term !== term) return null;
   }
-  // Names, old votes and old reigns matter in these games, which are small.
+  // Use the whole state as the key. In these games, which are small, generals' identities, old votes and old reigns matter.
   const { cutOff, keepsRequests, plan } = challenge;
   if (cutOff !== undefined || keepsRequests || plan.clear === 'winner' || plan.commit === 'own-orders')
     return JSON.stringify(generals);

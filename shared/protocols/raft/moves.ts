@@ -59,7 +59,7 @@ function legalMoves(challenge: Challenge, position: Position): readonly Move[] {
   return moves;
 }
 
-/** Each rule returns the very general that it was given if nothing changes, which lets the search skip the move. */
+/** Each rule returns the same general object if nothing changes, which lets the search skip the move. */
 function play(challenge: Challenge, position: Position, move: Move): Position {
   let { generals, orders } = position;
   let refusal = null;
@@ -88,7 +88,7 @@ function replaced<T>(all: Each<T>, id: Id, one: T): Each<T> {
   return all[id] === one ? all : [id === 0 ? one : all[0], id === 1 ? one : all[1], id === 2 ? one : all[2]];
 }
 
-/** Spelt out, because a spread here would take a third of the search's time. */
+/** Copies the fields one by one, because a spread here would take a third of the search's time. */
 function changed(old: General, changes: Partial<General>): General {
   const { term = old.term, role = old.role, votedFor = old.votedFor, log = old.log, route = old.route } = changes;
   const { votes = old.votes, matchIndex = old.matchIndex, requests = old.requests, reigns = old.reigns } = changes;
@@ -146,7 +146,7 @@ function mayCommit({ quorum, commit }: Plan, leader: General, step: number): boo
   return commit === 'or-all' && holders === GENERALS.length;
 }
 
-/** A leader sends its whole log, and marches as far as it may. */
+/** A leader sends its whole log, and commits and applies ("marches to") as much of it as the plan allows. */
 function lead(plan: Plan, leader: General): General {
   const { term, log, route, reigns } = leader;
   const goal = log.findLast(({ step }) => step > route.length && mayCommit(plan, leader, step))?.step;
@@ -225,7 +225,7 @@ function requestVote(
   };
 }
 
-/** The election restriction. */
+/** Raft's election restriction: whether the candidate's log is up to date enough to get the vote. */
 export function isEligible(
   whom: Plan['whom'],
   request: Request,
@@ -251,7 +251,7 @@ export function isEligible(
   }
 }
 
-/** The consistency check, on the step before an append's. */
+/** The consistency check of an append, on the log step just before it. */
 function fits({ check }: Plan, log: Log, sent: Log, before: number): boolean {
   if (before === 0) return true;
   if (check === 'term') return termAt(log, before) === termAt(sent, before);

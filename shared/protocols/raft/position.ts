@@ -6,12 +6,12 @@ export type Id = (typeof GENERALS)[number];
 export const NAMES = ['A', 'B', 'C'] as const;
 export type Each<T> = readonly [T, T, T];
 
-/** The plan that the generals follow, and the limits within which the red army must part their armies. */
+/** The plan that the generals follow, and the limits within which the red army must make their armies' routes diverge. */
 export interface Challenge {
   readonly plan: Plan;
   /** The moves before the student's first. The limits don't apply to them. */
   readonly start: readonly Move[];
-  /** The last term. */
+  /** The highest term allowed. */
   readonly terms: number;
   /** The most orders in the game, those of the start included. */
   readonly orders?: number;
@@ -22,9 +22,9 @@ export interface Challenge {
   readonly cutOff?: Id;
   /** A request stays on the road when its candidacy ends. */
   readonly keepsRequests?: boolean;
-  /** The goal is not to part the armies, but to leave an order uncommitted although every letter has arrived. */
+  /** The goal is not to split the armies, but to leave an order uncommitted although every letter has arrived. */
   readonly isAboutProgress?: boolean;
-  /** The goal is that the generals can't march two armies even when they are left in peace. */
+  /** The goal is that the generals can't get two armies to march, even once the red army stops interfering. */
   readonly isOutage?: boolean;
   /** The puzzle that this game belongs to, and any wrong repair that is being tried. The workshop has neither. */
   readonly puzzle?: string;

@@ -202,7 +202,10 @@ function isWon(challenge: Challenge, position: Position): boolean {
   return position.generals.some((general) => holdersOf(general, general.route.length + 1) > 1);
 }
 
-/** Left in peace, the latest leader, or else the general with the best log, brings every army to an order of its term. */
+/**
+ * What follows once the red army stops: the latest leader, or else the general with the best log, brings every army to an
+ * order of its term.
+ */
 export function aftermath(challenge: Challenge, start: Position): readonly Position[] {
   const unlimited = { ...challenge, terms: Infinity, orders: Infinity };
   const latest = Math.max(...start.generals.map(({ term }) => term));
@@ -241,8 +244,8 @@ export function aftermath(challenge: Challenge, start: Position): readonly Posit
 }
 
 /**
- * A rule about whom to refuse is judged by what both others do, so a replay lets the third general refuse the letter
- * too. If that would change the game, it happens only along with the first general's refusal.
+ * Plays a move in a replay, and lets the third general refuse the letter too, because a rule about refusing depends on
+ * what both other generals do. If that would change the game, it happens only if the first general also refuses.
  */
 function playToBoth(challenge: Challenge, position: Position, move: Move): Position {
   const alone = game.play(challenge, position, move);
@@ -255,7 +258,7 @@ function playToBoth(challenge: Challenge, position: Position, move: Move): Posit
   return { ...game.play(challenge, refused, move), alsoRefused: twin.to };
 }
 
-/** Moves that the repair has made impossible are left out. */
+/** Replays an attack against the repaired plan, leaving out moves that have become impossible. */
 function rematch(original: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<Position> {
   let position = game.opening(challenge);
   const positions = [position];
@@ -263,7 +266,7 @@ function rematch(original: Challenge, attack: readonly Move[], challenge: Challe
   const before = game.positionsOf(original, attack);
   for (const [index, move] of attack.entries()) {
     const isLegal = index < challenge.start.length || game.legalMove(challenge, position, game.moveId(move));
-    // A move that was refused in the original attack too must leave the replay on that attack's course.
+    // Don't use `playToBoth` for a move that the original attack had refused too, or the replay would stray from that attack.
     const play = index < challenge.start.length || before[index + 1]?.refusal ? game.play : playToBoth;
     if (isLegal && !isWon(challenge, position)) positions.push((position = play(challenge, position, move)));
     if (JSON.stringify(position.generals) !== JSON.stringify(before[index + 1]?.generals))

@@ -6,7 +6,7 @@ import { aftermath, puzzles, type Types } from './puzzles.ts';
 
 export const DEMANDS = { 'raft-workshop': { locked: {}, down: 1 } } as const;
 
-/** The choices that can stop the armies, and those that part them only together with a real flaw. */
+/** The choices that can block the armies, and those that can split them only together with a real flaw. */
 const BLOCKING = { need: ['3'], quorum: ['3'] };
 const HARMLESS = { ...BLOCKING, votes: ['newer'], commit: ['or-all'] };
 

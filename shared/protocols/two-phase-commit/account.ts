@@ -27,7 +27,7 @@ import type { Decision, Letter, LetterKind } from './letters.ts';
 import { OFFICER, type RuleId, type Violation } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 
-/** `letters` are those that the moment is about. */
+/** A key moment of the game. `letters` are those that it is about. */
 export type Point = { readonly seq: number; readonly letters: readonly Letter[] } & (
   | { readonly type: 'asked' }
   | { readonly type: 'yes'; readonly votes: readonly Move[] }

@@ -13,7 +13,7 @@ import { withCorrected } from '../../engine/replay/corrected-record.ts';
 
 type Suspect = Mistake<RuleId>;
 
-/** How many events all replays together may play. The games of a class need far fewer. */
+/** The budget of events for all replays together. A class's games need far fewer. */
 const MOST_EVENTS = 200_000;
 
 /** The mistakes and the rains, in order. */
@@ -82,7 +82,7 @@ function findingIn(referee: Referee, move: MoveEvent): Finding | null {
   return findingOn(player, effectOf(player, move), referee.messages.armies);
 }
 
-/** The same letter with the right notebook, if that is no mistake. Otherwise the player waits, which never is. */
+/** The same letter with the right notebook entry, if that is no mistake. Otherwise nothing, because waiting is always allowed. */
 function corrected(referee: Referee, move: MoveEvent): readonly MoveEvent[] {
   const player = seatIn(referee, moverOf(move));
   const { sends } = effectOf(player, move);

@@ -34,7 +34,7 @@ export interface Verdict extends EngineVerdict<RuleId> {
   readonly violations: readonly Violation[];
 }
 
-/** What held just after one event. */
+/** The state just after one event. */
 export interface Moment {
   readonly seq: number;
   readonly duty: Readonly<Record<Seat, Duty>>;

@@ -57,7 +57,7 @@ export function missionSettings(number: number, armies: number): RoomSettings & 
   };
 }
 
-/** Too few to keep a decision from everyone, because a general in doubt can ask the others. */
+/** The red army's captures in a night. Too few to keep a decision from everyone, because a general in doubt can ask the others. */
 const CATCHES = 5;
 
 /** The same missions in a campaign, where they go faster for a person who plays alone. */

@@ -57,7 +57,7 @@ function blocked({ header, referee }: GameState, act: Act): Refusal | null {
   return isBlocked(header.level, { severity, certain: true }) ? { code: 'blocked', params: { rule } } : null;
 }
 
-/** Long enough to see the last move take effect, in milliseconds of game time. */
+/** The delay before a decided game ends, in milliseconds of game time: long enough to see the last move take effect. */
 const LAST_LOOK = 3000;
 
 /** A free game ends shortly after the last seat has decided. A scene ends with its last step. */

@@ -29,7 +29,10 @@ const LINES: Readonly<Record<LetterKind, LineStyle>> = {
   unsure: 'dotted',
 };
 
-/** A page is wide and lies before its move, so it keeps this many drawn milliseconds from the seat's previous mark. */
+/**
+ * The minimum gap between a notebook entry's mark and the seat's previous mark, in milliseconds on the diagram's time
+ * axis. The mark is wide, and is drawn before its move.
+ */
 const ROOM = 5500;
 
 export const notation: Notation = {
@@ -51,7 +54,7 @@ export const notation: Notation = {
   },
 };
 
-/** Looks back only as far as a mark could be in the way. */
+/** The time of the seat's last mark. It searches back only as far as a mark could overlap. */
 function lastMarkOf({ marks, time }: SpaceTime, seat: Seat): number {
   return marks.findLast((mark) => mark.seat === seat || mark.time <= time - ROOM)?.time ?? -ROOM / 2;
 }

@@ -84,7 +84,7 @@ export function isInDoubt({ promised, decision }: Duty): boolean {
   return promised && decision === null;
 }
 
-/** What a move decides, in order: writing counts first. A careless move can decide both ways. */
+/** The decisions that a move makes: the written one first, then the one sent. A careless move can decide both ways. */
 export function decisionsOf({ notebook }: SeatState, { state, sends }: Effect): readonly Decision[] {
   const written = state === notebook.state ? null : decisionIn(state);
   return [written, decisionSent(sends)].filter((decision) => decision !== null);

@@ -97,7 +97,7 @@ const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
         event.type === 'sent' ? [moverOf(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
       if (broadcasts.has(broadcast)) return [];
       broadcasts.add(broadcast);
-      // A general who has to ask is in the position that the whole protocol is about.
+      // Asking is the most interesting move, because a general in doubt is what the whole protocol is about.
       const interest = move.type === 'send' && move.kind === 'ask' ? 3 : move.type === 'write' ? 1 : 0;
       return [{ seq: event.seq - 1, seat: moverOf(event), move, rule, interest }];
     });

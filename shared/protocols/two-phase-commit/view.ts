@@ -27,7 +27,7 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): void {
       const { promised } = view.duty;
       noteEffect(view, effectOf(view, event));
       if (event.type === 'sent' || view.duty.promised !== promised) view.waitingSince = event.at;
-      // After rain, the player's past is whatever the notebook says.
+      // After rain, the player remembers only what the notebook says.
       if (event.type === 'wrote' && event.world === true) view.duty = dutyByNotebook(view);
       else noteMove(view);
       break;

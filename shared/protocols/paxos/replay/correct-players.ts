@@ -20,7 +20,7 @@ import { letterSentBy, type GameEvent } from '../play/events.ts';
 import { highestReported } from '../safe-values.ts';
 import { deliver, passTime, play, run, type Board } from './analysis-board.ts';
 
-/** A new round, under the officer's lowest number that nobody has used. A scene may have dealt the numbers otherwise. */
+/** A new round, under the officer's lowest number that nobody has used. In a scene, another officer may have used its numbers. */
 export function newRound(board: Board, officer: Proposer): Extract<PlayerCommand, { type: 'prepare' }> {
   const { header, referee } = board.state;
   const view = viewAt(board, officer);
@@ -43,7 +43,7 @@ export function makeDueMoves(board: Board, seat: Seat): void {
     if (play(board, seat, move) !== null) return;
 }
 
-/** What a letter has in common with its counterpart in another line, whatever either of them says. */
+/** A key that matches a letter with its counterpart in another line of play, ignoring values and what a reply says. */
 function placeOf(letters: ReadonlyMap<string, Letter>, id: string): string {
   const letter = letters.get(id);
   if (letter === undefined) return id;
@@ -86,7 +86,7 @@ export function keepToGame(board: Board, played: readonly GameEvent[], from: num
   }
 }
 
-/** A correct officer's move, where the game as played had this request. */
+/** The move that a correct officer makes in place of this request from the original game. */
 function turnLike(board: Board, request: Request, to: readonly Acceptor[]): PlayerCommand | null {
   const { from, n } = request;
   const { proposer } = viewAt(board, from);
@@ -109,10 +109,10 @@ export function proposalOf(
   return { type: 'accept', to: acceptorsOf(header.armies), n, value: highestReported(reports)[0] ?? wish };
 }
 
-/** Correct players need about a dozen. Earlier mistakes may have left a position that nobody can finish. */
+/** Caps the iterations of `finish`. Correct players need about a dozen, but earlier mistakes may have made finishing impossible. */
 const MOST_EXCHANGES = 40;
 
-/** Every letter arrives from here on, until each army has its order. */
+/** Plays the game to its end, delivering every letter until each army has its order. */
 export function finish(board: Board): Refusal | null {
   const { state } = board;
   const { armies } = state.header;

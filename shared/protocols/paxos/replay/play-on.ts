@@ -13,7 +13,7 @@ import type { SessionRecord } from '../play/record.ts';
 import { add, boardAfter, deliver, messengerOf, play, run, type Board } from './analysis-board.ts';
 import { finish, keepToGame, makeDueMoves } from './correct-players.ts';
 
-/** The game's events after an action at the event `seq`. A letter that has landed by then is first put back on its way. */
+/** The game's events after an action at the event `seq`. A letter already delivered or captured is first put back in transit. */
 export function playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | Refusal {
   let board = boardAfter(record, seq);
   if ('letter' in action && messengerOf(board, action.letter) === undefined)

@@ -26,7 +26,7 @@ export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySe
     const lostGrounds = event.type === 'ordered' && isGrounded(before, event) && !isGrounded(now, event);
     const again = (lostGrounds ? undefined : repaired.get(event.seq)) ?? restated(now, event);
     advance(before, event);
-    // Repaired rain would erase nothing, so it doesn't fall.
+    // Repairing a rain event means leaving it out.
     if (again === null || (isRain(event) && seqs.has(event.seq))) continue;
     advance(now, again);
     corrected.push(again);
@@ -37,7 +37,10 @@ export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySe
 const isGrounded = (referee: Referee, { army, value }: Ordered): boolean =>
   value === null || armyKnowsOrWasTold(referee, army, value);
 
-/** A closing move for the time that its player has heard of, or the arrival of such an announcement. Otherwise null. */
+/**
+ * Redoes a claim, announcement or order with the time that its player has heard of, and keeps arrivals that are still
+ * possible. Otherwise null.
+ */
 function restated(referee: Referee, event: ProtocolEvent): ProtocolEvent | null {
   const heardBy = (seat: Seat): string | null => beliefIn(knowledgeOf(referee, seat));
   if (event.type === 'claimed') return restatedClaim(referee, event);

@@ -41,7 +41,7 @@ export function mistakesIn(log: PlayerLog): readonly Mistake[] {
     const before = log.events[count - 1];
     const command = isGoneOn(before, event) ? null : commandAt(log, count);
     if (command !== null) {
-      // Not restoring the erased entries (G10) is no fault of memory.
+      // Judged by memory, a move would break G10 just by not restoring the erased entries, so that rule is ignored.
       const byMemory =
         remembering !== null &&
         wrongIn(remembering, command)
@@ -58,7 +58,10 @@ export function mistakesIn(log: PlayerLog): readonly Mistake[] {
   return mistakes;
 }
 
-/** A claim without proof, its announcement and the order to attack are one mistake, and in a battle one tap. */
+/**
+ * Whether a mistake continues the previous one. An unproven claim, its announcement and the order count as one mistake,
+ * and in a battle they are one tap.
+ */
 export function follows({ command }: Mistake, { command: before }: Mistake): boolean {
   const isSequel = command.type === 'announce' || command.type === 'order';
   return isSequel && (before.type === 'claim' || before.type === 'announce') && command.value === before.value;
@@ -131,7 +134,10 @@ function mayBeLeft(log: PlayerLog, mistake: Mistake): boolean {
   }
 }
 
-/** Only faults that this player can be sure of, and an order for a time that the player has not heard. */
+/**
+ * The hints that count against a command: faults that the player can be sure of, and an order for a time that they
+ * haven't heard.
+ */
 export function wrongIn(view: PlayerView, command: PlayerCommand): readonly Hint[] {
   return hintsOn(view, command).filter(
     ({ rule, certain, severity }) => severity !== 'odd' && (certain || rule === 'X1'),

@@ -1,4 +1,4 @@
-/** The index of a game of Paxos. It adds what held for every seat after each event, and what could still be chosen. */
+/** The index of a game of Paxos. It adds every seat's state after each event, and what could still be chosen. */
 import { indexRecord, type SessionIndex as AnyIndex } from '../../../engine/replay/session-index.ts';
 import type { Violation } from '../finding.ts';
 import { unprovenOrders } from '../judge/battle.ts';

@@ -66,7 +66,7 @@ export function versusResultOf(state: GameState): VersusResult | null {
   return { winner: isStopped ? null : haveArmiesWon(state) ? 'blue' : 'red' };
 }
 
-/** A stopped battle uses up nobody's turn. */
+/** The result of a battle in a set. A stopped battle has no winner, and uses up nobody's turn. */
 export function resultOf(state: GameState, events: readonly GameEvent[]): BattleResult<Seat> | null {
   const { header, decidedAt } = state;
   if (header.ambush?.trick === undefined) return null;
@@ -82,7 +82,7 @@ export const MOST_EVENTS = 1000;
 
 export const notesMoments = ({ drawn, standingOrders }: GameHeader): boolean => drawn ?? standingOrders ?? false;
 
-/** The seats that met each of the moments that teach, and those that rightly `obeyed` an announcement. */
+/** For each teaching moment, the seats that met it. `obeyed` lists those that correctly obeyed an announcement. */
 function momentsIn({ header, referee }: GameState, events: readonly GameEvent[]): Record<string, readonly Seat[]> {
   if (!notesMoments(header) || events.length >= MOST_EVENTS) return {};
   const record = { header, events };
@@ -102,7 +102,7 @@ function momentsIn({ header, referee }: GameState, events: readonly GameEvent[])
 const ORDER_MS = 30_000;
 /** An officer who has given their order gets this long to tell the other armies, before their bots find out for themselves. */
 const ANNOUNCE_MS = 15_000;
-/** The cunning red army says when a bot begins a round, until the game has stood still for this long. */
+/** The cunning red army decides when a bot begins a round, unless nothing has happened for this long. */
 const UNCUED_MS = 60_000;
 /** The rival gives way after this many rounds without a proposal. */
 const RIVAL_ROUNDS = 3;
@@ -134,7 +134,7 @@ function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<Playe
   if (cue === seat || (cue !== null && now - state.at < UNCUED_MS)) return cue === seat;
   const isRival = seat === header.rival;
   if (isRival && proposer.accepts.size === 0 && proposer.prepared.size < RIVAL_ROUNDS) {
-    // It sets out once the leader's first letter has arrived, so as not to overtake the others.
+    // The rival starts once the leader's first letter has arrived, so that it doesn't overtake the leader's other letters.
     const { letters, undelivered } = referee.messages;
     if (proposer.highest === 0 ? letters.size > undelivered.size : isRefused(view)) return true;
   }

@@ -33,8 +33,8 @@ export const MOVES = [
 const anyMove = v.variant('type', MOVES);
 
 /**
- * A variant tries its options in turn and builds an error for each failure. Every letter is validated here, so the
- * schema is looked up by type instead.
+ * Schemas by command type. `v.variant` would try each in turn and build an error for each failure, which is too slow for
+ * something that runs on every letter.
  */
 const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, PlayerCommand>>(
   MOVES.map((one) => [one.entries.type.literal, one]),

@@ -15,7 +15,7 @@ import { RULES, type RuleId } from '../rules.ts';
 /** A seat's secret order. */
 const ORDERS = v.record(v.pipe(v.string(), seat), v.strictObject({ breaks: v.exactOptional(rule) }));
 
-/** A campaign or a battle deals its own plot. */
+/** A campaign or a battle generates its own plot, so it can't be combined with a lesson, scene, stage or `letters`. */
 const isOneGame = ({ campaign, battle, lesson, scene, stage, letters }: RoomSettings): boolean =>
   (campaign ?? battle) === undefined || (lesson ?? scene ?? stage ?? letters) === undefined;
 

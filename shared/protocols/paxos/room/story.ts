@@ -7,7 +7,7 @@ import type { RoomSettings } from './settings.ts';
 
 type Plot = Partial<RoomSettings>;
 
-/** The referee blocks mistakes, which would make it another story. */
+/** The settings for a scene of the story. The guided level blocks mistakes, because they would change the story. */
 function plotOf(...steps: readonly Step[]): Plot {
   const { acceptRule, tent, wishes } = LESSON_DEFAULTS;
   return { acceptRule, tent, wishes, level: 'guided', scene: { officers: ['P1', 'P2'], steps } };
@@ -29,7 +29,7 @@ const PLOTS: Readonly<Record<StoryId, Plot>> = {
   'stubborn-officer': { ...CROSSING, level: 'coached', stage: { P1: { breaks: 'O4' } } },
 };
 
-/** Only the messengers' speed is left to the host. */
+/** The story's settings. Only the messengers' speed is taken from the host's own settings. */
 export function dealStory(story: StoryId, { walk }: RoomSettings['valley']): Plot {
   return { ...PLOTS[story], valley: { ...CALM_VALLEY, walk } };
 }

@@ -20,7 +20,7 @@ export function askedTable({ prompt, position }: Pick<PosedQuestion, 'prompt' | 
     } else if ('re' in letter) see({ type: 'answered', re: letter.re, notebook: view.notebook, reply: letter });
     else see({ type: 'sent', letter });
   }
-  // A general's earlier votes are only in the letters and the notebook, or the table would show more than those do.
+  // Don't add a general's earlier votes, or the table would show more than its letters and notebook do.
   for (const vote of isAcceptor(seat) ? [] : (votes ?? [])) see({ type: 'voted', vote });
   if (notebook !== null) see({ type: 'wrote', notebook });
   const table = seenTable(view, 'letters');

@@ -1,4 +1,4 @@
-/** The table as one player sees it. It follows from their view alone, less what a raid has burnt. */
+/** The table as one player sees it. It is computed from their view alone, without the letters that a raid has destroyed. */
 import { acceptorsOf, armyOf, isAcceptor, quorumOf, type Acceptor } from '../../../engine/game/seats.ts';
 import type { Received } from '../../../engine/game/view.ts';
 import { isRequest, samePair, type Letter, type Pair, type Reply, type Request } from '../letters.ts';
@@ -25,8 +25,9 @@ export function seenTable(view: PlayerView, detail: Detail, supposed: ReadonlySe
 }
 
 /**
- * An officer supposes only about their own rounds and lower ones, because no other has a bearing on what they may propose.
- * Once they have proposed, it is too late to weigh other times. In a shared tent, they would have seen their own general accept.
+ * Whether the player may imagine this cell as accepted. An officer may do so only in their own rounds and lower ones,
+ * because no other affects what they may propose. Once they have proposed, other times no longer matter. In a shared
+ * tent, they would have seen their own general accept.
  */
 export function maySuppose(
   { seat, header, proposer, sent }: PlayerView,
@@ -98,7 +99,7 @@ function officersRows(view: PlayerView, detail: Detail): Table {
   }));
 }
 
-/** Another officer's round, of which a refusal may name the promise. */
+/** A general's cell in another officer's round. It is known only if a refusal names that round's number as promised. */
 function hearsay({ n, value }: Round, general: Acceptor, replies: readonly Received<Reply>[]): Cell {
   const isNamed = replies.some(({ letter }) => letter.kind === 'reject' && letter.promised === n);
   return { general, state: isNamed && value === null ? 'promised' : 'unknown', ...(isNamed && { promise: {} }) };
@@ -121,7 +122,7 @@ function answered(
   return { ...cell, state: requests.some(({ kind }) => !isProposed || kind === 'accept') ? 'unknown' : 'unasked' };
 }
 
-/** A refusal proves nothing of the kind, because the general may have accepted an earlier copy. */
+/** Whether a reply shows that the general never accepts this round. A refusal doesn't: they may have accepted an earlier copy. */
 const passes =
   ({ n, value }: Round) =>
   ({ letter }: Received<Reply>): boolean =>

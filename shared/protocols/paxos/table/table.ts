@@ -3,7 +3,7 @@ import type { Acceptor, Proposer } from '../../../engine/game/seats.ts';
 import type { Letter, Pair, Request } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 
-/** A null is a part that no letter has named. */
+/** `value` and `officer` are null if no letter has named them. */
 export interface Round {
   readonly n: number;
   readonly value: string | null;
@@ -99,15 +99,16 @@ export const isLinked = ({ cells }: Row): boolean => cells.some((cell) => cell.i
 /** A row, or a run of rows that are folded into one line. */
 export type Line = { readonly row: Row } | { readonly folded: Table };
 
-/** A fold's line and a row's verdict, in heights of a row. */
+/** The height of a folded line, and the extra height of a row's verdict, as fractions of a row. */
 const [FOLD, VERDICT] = [0.55, 0.4];
 /** The least weight of a row that has a verdict or a mistake. */
 const MARKED = 2;
 
 /**
  * Folds plain rows until the table is no more than `room` rows high. Rounds in which nobody is known to have accepted go
- * first, and lower numbers before higher ones. A caller that still lacks room can fold some `more`: then the marked rows
- * follow, the choices after them, and last those that matter or in which a letter waits. The round `kept` never folds.
+ * first, and lower numbers before higher ones. `more` folds that many further rows: first the marked ones, then those in
+ * which a time was chosen, and last those that `matters` selects or in which a letter waits. The round `kept` never
+ * folds.
  */
 export function fold(
   table: Table,
@@ -140,7 +141,7 @@ function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly Line[] {
   return lines;
 }
 
-/** In heights of a row. */
+/** The total height, in rows. */
 export function heightOf(lines: readonly Line[]): number {
   const isTagged = ({ verdict, broke, blow }: Row): boolean => (verdict ?? broke) !== undefined || blow === 'raid';
   return lines.reduce((sum, line) => sum + ('row' in line ? 1 + VERDICT * Number(isTagged(line.row)) : FOLD), 0);

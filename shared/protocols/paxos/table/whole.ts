@@ -1,4 +1,4 @@
-/** The table of a whole record, with nothing left in the fog. */
+/** The table of a whole record, with nothing hidden by the fog. */
 import {
   acceptorOf,
   acceptorsOf,
@@ -51,7 +51,7 @@ export function wholeTable(
     });
     return {
       ...round,
-      // A proposal that two officers sent is neither's, or one of them would bear the other's mistake.
+      // A proposal that two officers sent is attributed to neither, or one of them would be blamed for the other's mistake.
       officer: own.every(({ letter }) => letter.from === round.officer) ? round.officer : null,
       cells,
       broke: made.find(({ seq }) => own.some(({ sent }) => sent === seq))?.rule,
@@ -107,7 +107,7 @@ function cellOf(general: Acceptor, exchange: Exchange, until: number, fateOf: Fa
   return { general, promise, state: isRefused ? 'refused' : isBurnt ? 'burnt' : fateOf(latest) };
 }
 
-/** The best that has become of any of these letters. */
+/** Gives the state of whichever of these letters has got furthest. */
 type Fates = (trails: readonly Trail<Letter>[]) => CellState;
 
 /** Once the game is over, a letter that is still on its way has been delayed for good. */
@@ -132,7 +132,7 @@ function fatesIn({ events, walkers }: Game['index'], until: number): Fates {
   };
 }
 
-/** A proof that is completed after its officer already knew the time tells them nothing. */
+/** The officers who learned the time from this round. A proof that is completed after they already knew the time doesn't count. */
 function proversOf(game: Game, pair: Pair, voters: readonly Seat[], until: number): readonly Proposer[] {
   const { armies, tent } = game.index.header;
   const evidence = game.trails.filter((trail) => samePair(voteIn(trail.letter), pair));

@@ -33,7 +33,7 @@ export function* calmMoves(cluster: Cluster, { goal, down, seed }: Calm): Genera
   const up = cluster.servers.filter((server) => !down.includes(server));
   const dice = new Dice(seed);
   const start = exchanges.length;
-  /** A timer is drawn at the next tick, since most are reset before then. */
+  /** Random timeouts are drawn only at the next tick, because most timers are reset again before then. */
   const timers = new Map<Server, number>();
   /** The terms in which appends have been sent, each with its leader and the tick at which it began. */
   const leaders = new Map<number, { readonly server: Server; readonly since: number }>();

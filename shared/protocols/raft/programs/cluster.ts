@@ -24,7 +24,7 @@ export interface Message extends Pick<Delivery, 'from' | 'cause' | 'nth'> {
   readonly rpc: Rpc;
   /** For a reply, the term of its request. */
   readonly asked: number | undefined;
-  /** Indexes of exchanges. */
+  /** Indexes into `exchanges`: when the message was sent, and each time that it was delivered. */
   readonly sentAt: number;
   readonly deliveredAt: number[];
 }
@@ -80,7 +80,7 @@ export class Cluster {
     return this.referee.judge(exchange);
   }
 
-  /** If the move that caused it is gone, or the program has changed, the latest such message that is under way stands in. */
+  /** The message that a delivery names. If its cause is gone or the program has changed, the latest such message in transit. */
   protected toDeliver({ server, from, type, cause, nth }: Delivery): Message | undefined {
     const fits = (one: Message): boolean => one.to === server && one.from === from && one.rpc.type === type;
     return (

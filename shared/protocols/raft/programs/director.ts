@@ -1,4 +1,4 @@
-/** The phrases from which scenes are made. Each repeats its moves until it has had its effect, so it fits any correct program. */
+/** The building blocks of scenes. Each repeats its moves until it has had its effect, so it fits any correct program. */
 import {
   command,
   crash,
@@ -68,7 +68,10 @@ export class Director {
     }
   }
 
-  /** A leader ignores its timer, so it first gets a request from a later term, if one has been sent. */
+  /**
+   * Makes each server start an election. A leader ignores its timer, so it first gets a later term's request, if one has
+   * been sent.
+   */
   *stand(...candidates: readonly Server[]): Moves {
     const { referee, messages } = this.cluster;
     for (const server of candidates) {
@@ -82,7 +85,7 @@ export class Director {
     }
   }
 
-  /** The heartbeat makes the candidate show whether it thinks that it has won. */
+  /** Delivers the candidate's vote requests and their replies. A heartbeat then shows whether it thinks that it has won. */
   *canvass(candidate: Server, ...voters: readonly Server[]): Moves {
     for (const voter of voters) yield* this.call(this.last('requestVote', candidate, voter));
     yield heartbeat(candidate);
@@ -122,7 +125,7 @@ export class Director {
     }
   }
 
-  /** Like `sync`, but goes on for two rounds after the last news, since an empty heartbeat may hide a further batch. */
+  /** Like `sync`, but goes on for two rounds after the last progress, since an empty heartbeat may hide a further batch. */
   *drain(leader: Server, ...followers: readonly Server[]): Moves {
     const { referee } = this.cluster;
     for (const follower of followers) {
@@ -154,14 +157,14 @@ export class Director {
     if (refusal !== undefined) yield* this.#repeatRefusal(refusal, acknowledged - 1);
   }
 
-  /** The different replies that have ever been sent to those who lead now, oldest first. */
+  /** All distinct replies that have ever been sent to the current leaders, oldest first. */
   repliesToLeaders(): readonly Message[] {
     const { messages, referee } = this.cluster;
     const replies = messages.filter(({ asked, to }) => asked !== undefined && referee.reignOf(to) !== undefined);
     return [...new Map(replies.map((one) => [JSON.stringify([one.from, one.to, one.rpc]), one])).values()];
   }
 
-  /** Returns the leader's batch, once it ends by `index` or begins no earlier than the one before. */
+  /** Redelivers a refusal until the leader's batch ends by `index` or stops moving back, and returns that batch. */
   *#repeatRefusal(refusal: Message, index: number): Generator<Move, readonly Message[]> {
     const { messages } = this.cluster;
     const batchSince = (start: number): Message | undefined =>
@@ -179,7 +182,7 @@ export class Director {
     }
   }
 
-  /** Everyone stands, and so shows their log. */
+  /** Makes every server start an election, which reveals its log. */
   *reveal(): Moves {
     const { servers, referee } = this.cluster;
     if (this.#style.crashes !== undefined) yield* servers.map(crash);

@@ -61,7 +61,7 @@ export const isAboutElections = (fault: Fault): boolean => ['R1', 'R2', 'R3'].in
 export const LOSSES = ['entry', 'vote', 'term'] as const;
 export type Loss = (typeof LOSSES)[number];
 
-/** The faults that a server would commit if it had lost something that it must keep. */
+/** For each fault that lost state can cause, what the server would have lost. */
 export const LOSS_BEHIND: Partial<Record<Fault['kind'], Loss>> = {
   two_votes: 'vote',
   old_term: 'term',

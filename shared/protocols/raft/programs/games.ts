@@ -24,7 +24,7 @@ type Script = (d: Director) => Iterable<Step>;
 const SIZES = [3, 5, 4];
 const STYLES: readonly Style[] = [{}, { lossy: true }, { lossy: true, echoes: 2 }, { echoes: 3 }];
 const CRASHES: Style = { crashes: 'before' };
-/** The most late replies before one calm. */
+/** The maximum number of late replies that are delivered before one calm. */
 const MOST_LATE = 24;
 
 const calm = (goal: Calm['goal'], down: readonly Server[] = [], seed = ''): Calm => ({ do: 'calm', goal, down, seed });
@@ -71,7 +71,7 @@ export function scriptedGames(): readonly Game[] {
   ];
 }
 
-/** Single events and episodes take turns, and get about 10,000 input lines each. */
+/** Games of single events alternate with games of episodes. Each kind gets about 10,000 input lines. */
 export const RANDOM_GAMES = 160;
 
 export function randomGame(seed: string, index: number): Game {
@@ -146,7 +146,10 @@ function progressGames(): readonly Game[] {
   ];
 }
 
-/** Once the logs are repaired, the leader gets its old replies again. Each kind has a calm, since one may undo the other's harm. */
+/**
+ * Redelivers old replies to the leader once the logs are repaired. Refusals and other replies each get their own calm,
+ * since one kind may undo the other's harm.
+ */
 function* stragglers(d: Director): Iterable<Step> {
   const replies = d.repliesToLeaders();
   const refusals = replies.filter(isRefusal).slice(-MOST_LATE / 3);
@@ -157,7 +160,7 @@ function* stragglers(d: Director): Iterable<Step> {
   }
 }
 
-/** A new process is slow to start, so these few games stand for all that a server has to remember. */
+/** Games that really restart the process. That is slow, so these few cover all that a server has to remember. */
 function restartGames(): readonly Game[] {
   const rivals = gameOf(3, {}, function* (d) {
     yield* d.stand('A', 'A', 'B', 'B');
@@ -174,7 +177,7 @@ function endingOf(dice: Dice, size: number): Script {
   const down = dice.shuffled(SERVERS.slice(0, size)).slice(0, dice.below(Math.ceil(size / 2)));
   const peace = calm('command', down.toSorted(), String(dice.below(1000)));
   function* recover(d: Director): Iterable<Step> {
-    // The first calm repairs the logs, so the same replies are later still before the second.
+    // Do it twice: the first calm repairs the logs, so the same replies are even more out of date before the second.
     for (let left = 2; left > 0; left -= 1) {
       const replies = d.repliesToLeaders();
       yield* d.deliver(dice.shuffled([...replies, ...replies]).slice(0, dice.below(MOST_LATE)));
@@ -184,7 +187,7 @@ function endingOf(dice: Dice, size: number): Script {
   return dice.pick([reveal, revealStorage, recover]);
 }
 
-/** Single events, at rates in percent. Each game draws its own, because bugs need different weather. */
+/** Random single events, at rates in percent. Each game draws its own rates, because different bugs need different ones. */
 function* events({ cluster }: Director, dice: Dice, commands: number, crashes: number): Moves {
   const { servers, messages, referee } = cluster;
   const [timeouts, copies, window] = [
@@ -206,7 +209,10 @@ function* events({ cluster }: Director, dice: Dice, commands: number, crashes: n
   }
 }
 
-/** Leaders with bare majorities replicate in part. Single events would rarely make logs differ so much. */
+/**
+ * Random episodes in which leaders with bare majorities replicate part of their logs. Single events would rarely make
+ * logs differ so much.
+ */
 function* episodes(d: Director, dice: Dice): Moves {
   const { servers, messages, referee } = d.cluster;
   const crashes = dice.pick([0, 1]);

@@ -57,14 +57,17 @@ const role: Role<Trial, Input, Output> = {
 
 export const raftLab: Lab = { name: 'raft', roles: [role], handout: 'raft-lab' };
 
-/** A server that forgets something in a crash has another bug than one that loses it while running. */
+/** The keys that tell bugs apart. Forgetting something in a crash is a different bug from losing it while running. */
 function chargeKeys({ fault, steps }: Trial): readonly string[] {
   if (fault === null) return [];
   const hasCrashed = steps.some((step) => step.do === 'crash' && step.server === fault.server);
   return [hasCrashed && isForgetful(fault) ? `${fault.kind} after a crash` : fault.kind];
 }
 
-/** Games with one leader and no faults name their own area, because a shrunk game can't tell a lost message from a slow one. */
+/**
+ * The scoring area of a shrunk game. Games with one leader and no faults set their own `area`, because a shrunk game
+ * can't tell a lost message from a slow one.
+ */
 function areaOf({ steps, fault }: Trial): string {
   const has = (kind: string): boolean => steps.some((step) => step.do === kind);
   if (has('crash')) return 'crashes';

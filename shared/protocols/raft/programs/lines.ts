@@ -66,10 +66,13 @@ export interface Output {
 
 export const FIELDS: Fields = { ...COMMON_FIELDS, apply: /^(app?l|commit|exec)/i, resetTimer: /^(rese?t|timer)/i };
 
-/** No game comes near these. */
+/** Limits on a program's answer, which no game comes near. */
 const [MOST_MESSAGES, HIGHEST_INDEX] = [1000, 10_000];
 
-/** Reads the answer to `input` in the life that began with `init`. A string says what was expected instead. */
+/**
+ * Parses the answer to `input`, from a program that was last started with `init`. A string result says what was expected
+ * instead.
+ */
 export function readOutput(line: string, init: Init, input: Input): Output | string {
   return readAnswer(line, FIELDS, (answer): Output => {
     const messages = messagesIn(answer);

@@ -34,7 +34,7 @@ export function logEndingAt(reigns: ReadonlyMap<number, Reign>, index: number, t
   return reign !== undefined && index > reign.base.length ? logOf(reign, index) : null;
 }
 
-/** For how many entries two logs agree. */
+/** The length of two logs' common prefix. */
 export function agreement(a: Log, b: Log): number {
   const differing = a.findIndex((term, i) => term !== b[i]);
   return differing === -1 ? a.length : differing;
@@ -42,10 +42,10 @@ export function agreement(a: Log, b: Log): number {
 
 export const contains = (log: Log, prefix: Log): boolean => agreement(prefix, log) === prefix.length;
 
-/** A log once it is known to hold these entries. It loses only what conflicts with them. */
+/** What a log becomes once it is known to start with `prefix`. It loses entries only if they conflict with that. */
 export const including = (log: Log, prefix: Log): Log => (contains(log, prefix) ? log : prefix);
 
-/** The comparison of §5.4.1. */
+/** Whether log `a` is less up to date than `b` (§5.4.1). */
 export const isBehind = (a: Log, b: Log): boolean => (lastTermOf(a) - lastTermOf(b) || a.length - b.length) < 0;
 
 export const entryId = (index: number, term: number): string => `${index} ${term}`;

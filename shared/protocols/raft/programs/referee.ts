@@ -40,7 +40,7 @@ export class ServerState {
   mayHaveMovedOn = false;
   readonly votes = new Map<number, Server>();
   readonly candidacies = new Map<number, { log: Log; readonly voters: Set<Server> }>();
-  /** The entries that it has acknowledged or counted its own copy of, and that no later leader has released it from. */
+  /** The entries that it must keep: those that it acknowledged or counted its own copy of, unless a later leader replaced them. */
   kept: Log = [];
   /** Every entry that has reached it, by `entryId`. */
   readonly received = new Set<string>();
@@ -176,7 +176,7 @@ export class Referee {
 
   #grant(server: Server, candidate: Server, { term, lastLogIndex, lastLogTerm }: RpcOf<'requestVote'>): Finding {
     const { votes, kept } = this.stateOf(server);
-    // The network could have repeated that vote anyway.
+    // A repeated vote is always allowed, because the network could have duplicated the first one.
     if (votes.get(term) === candidate) return null;
     const log = logEndingAt(this.reigns, lastLogIndex, lastLogTerm) ?? [];
     const facts = { candidate, lastLogIndex, lastLogTerm, index: kept.length, term: lastTermOf(kept) };
@@ -216,7 +216,7 @@ export class Referee {
     return this.#commitsEarly(reign, leaderCommit);
   }
 
-  /** The server treats this index as committed. Returns the log that is, or null if the acknowledgements don't allow it. */
+  /** The server treats this index as committed. Returns the committed log, or null if the acknowledgements don't allow that. */
   #commit(server: Server, index: number): Log | null {
     if (index <= this.#committed.length) return this.#committed;
     const reigns = [...this.reigns.values()].sort((a, b) => b.term - a.term);
@@ -266,7 +266,7 @@ export class Referee {
     return null;
   }
 
-  /** `highest` ends this answer's entries. A leader counts copies of that one, and the others follow from it. */
+  /** `highest` is the last index that this answer applies. A leader counts copies of that entry, which commits the earlier ones. */
   #apply(server: Server, { index, command }: Applied, highest: number): Finding {
     const state = this.stateOf(server);
     const expected = state.applied.length + 1;
@@ -298,6 +298,6 @@ export class Referee {
   }
 }
 
-/** The leader counts as one. */
+/** How many servers hold this index, including the leader. */
 export const holdersOf = ({ acknowledged }: Reign, index: number): number =>
   1 + [...acknowledged.values()].filter((reached) => reached >= index).length;

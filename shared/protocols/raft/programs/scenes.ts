@@ -72,7 +72,7 @@ const deposed = (by: 'refusal' | 'appendEntries' | 'requestVote') =>
     yield heartbeat('A');
   };
 
-/** These have no commands. */
+/** The scenes about elections, which have no client commands. */
 export const ELECTIONS: readonly Scene[] = [
   [3, rivals],
   [4, repeatedVote],
@@ -284,7 +284,7 @@ const beatenCandidate = (stale: number) =>
     yield* d.sync('C', 'A');
   };
 
-/** The leader has a bare majority, and crashes straight after the nth commit that needs its own copy, or it could still store it. */
+/** A leader with a bare majority crashes right after the nth commit that needs its own copy, before it can store the entry late. */
 const crashOnCommit = (nth: number, isRushed: boolean) =>
   function* (d: Director): Moves {
     const { servers, referee } = d.cluster;
@@ -367,8 +367,9 @@ export const LOGS: readonly Scene[] = [
 ];
 
 /**
- * Some bugs show only when an append stops short of the end of the leader's log, so the log must be longer than a batch. Each
- * length serves the limits up to it that `drain` can finish with. No calm may follow, because a correct leader may be too slow.
+ * Some bugs show only when an append stops short of the end of the leader's log, so the log must be longer than a batch.
+ * Each length tests the batch limits up to that length with which `drain` can finish. No calm may follow, because a
+ * correct leader may be too slow.
  */
 export const LONG_LOGS: readonly Scene[] = [16, 128].flatMap((length): Scene[] => [
   [3, (d) => batchBeforeTail(d, length)],

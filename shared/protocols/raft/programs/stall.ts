@@ -13,7 +13,7 @@ const sentIn = (exchanges: readonly Exchange[]) =>
 export function stallIn(referee: Referee, calm: readonly Exchange[], up: readonly Server[]): Fault {
   const late = calm.slice(calm.length / 2);
   const terms = [...new Set(sentIn(late).flatMap(({ type, term }) => (type === 'appendEntries' ? term : [])))];
-  // If leaders keep changing, the last one has hardly had time.
+  // If leaders keep changing, examine the last but one, because the last has hardly had time.
   const reign = referee.reigns.get(terms.at(-2) ?? terms[0] ?? 0);
   return reign === undefined ? leaderless(referee, late, up) : stuck(referee, reign, calm, up);
 }

@@ -1,4 +1,4 @@
-/** Tells a failed game move by move, for the terminal and for the replay page. */
+/** Describes a failed game move by move, for the terminal and for the replay page. */
 import { cut } from '../../../learning/lab/phrases.ts';
 import { MOST_TICKS } from './calm.ts';
 import { isUnderWay } from './cluster.ts';
@@ -26,7 +26,7 @@ export interface Moral {
 }
 
 const MOST_ACTIONS = 6;
-/** A longer run of commands, copies or entries is told by its ends. */
+/** A longer run of commands, copies or entries is abbreviated to its first and last. */
 const LONGEST_LIST = 3;
 /** A calm without progress repeats itself, so this many of its moves are enough. */
 const LAST_OF_CALM = 5;
@@ -43,7 +43,7 @@ export function movesOf({
   const kinds = exchanges
     .slice(0, stalledAt ?? undefined)
     .map(({ server, input }) => server + (input.type === 'command' ? '' : JSON.stringify(input)));
-  // Only a run's last answer is told, so the others must have no effect.
+  // Only a run's last answer is shown, so the others must have no effect.
   const runsOn = (at: number): boolean =>
     kinds[at] === kinds[at + 1] && !heard.has(at) && exchanges[at]?.output.apply.length === 0;
   const moves: (readonly [number, number])[] = [];
@@ -57,7 +57,7 @@ export function movesOf({
   return moves;
 }
 
-/** The number of the move that tells this exchange. */
+/** The number of the move that contains this exchange. */
 const moveOf = (trial: Trial, at: number): number => movesOf(trial).filter(([first]) => first <= at).length;
 
 /** The index of the exchange since which the faulty server has lacked the entry, vote or term that its fault is about. */
@@ -172,7 +172,10 @@ function actionWords({ send, apply }: Output, say: Say): readonly string[] {
   return [...applied, ...[...alike.values()].map(({ rpc, to }) => wordsFor(rpc, [...to].sort().join(', ')))];
 }
 
-/** It reads a shrunk game, in which every move is needed for the fault. */
+/**
+ * Explains the fault, the clause that it breaks and its harm, with a hint. It assumes a shrunk game, where every move is
+ * needed.
+ */
 export function moralOf(trial: Trial, fault: Fault, say: Say): Moral {
   const { kind, server, facts } = fault;
   const own = trial.exchanges.slice(trial.servers.length).filter((one) => one.server === server);

@@ -33,7 +33,7 @@ function mustHeed({ exchanges, messages, referee }: Cluster, server: Server, ter
   return term >= Math.max(highest, referee.stateOf(server).term);
 }
 
-/** Stragglers can then put off an election, but not for ever, so this is only a remark. */
+/** Whether a message of an old term reset the timer. That can delay an election, but not for ever, so it is only a remark. */
 export function resetsNeedlessly(referee: Referee, { server, input, output }: Exchange): boolean {
   return output.resetTimer && 'from' in input && input.term < referee.stateOf(server).sentTerm;
 }

@@ -16,7 +16,7 @@ export interface Setup {
   readonly restarts?: boolean;
   /** Timers are judged. A check stops judging them after one such fault, so that it hides no other. */
   readonly timers?: boolean;
-  /** Only elections are judged. No-ops can bring out a bug in replication, which ends the game and is left to later ones. */
+  /** Only elections are judged. If no-ops expose a bug in replication, the game ends, and later games report that bug. */
   readonly elections?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Draws a reason, and plays random games of Raft until a position calls for it. A seed always gives the same question. */
+/** Picks a reason, and plays random games of Raft until a position has a question for it. A seed always gives the same question. */
 import { Dice } from '../../../engine/game/dice.ts';
 import { judged, offerOf } from '../../../learning/questions/candidates.ts';
 import type { Questions } from '../../../learning/questions/part.ts';
@@ -9,7 +9,7 @@ import { FORMS, type Draft } from './forms.ts';
 import { REASONS, SOUND, positionAfter, type Choice, type PosedQuestion, type Question } from './question.ts';
 
 const ELECTIONS = 6;
-/** What fits on a phone. */
+/** The longest log that fits on a phone. */
 const MOST_ENTRIES = 4;
 const FEWEST_OPTIONS = 3;
 

@@ -53,8 +53,8 @@ function repaired({ plan, ready, powers }: Challenge, repair: string): Challenge
 }
 
 /**
- * Moves that the repair has made impossible are left out. Afterwards every letter gets through, and each camp that is
- * still waiting loses patience once, unless it just has.
+ * Replays an attack against the repaired plan, leaving out moves that have become impossible. Afterwards every letter
+ * gets through, and each camp that is still waiting times out once, unless it just has.
  */
 function rematch(original: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<Position> {
   let position = GAME.opening(challenge);

@@ -27,7 +27,10 @@ const DECISIONS = ['commit', 'abort'] as const;
 
 export const because = (code: Reason['code'], ...seats: readonly Seat[]): Reason => ({ code, seats: seats.toSorted() });
 
-/** What it shows to answer "either", "only commit", "only abort" or "neither". Null where the answer may be right. */
+/**
+ * The misconceptions behind the answers "either", "only commit", "only abort" and "neither". Null where the answer may be
+ * right.
+ */
 type Beliefs = readonly [Misconception | null, Misconception | null, Misconception | null, Misconception | null];
 
 /** Asks which decisions the seat may write now. */
@@ -160,7 +163,7 @@ export const answerPrepare: Form = (dice) => {
     ['prepared', 'yes', 'decision-can-change'],
     ['committed', 'yes', 'yes-means-commit'],
     [isLate ? 'aborted' : 'working', 'yes', isLate ? 'decision-can-change' : 'sending-is-enough'],
-    // A first vote may also be no, so that one is offered only without its entry in the notebook.
+    // A first vote may rightly be no, so offer no only with the notebook entry missing, which makes it wrong.
     how === 'first' ? ['working', 'no', 'sending-is-enough'] : ['aborted', 'no', 'time-out-frees'],
   ]);
 };

@@ -10,7 +10,7 @@ import type { Effect } from '../rules.ts';
 export type Entry =
   | { readonly type: 'sent'; readonly kind: LetterKind; readonly to: readonly Seat[] }
   | { readonly type: 'received'; readonly kind: LetterKind; readonly from: Seat }
-  /** It burnt every letter that had arrived. */
+  /** A raid, which destroyed every letter that had arrived. */
   | { readonly type: 'raid' };
 
 /** What one seat sees. */

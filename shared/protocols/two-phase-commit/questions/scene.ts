@@ -1,4 +1,4 @@
-/** A short random game that sets up a question. It is played before the referee, and any finding is a bug. */
+/** A short random game that sets up a question. The referee checks every move, and any finding is a bug. */
 import type { Dice } from '../../../engine/game/dice.ts';
 import { acceptorsOf, type Seat } from '../../../engine/game/seats.ts';
 import type { ProtocolAct } from '../events.ts';
