@@ -45,7 +45,7 @@ export type BaseProtocols = readonly BaseProtocol[];
 
 export const isPlayable = <P extends BaseProtocol>(protocol: P): protocol is P & FullProtocol => 'hosting' in protocol;
 
-/** A part is checked against the protocol's own types where it is written. Here it only needs the right members. */
+/** A part with its types erased. It is type-checked where the protocol defines it, so here it only needs the right members. */
 export type Erasable<Part> = { readonly [Member in keyof Part]: unknown };
 
 type OptionalParts = Required<Omit<FullProtocol, keyof Protocol | 'hosting'>>;
@@ -99,7 +99,7 @@ function defaultSettingsSchema(
     shape,
     v.check((settings) => hasBuiltInScene(settings)),
     v.check((settings) => isSoundBattle(outline, settings)),
-    // Missions are played only as a campaign, which deals its own plot.
+    // Missions are played only within a campaign, which generates its own plot.
     v.forward(
       v.check(({ campaign, mission }) => campaign !== undefined || mission === undefined),
       ['mission'],

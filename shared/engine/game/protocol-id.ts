@@ -6,12 +6,12 @@ export interface Named {
   readonly protocol?: string;
 }
 
-/** The first formats had no `protocol` field. */
+/** The default protocol. The first record formats had no `protocol` field. */
 const UNNAMED = 'paxos';
 
 export const protocolIdOf = ({ protocol = UNNAMED }: Named): string => protocol;
 
-/** For spreading into anything that names its protocol. Paxos is never named, so that older readers still read it. */
+/** The `protocol` field, to spread into an object. It is omitted for Paxos, so that older readers can still read the data. */
 export const protocolField = (named: Named): Named =>
   protocolIdOf(named) === UNNAMED ? {} : { protocol: protocolIdOf(named) };
 
@@ -23,7 +23,7 @@ export function findProtocol<P extends Identified>(protocols: readonly P[], name
   return protocols.find(({ outline }) => outline.id === protocolIdOf(named));
 }
 
-/** For a name that has been validated. Use `findProtocol` for one that comes from outside. */
+/** Looks up a protocol whose name has been validated. Use `findProtocol` for untrusted input. */
 export function protocolIn<P extends Identified>(protocols: readonly P[], named: Named): P {
   const protocol = findProtocol(protocols, named);
   if (protocol === undefined) throw new RangeError(`unknown protocol: ${protocolIdOf(named)}`);

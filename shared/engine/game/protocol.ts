@@ -1,6 +1,6 @@
 /**
- * The seam between the engine and a protocol. The engine takes a `Protocol` as an argument, and never imports one.
- * docs/contributors/adding-a-protocol.md is the guide.
+ * The interface between the engine and a protocol. The engine takes a `Protocol` as an argument, and never imports one.
+ * See docs/contributors/adding-a-protocol.md.
  */
 import type { Actor, Command, Move } from './commands.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
@@ -62,7 +62,7 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
   /** Whether these arrivals bring dawn forward, in a game that has a `night`. */
   readonly bringsDawn?: (state: T['state'], arrivals: readonly UnstampedEvent[]) => boolean;
 
-  /** Changes the messengers that the network has drawn for a letter of these acts. */
+  /** Lets the protocol alter the messengers that the network has drawn at random for a letter that `acts` send. */
   readonly dispatch?: (
     state: T['state'],
     letter: T['letter'],
@@ -70,7 +70,7 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
     acts: readonly T['act'][],
     at: number,
   ) => readonly Messenger[];
-  /** What will happen next without anybody's move. Once its events are applied, it must not be returned again. */
+  /** The next events that occur without anybody's move. Once they are applied, they must not be returned again. */
   readonly nextHappening?: (state: T['state']) => Happening<T['act'] | UnstampedEvent> | null;
 
   /** A referee follows a running game, so that a wrong move can be blocked or shown at once. */
@@ -84,16 +84,16 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
 
   readonly blankNotebook?: object;
   readonly playerHeader?: (header: T['header'], seat: Seat | null) => T['playerHeader'];
-  /** Returns a function for what a seat sees of an event that the engine's fog hides. It is called before `evolve`. */
+  /** Returns a function that reveals to a seat part of an event that the engine would hide. It is called before `evolve`. */
   readonly revealer?: (referee: T['referee']) => (event: T['event'], seat: Seat) => T['seen'] | null;
   readonly newView?: (header: T['playerHeader'], seat: Seat) => T['view'];
   readonly viewEvent?: (view: T['view'], event: T['seen']) => void;
 
   readonly stars?: (verdict: T['verdict']) => Stars;
   readonly progress?: (verdict: T['verdict']) => Progress | null;
-  /** For a game of many instances: an ordinary record of each. Its id is the game's, a dot and its number from 1. */
+  /** For a game of many consensus instances: an ordinary record of each, with the id `GAME.N`, where N counts from 1. */
   readonly instances?: (record: SessionRecord<T['recordHeader']>) => readonly SessionRecord[];
-  /** What held after each event, for `judge --timeline`. */
+  /** The state after each event, for `judge --timeline`. */
   readonly timeline?: (record: SessionRecord<T['recordHeader']>) => Iterable<object>;
   /** For a protocol with lessons. */
   readonly scenes?: Scenes<T>;
@@ -161,11 +161,11 @@ export type Fate = 'pass' | LetterRule['do'];
 
 /** A protocol's part in directing a scene. */
 export interface Scenes<T extends Types = ErasedTypes> {
-  /** What happens even while letters are under way, such as a bot's answer, and all of a `play` step. Null for nothing. */
+  /** The next action that needn't wait for letters in transit, such as a bot's answer or a `play` step. Null if none. */
   readonly atOnce: (state: T['state'], scene: T['scene'], step: T['step']) => Direction | null;
   /** Whether the scene has to wait for this player to answer a letter. */
   readonly owesAnswer: (view: T['view']) => boolean;
-  /** Called whenever all is quiet during a turn, until it returns `done`. */
+  /** Advances a turn. Called whenever no letter is in transit or awaits an answer, until it returns `done`. */
   readonly takeTurn: (state: T['state'], scene: T['scene'], turn: T['turn']) => Direction;
   /** A measure of a turn's progress. Its value at the start of the step is kept as the scene's `baseline`. */
   readonly progress?: (state: T['state'], scene: T['scene'], turn: T['turn']) => number;

@@ -7,7 +7,7 @@ export interface ProtocolCodes {
 
 export type ProtocolCode<Kind extends keyof ProtocolCodes['none']> = ProtocolCodes[keyof ProtocolCodes][Kind];
 
-/** Errors of the file come first, then errors in a line's shape. A well-formed event may still be impossible. */
+/** Errors in the file as a whole come first, then errors in a line's shape. A well-formed event may still be impossible. */
 export type RecordErrorCode =
   | 'empty-file'
   | 'file-too-large'

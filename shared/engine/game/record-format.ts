@@ -1,4 +1,4 @@
-/** Which lines a protocol's records may have. A live move passes the same checks as a line of a file. */
+/** Defines which lines are valid in a protocol's records. A live move passes the same checks as a line of a file. */
 import type { MessageLog } from './message-log.ts';
 import { defaultArmies } from './outline.ts';
 import { impossible, type PhysicalEvent, type Routing } from './possible.ts';
@@ -29,11 +29,10 @@ export interface RecordDefinition extends Routing {
   readonly events: Readonly<Record<string, Shape>>;
   /** The header's fields, besides or in place of `id` and `armies`. */
   readonly header?: Fields;
-  /** The values of the header's optional fields. */
   readonly defaults?: JsonObject;
   /** Why a well-formed event can't happen, for a protocol that rules out more than the engine's `impossible` does. */
   readonly impossible?: (messages: never, event: never) => Fault | null;
-  /** Why a possible event doesn't fit the record's header. Only the reader asks. */
+  /** Why a possible event conflicts with the record's header. Checked only when a record is read. */
   readonly misfit?: (header: never, event: never) => Fault | null;
 }
 

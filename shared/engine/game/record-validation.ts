@@ -12,7 +12,7 @@ export interface Fault {
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
-/** The game that a line belongs to. */
+/** The armies and seats of the game whose record is being validated. */
 export interface Table {
   readonly armies: number;
   readonly seats: readonly Seat[];
@@ -81,7 +81,7 @@ export const orNull =
 
 export const ENVELOPE = { id: text, from: anySeat, to: anySeat };
 
-/** Checks for a letter of one of these `kinds`. A well-formed letter of the `others` is going the wrong way. */
+/** Checks for a letter of one of these `kinds`. A well-formed letter of one of the `others` gives a `wrong-way` fault. */
 export function letter(kinds: ReadonlyMap<unknown, Shape>, others: ReadonlyMap<unknown, Shape>, want: Want): Check {
   return (value, field, table) => {
     if (!isObject(value)) return { code: 'bad-field', params: { field, want } };

@@ -29,7 +29,7 @@ export const MAX_LINE = 1 << 20;
 
 const NO_TABLE: Table = { armies: 0, seats: [] };
 
-/** Gets the header's `protocol`, or undefined for the first format. Returns null for an unknown one. */
+/** Maps the header's `protocol` (undefined in the first format) to its record format. Null for an unknown protocol. */
 export type FormatOf = (protocol: string | undefined) => RecordFormat | null;
 
 export function readRecord(text: string, formatOf: FormatOf): ReadResult {
@@ -47,14 +47,14 @@ export function* readByLine(text: string, formatOf: FormatOf): Generator<string,
   if (top.done) return refuse(1, { code: 'empty-file', params: {} });
 
   yield top.value;
-  // One scan of the whole text avoids a check of every line. The key may also be written with escapes.
+  // One scan of the text for `__proto__`, which may be written with escapes, avoids checking every line for it.
   const doubtful = /__proto__|\\u00[567]/.test(text);
   const first = readLine(top.value, doubtful);
   if ('code' in first) return refuse(1, first);
   const format = formatIn(first.object, formatOf);
   if ('code' in format) return refuse(1, format);
   const header = { ...format.defaults, ...first.object } as Header & { protocol?: string };
-  // The first format has no such field, so there it is as unknown as any other.
+  // The first format has no `protocol` field, so there it is ignored like any other unknown field.
   if (header.format === RECORD_FORMAT) delete header.protocol;
   const wrong = faultIn(header, format.header, NO_TABLE);
   if (wrong) return refuse(1, wrong);
@@ -90,7 +90,7 @@ export function writeRecord({ header, events }: SessionRecord): string {
   return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
-/** One at a time, so that a large file is never in memory as a list of lines. */
+/** Yields the lines one at a time, so that a large file is never in memory as a list of lines. */
 function* linesOf(text: string): Generator<string, void> {
   const lineEnd = text.includes('\n') ? '\n' : '\r';
   for (let start = 0; start < text.length;) {
@@ -146,7 +146,7 @@ const VALUE = /"value":\s*"((?:[^"\\]|\\.){1,40})"/g;
 const LOOKED_AT = 1 << 20;
 const TIMES = 12;
 
-/** The distinct times that a text of events mentions. A rare time late in a very long game may be missed. */
+/** The distinct attack times in the JSON text of events. A rare time late in a very long game may be missed. */
 export function timesIn(text: string): readonly string[] {
   const times = new Set<string>();
   for (const [, time = ''] of text.slice(0, LOOKED_AT).matchAll(VALUE)) {

@@ -22,7 +22,6 @@ export interface At {
   readonly at: number;
 }
 
-/** Events that every viewer sees. */
 export type PublicEvent = At &
   ({ readonly type: 'paused' | 'resumed' | 'ended' } | { readonly type: 'dawn'; readonly ends: number });
 
@@ -47,20 +46,20 @@ interface Walker {
   readonly copy: number;
 }
 
-/** `byRed`: it has come out of the red army's allowance. */
+/** `byRed`: the event was a move of the red army's, and counts against its allowance. */
 type ByRed = At & { readonly byRed?: true };
 
 export type RedEvent =
   | PublicEvent
   | (ByRed & Walker & { readonly type: 'departed'; readonly from: Seat; readonly to: Seat })
   | (ByRed & Walker & { readonly type: 'delivered' | 'captured' })
-  /** The messenger stops or goes on. Its fate and how long it waits stay hidden. */
+  /** A messenger is held or released. Its fate and the length of the hold stay hidden. */
   | (ByRed & Walker & { readonly type: 'diverted'; readonly held: boolean })
   | (ByRed & { readonly type: 'crashed' | 'recovered'; readonly seat: Seat });
 
 export type ViewEvent = PlayerEvent | RedEvent | GameEvent;
 
-/** The engine's part of the fog. `newRedactor` adds what the protocol reveals to a player besides. */
+/** The engine's own redaction. `newRedactor` adds whatever else the protocol reveals to a player. */
 export function redact(event: GameEvent, viewer: Viewer, find: Find): ViewEvent | null {
   switch (viewer.role) {
     case 'instructor':
@@ -130,7 +129,7 @@ function redPart(event: GameEvent, find: Find): Exclude<RedEvent, PublicEvent> |
   }
   const { at, letter: id, copy } = event;
   const letter = find(id);
-  // Copy 0 never crossed the valley.
+  // Copy 0 is a letter delivered within its own camp, so it has no messenger for the red army to see.
   if (letter === null || copy === 0) return null;
   if (event.type === 'departed') return { at, type: 'departed', letter: id, copy, from: letter.from, to: letter.to };
   if (event.type === 'diverted') return { at, type: 'diverted', letter: id, copy, held: event.due === null };

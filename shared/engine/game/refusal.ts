@@ -16,9 +16,7 @@ export type RefusalCode =
   | 'dawn-called'
   /** At the guided level a wrong act is blocked; `rule` is the id that it would break. */
   | 'blocked'
-  /**
-   * The number is so far above this player's highest known one that others might never outbid it. `most` is the limit.
-   */
+  /** The proposal number is so far above the player's highest known one that others might never outbid it. `most` is the limit. */
   | 'number-too-high'
   /** The list of addressees is empty or has a duplicate. */
   | 'bad-addressees'

@@ -7,7 +7,7 @@ export type Acceptor = `A${number}`;
 export type Proposer = `P${number}`;
 export type Seat = Acceptor | Proposer;
 
-/** How many armies a game may have. Two is the prologue, where "chosen" needs both. */
+/** How many armies a game may have. Two are used in the prologue, where a value is chosen only if both accept it. */
 export const MIN_ARMIES = 2;
 export const MAX_ARMIES = 9;
 
@@ -16,7 +16,7 @@ export function quorumOf(armies: number): number {
   return Math.floor(armies / 2) + 1;
 }
 
-/** One list for each number of armies: every act asks for them. */
+/** Precomputes a list for each number of armies, because these lists are needed on every move. */
 function listed<T>(of: (armies: readonly number[]) => readonly T[]): (armies: number) => readonly T[] {
   const lists = Array.from({ length: MAX_ARMIES + 1 }, (_, armies) =>
     of(Array.from({ length: armies }, (__, i) => i + 1)),
@@ -42,7 +42,7 @@ export function isProposer(seat: string): seat is Proposer {
   return seat.charCodeAt(0) === 80;
 }
 
-/** The army number of a seat; no army's number where the text is not a seat. Every event asks, so nothing is cut out. */
+/** A seat's army number, or an invalid number if the text is no seat. It runs for every event, so it avoids substrings. */
 export function armyOf(seat: Seat): number {
   return seat.length === 2 ? seat.charCodeAt(1) - 48 : NaN;
 }

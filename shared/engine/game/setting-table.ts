@@ -12,20 +12,20 @@ export interface SettingRow {
   readonly is: Shape;
   /** A new room's value. Only a setting with a default is required. */
   readonly default?: unknown;
-  /** What leaving the setting out means. It is never stored. */
+  /** The value to assume when the setting is left out. It is never stored. */
   readonly fallback?: unknown;
-  /** The key of its message in the form. An option's is `LABEL_OPTION`, which may have a `_hint`. */
+  /** The message key of its label in the form. An option's key is `LABEL_OPTION`, and may have a `_hint` message. */
   readonly label?: string;
   /** The form's options, for a shape that doesn't list them: numbers, or values by name. */
   readonly offers?: readonly number[] | Readonly<Record<string, unknown>>;
   readonly advanced?: true;
-  /** It says which lesson or night is played. A fork drops it, and a lesson file doesn't get it from here. */
+  /** The setting selects the lesson or night to play. A fork drops it, and a lesson file doesn't inherit it from this table. */
   readonly plot?: true;
-  /** The host chooses it for a campaign, and it lasts from night to night. Each night deals the others afresh. */
+  /** The host chooses this setting for a whole campaign. The other settings are generated anew for each night. */
   readonly inCampaign?: true;
 }
 
-/** One of the listed values, a text that matches, a list, or a named shape. */
+/** A setting's type: one of the listed values, a text that matches a pattern, a list, or a named schema. */
 export type Shape =
   | readonly (string | boolean)[]
   | RegExp

@@ -55,7 +55,7 @@ export interface SceneState {
   baseline: number;
   /** How many letters, other than replies, have been sent in this step. */
   sent: number;
-  /** How many messengers have left from one bot for another in the whole scene, in free play and in other steps. */
+  /** How many messengers bots have sent to other bots in this scene, counted separately for free play and directed steps. */
   readonly offstage: { free: number; directed: number };
   /** Whether anyone has been cued in this step. */
   cued: boolean;
@@ -76,8 +76,8 @@ export function messengerKey({ letter, copy }: Pick<Messenger, 'letter' | 'copy'
 export const wayOf = ({ from, to }: Pick<Letter, 'from' | 'to'>): string => `${from} ${to}`;
 
 /**
- * The chance for the next letter from one seat to another. It is named by the two seats and their letter count. So
- * letters to other seats do not change what this addressee sees.
+ * The random numbers for the next letter from one seat to another. They depend only on the seed, the two seats and their
+ * letter count, so letters to other seats do not change what this addressee sees.
  */
 export function chanceOfNext({ header, digest, written }: GameState, way: Pick<Letter, 'from' | 'to'>): Chance {
   const name = wayOf(way);
@@ -93,7 +93,7 @@ export interface LetterMoved {
   readonly letter: Letter;
 }
 
-/** What an event does to letters: an answer both answers one and sends another. */
+/** The letters that an event sends, delivers or answers. An answer with a reply affects two letters. */
 export function lettersMoved(
   any: { readonly type: string },
   find: (id: string) => Letter | null,

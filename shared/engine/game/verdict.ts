@@ -1,4 +1,4 @@
-/** What every protocol's verdict has (SPEC.md, "The judge"). */
+/** The parts of a verdict that all protocols share (SPEC.md, "The judge"). */
 import type { GameEvent } from './events.ts';
 import type { Seat } from './seats.ts';
 
@@ -13,19 +13,19 @@ export type Severity = 'unsafe' | 'belief' | 'slow' | 'odd';
 /** The id of a rule in a protocol's outline, such as `G1`. */
 export type RuleId = string;
 
-/** One broken rule, said of a move. */
+/** One rule that a move broke. */
 export interface Finding<Rule extends string = string> {
   readonly rule: Rule;
   readonly severity: Severity;
-  /** False when an earlier move spoiled the notebook that led here: then that one is the root. */
+  /** False if the violation only follows from an earlier move that corrupted the notebook, which is then the root cause. */
   readonly root: boolean;
 }
 
-/** A finding in its place. `by` is a seat, or "army i" for what a whole army does. */
+/** A finding, with its event and its author. `by` is a seat, or "army i" for what a whole army does. */
 export interface Violation<Rule extends string = string> extends Finding<Rule> {
   readonly seq: number;
   readonly by: Seat | `army ${number}`;
-  /** The world erased a notebook, or this move follows from that. It is not held against the player. */
+  /** The rain erased a notebook, or this move follows from that. It is not held against the player. */
   readonly world?: true;
 }
 

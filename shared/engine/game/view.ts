@@ -22,7 +22,7 @@ export interface Received<L = Letter> {
 export interface PlayerView<L = Letter, H = PlayerHeader, N = object, C = Cue> {
   readonly seat: Seat;
   readonly header: H;
-  /** Events folded so far: this viewer's own numbering. */
+  /** The number of events applied so far, in this viewer's own numbering. */
   count: number;
   at: number;
   paused: boolean;
@@ -39,7 +39,7 @@ export interface PlayerView<L = Letter, H = PlayerHeader, N = object, C = Cue> {
   notebook: N;
   /** The seat has been raided, and has not recovered yet. */
   down: boolean;
-  /** What the world has done to this seat since its last move. */
+  /** The fault that has hit this seat since its last move, if any. */
   mishap: 'rain' | 'raid' | null;
   /** What the scene asks of this player now. */
   cue: C | null;
@@ -73,7 +73,7 @@ export function blankView<L, H, N, C>(header: H, seat: Seat, notebook: N): Playe
   };
 }
 
-/** The engine's part of a view's fold. Events of a protocol's own types are only counted. */
+/** Applies an event to the engine's fields of a view. Events of a protocol's own types are only counted. */
 export function followInView(view: PlayerView, any: { readonly type: string; readonly at: number }): void {
   const event = any as PlayerEvent;
   view.count += 1;
@@ -120,7 +120,7 @@ export function followInView(view: PlayerView, any: { readonly type: string; rea
   }
 }
 
-/** A move uses up the cue that asked for one. If it wasn't enough, the scene gives another. */
+/** A move clears the player's current cue. If the move didn't complete the step, the scene issues another. */
 export function noteMove(view: PlayerView): void {
   view.narration = null;
   view.mishap = null;

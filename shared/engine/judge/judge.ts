@@ -7,7 +7,7 @@ import type { Verdict } from '../game/verdict.ts';
 import { protocolIdOf, findProtocol, protocolIn } from '../game/protocol-id.ts';
 import type { Protocol } from '../game/protocol.ts';
 
-/** What was judged: a record that has not ended is judged as far as it goes. */
+/** How much of a game was judged. An unfinished record is judged as far as it goes. */
 export interface Extent {
   readonly armies: number;
   readonly events: number;
@@ -46,12 +46,12 @@ export function protocolOfRecord<P extends Outlined[number]>(protocols: readonly
 }
 
 /**
- * A parsed object takes dozens of bytes even if it is written as `{}`, so the size limit alone does not bound memory.
- * A real record of the largest size has fewer than half as many.
+ * The most objects in a record file. Even `{}` takes dozens of bytes once parsed, so the size limit alone does not bound
+ * memory. A real record of the largest size has fewer than half as many.
  */
 const MOST_OBJECTS = 1_000_000;
 
-/** A file that a user supplies may be of any size and shape, unlike the server's own records. */
+/** Reads a user's file with extra checks. Unlike the server's own records, it may have any size and shape. */
 export function readRecordFile(protocols: readonly Protocol[], file: FileText): ReadResult {
   if (!file.ok) return file;
   if (!hasTooManyObjects(file.text)) return readRecord(protocols, file.text);
@@ -65,7 +65,7 @@ function hasTooManyObjects(text: string): boolean {
   return count > MOST_OBJECTS;
 }
 
-/** Judges what was read, or passes on why it is not a record. */
+/** Judges a parsed record, or passes on the reader's error. */
 export function judge(protocols: readonly Protocol[], read: ReadResult): Judged {
   if (!read.ok) return read;
   const { header, events } = read.record;

@@ -1,17 +1,16 @@
 /**
- * Finds the smallest part of a list that passes a costly test, and the earliest of several. While it can afford to, it
- * tries all parts of one size before the next. Beyond that, it assumes that a larger part passes if a smaller one does.
- * A failing part is then grown as far as it still fails. Every passing part must contain one of the items left out,
- * which are called a core. So only the smallest parts that meet all known cores need to be tried.
+ * Finds the smallest subset of a list that passes a costly test, and the earliest if there are several. While the budget
+ * allows, it tries all subsets in order of size.
+ *
+ * After that, it assumes that any superset of a passing subset passes. It grows a failing subset for as long as it still
+ * fails, and calls the items left out a core. Every passing subset must contain an item of each core, so only the
+ * smallest subsets that intersect all known cores need to be tried.
  */
 
 /** Indices into the list, ascending. */
 type Part = readonly number[];
 
-/**
- * The whole list is taken to pass. After `tries` tests it settles for what passes and is small, though perhaps not the
- * smallest.
- */
+/** Assumes that the whole list passes. After `tries` tests it settles for a small passing subset, which may not be the smallest. */
 export function smallestSubset<T>(
   items: readonly T[],
   passes: (part: readonly T[]) => boolean,
@@ -31,7 +30,7 @@ type Test = (part: Part) => boolean;
 
 const indices = (count: number): Part => Array.from({ length: count }, (_, i) => i);
 
-/** Every part, smaller ones first, while all parts of one size cost at most half of the remaining tries. */
+/** Tries every subset, smaller ones first, as long as all subsets of one size cost at most half of the remaining tries. */
 function tryAll(count: number, test: Test, left: () => number): Part | null {
   for (let size = 1; size <= count && choices(count, size) <= left() / 2; size += 1) {
     for (const part of parts(count, size)) if (test(part)) return part;
@@ -66,7 +65,7 @@ function tryCores(count: number, test: Test, left: () => number): Part | null {
   return null;
 }
 
-/** What a failing part, grown as far as it fails, leaves out. Added by halves, so that a small core costs few tests. */
+/** Grows a failing subset while it still fails, and returns the items left out. Bisects, so a small core costs few tests. */
 function coreOutside(part: Part, count: number, test: Test): Part {
   const grown = new Set(part);
   const core: number[] = [];
@@ -82,15 +81,15 @@ function coreOutside(part: Part, count: number, test: Test): Part {
   return core.sort((a, b) => a - b);
 }
 
-/** Past this many steps the cores are too tangled to search. */
+/** The search through the cores gives up after this many steps. */
 const MOST_STEPS = 200_000;
 
-/** The smallest part with an item of every core, and the earliest of these. Null if the search takes too long. */
+/** The smallest subset with an item of every core, and the earliest of these. Null if the search takes too long. */
 function smallestMeeting(cores: readonly Part[]): Part | null {
   let steps = 0;
   for (let size = 0; size <= cores.length; size += 1) {
     const found: Part[] = [];
-    // `open`: the cores that this part does not meet yet.
+    // `open`: the cores that this subset doesn't intersect yet.
     const extend = (part: Part, open: readonly Part[]): void => {
       steps += 1;
       if (steps > MOST_STEPS) return;
@@ -117,7 +116,7 @@ function isEarlier(a: Part, b: Part): boolean {
   return i !== -1 && (a[i] ?? 0) < (b[i] ?? 0);
 }
 
-/** Leaves out what need not be there, the latest first, in ever smaller blocks. */
+/** Removes unnecessary items from a passing subset, the latest first, in ever smaller blocks. */
 function thin(whole: Part, test: Test, left: () => number): Part {
   let part = whole;
   for (let block = whole.length >> 1; block >= 1; block >>= 1) {

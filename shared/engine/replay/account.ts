@@ -1,6 +1,6 @@
 /**
- * The one account of a finished game, as data. Every page that tells how a game went only puts it into words. This is
- * the part that all protocols share.
+ * An account explains a finished game as data, which every page that describes the game only puts into words. This file
+ * has the part that all protocols share.
  */
 import type { GameHeader } from '../game/header.ts';
 import type { Letter } from '../game/message-log.ts';
@@ -30,11 +30,11 @@ export interface Faults<Rule extends string = string> {
   readonly mistakes: readonly Mistake<Rule>[];
   /** Safe moves that differ from the textbook's. They are not mistakes. */
   readonly safeMoves: readonly Violation<Rule>[];
-  /** What the rain did, and what followed from it. */
+  /** The violations caused by the rain, which erases a notebook, and those that followed from it. */
   readonly rain: readonly Violation<Rule>[];
 }
 
-/** A move that the result needed. `type` is the protocol's name for it. */
+/** A move that contributed to the victory. `type` is the protocol's name for it. */
 export interface Deed extends Move {
   readonly type: string;
 }
@@ -45,7 +45,7 @@ export interface Account<Rule extends string = string> extends Faults<Rule> {
   /** The armies succeeded, and so the red army lost. */
   readonly won: boolean;
   readonly stars: Stars;
-  /** If safety broke, the fewest mistakes or rains whose correction repairs the game. */
+  /** If safety broke, the smallest set of mistakes or erased notebooks whose correction repairs the game. */
   readonly blame: readonly Violation<Rule>[];
   /** If one move is blamed: the later mistakes of which any one, corrected alone, would repair the game just as well. */
   readonly alsoBlamed?: readonly Violation<Rule>[];
@@ -56,13 +56,13 @@ export interface Account<Rule extends string = string> extends Faults<Rule> {
   readonly prelude?: number;
   /** The letters that the red army's commander caught. */
   readonly catches: readonly Letter[];
-  /** The record says which letters a player caught, so any other loss was the valley's doing. */
+  /** The record says which letters a player caught, so any other loss was caused by the network. */
   readonly isCommanded: boolean;
 }
 
 /**
- * `originsOf` names the rules whose last breach by the same seat explains a violation. One that nothing explains is a
- * mistake of its own.
+ * Sorts violations into mistakes, safe moves and the rain's effects. `originsOf` names the rules whose last breach by the
+ * same seat may have caused a violation. A violation without such a cause counts as a separate mistake.
  */
 export function faultsIn<Rule extends string>(
   violations: readonly Violation<Rule>[],
@@ -127,8 +127,8 @@ const USUAL_POINTS = 4;
 export const MOST_POINTS = 6;
 
 /**
- * Takes what decided the game, adds the first of the `others`, and puts them in the game's order. An event is shown only
- * once, except that a `result` follows the move that brought it about.
+ * Takes the `decisive` points, fills up with the first `others`, and sorts them in game order. An event is shown only
+ * once, except that a `result` follows the move that caused it.
  */
 export function turningPoints<P extends { readonly seq: number; readonly result?: true }>(
   decisive: readonly P[],

@@ -4,7 +4,7 @@
  */
 export interface Folding<State, Event> {
   readonly start: () => State;
-  /** Advances in place. */
+  /** Applies one event to the state, in place. */
   readonly step: (state: State, event: Event) => void;
   readonly copy: (state: State) => State;
 }

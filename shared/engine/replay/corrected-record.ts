@@ -2,8 +2,8 @@ import { letterSentBy, type GameEvent } from '../game/events.ts';
 import type { RecordEvent } from '../game/record.ts';
 
 /**
- * Puts a protocol's corrected events back among the others of its record, such as seatings and messengers. Events keep
- * their seqs, so that one playhead serves both games.
+ * Merges a protocol's corrected events with the record's other events, such as seatings and messengers. Events keep their
+ * seqs, so that one replay position works for both the real and the corrected game.
  */
 export function withCorrected(
   events: readonly RecordEvent[],

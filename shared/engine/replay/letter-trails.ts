@@ -1,4 +1,4 @@
-/** What became of each letter of a finished game, and why one that was needed did no good. */
+/** Traces what became of each letter of a finished game, and why a letter that was needed had no effect. */
 import { letterSentBy } from '../game/events.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
@@ -15,9 +15,9 @@ export interface Trail<L extends Letter = Letter> {
   again?: number;
   answered?: number;
   captured?: number;
-  /** It walked into a raided camp, or was burnt there unanswered. The number is the raid's. */
+  /** The seq of the raid that destroyed the letter: it reached a raided camp, or lay there unanswered when the raid came. */
   raided?: number;
-  /** The red army's commander caught it. The valley would have let it walk on. */
+  /** The red army's commander caught it. The network would not have lost it then. */
   caught?: true;
 }
 
@@ -59,7 +59,7 @@ export function trailsOf<L extends Letter>({ protocol, header, events, down }: G
 
 export const arrivedBy = ({ arrived }: Trail, seq: number): boolean => arrived !== undefined && arrived <= seq;
 
-/** Why a letter did no good. `seq` is the moment at which that can be seen. */
+/** Why a letter had no effect. `seq` is the event at which that becomes visible. */
 export interface Hitch<L extends Letter = Letter> {
   readonly type: 'raided' | 'captured' | 'unanswered' | 'late';
   readonly seq: number;
@@ -69,7 +69,7 @@ export interface Hitch<L extends Letter = Letter> {
   readonly caught?: true;
 }
 
-/** Null if the letter was in its addressee's hands at the moment `by`. */
+/** Why the letter hadn't arrived by the event `by`. Null if it had. */
 export function hitchOnRoad<L extends Letter>(trail: Trail<L>, by = Infinity): Hitch<L> | null {
   const { letter, sent, raided, captured, caught } = trail;
   if (arrivedBy(trail, by)) return null;
@@ -79,7 +79,7 @@ export function hitchOnRoad<L extends Letter>(trail: Trail<L>, by = Infinity): H
   return { type: 'late', seq: sent, letter, sent };
 }
 
-/** Follows a request and its reply. Null if the reply was back at the moment `by`. */
+/** Why a request's reply wasn't back by the event `by`. Null if it was. */
 export function hitchInExchange<L extends Letter>(
   trails: readonly Trail<L>[],
   request: Trail<L>,
@@ -107,7 +107,7 @@ export function raidsIn({ events }: Pick<Game, 'events'>): readonly { readonly s
 
 const TELLING: readonly Hitch['type'][] = ['raided', 'captured', 'unanswered', 'late'];
 
-/** One hitch of each kind, the most telling first. That a letter was late is said only if nothing else went wrong. */
+/** One hitch of each type, the most significant first. A late letter is included only if nothing else went wrong. */
 export function mostTelling<L extends Letter>(hitches: readonly (Hitch<L> | null)[]): readonly Hitch<L>[] {
   const catchesFirst = [...hitches.filter((one) => one?.caught), ...hitches];
   const each = TELLING.flatMap((type) => catchesFirst.find((one) => one?.type === type) ?? []);

@@ -1,6 +1,6 @@
 /**
- * An index of one session for replays, made in one pass over its record. It holds the meaning of each event, and what
- * held after it. It never changes, and every moment costs about the same to read.
+ * An index of one session for replays, built in one pass over its record. It holds the referee's findings for each event,
+ * and the state after it. It is immutable, and every moment costs about the same to read.
  */
 import type { MessengerProgress } from '../diagram/messenger-progress.ts';
 import { draw, newSpaceTime, type Notation, type SpaceTime } from '../diagram/space-time.ts';
@@ -22,7 +22,7 @@ export interface SessionIndex {
   /** In order. A seq may be missing if the record holds events that this game does not know. */
   readonly events: readonly GameEvent[];
   readonly seqs: readonly number[];
-  /** The meaning of each event, at the same indexes as `events`. */
+  /** Each event with the referee's findings, at the same indexes as `events`. */
   readonly seen: readonly JudgedEvent[];
   /** The space-time diagram of the whole game. */
   readonly drawing: SpaceTime;
@@ -36,7 +36,7 @@ export interface SessionIndex {
 export const isInstance = ({ protocol: { outline }, header }: Pick<SessionIndex, 'protocol' | 'header'>): boolean =>
   outline.instanceField !== undefined && header[outline.instanceField] !== undefined;
 
-/** More do not fit on a map. */
+/** The most messengers that fit on the map. */
 const WALKERS = 40;
 const MOVEMENTS: ReadonlySet<string> = new Set(['departed', 'diverted', 'delivered', 'captured']);
 

@@ -10,7 +10,7 @@ import type { Seat } from '../game/seats.ts';
 export interface SideLine {
   /** How many events it shares with the game as played. */
   readonly from: number;
-  /** The rest, numbered on from there. */
+  /** The events after that point, with consecutive seqs. */
   readonly events: readonly RecordEvent[];
   /** For a corrected game: the seq, in the game as played, of each move that it corrects. */
   readonly corrects?: readonly number[];
@@ -30,14 +30,14 @@ export function sideLineOf(played: SessionRecord, events: readonly RecordEvent[]
   return { from, events: events.slice(from).map((event, i) => ({ ...event, seq: from + i + 1 })) };
 }
 
-/** The line as a record. Its id is its own, so that importing it never replaces the game as played. */
+/** Turns a side line into a record. It gets its own id, so that importing it never replaces the game as played. */
 export function recordOfLine({ header, events }: SessionRecord, line: SideLine): SessionRecord {
   const id = `line-${chanceOf(header.id, JSON.stringify(line.events), sha256).id}`;
   const parent = events.length > 0 && { parent: { session: header.id, seq: line.from } };
   return { header: { ...header, id, ...parent }, events: [...events.slice(0, line.from), ...line.events] };
 }
 
-/** Checks only the outline of a line that comes from outside. The record's reader checks its events. */
+/** Checks only the top-level shape of an untrusted side line. The record reader validates its events. */
 export function isSideLine(value: unknown): value is SideLine {
   const { from, events, corrects = [] } = Object(value) as Readonly<Record<string, unknown>>;
   const isCount = (n: unknown): boolean => Number.isSafeInteger(n) && Number(n) >= 0;
@@ -50,5 +50,5 @@ export type Action =
   | { readonly type: 'raid' | 'recover' | 'rain'; readonly seat: Seat }
   | { readonly type: 'move'; readonly seat: Seat; readonly move: Move }
   | { readonly type: 'deliver-all' | 'answer-all' }
-  /** Correct players go on to the end. They keep to the game that it is `like` after `from` events, as far as they can. */
+  /** Plays correctly to the end. The players follow the game `like`, from its event `from` on, as far as they can. */
   | { readonly type: 'finish'; readonly like?: { readonly events: readonly RecordEvent[]; readonly from: number } };

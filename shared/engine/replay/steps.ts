@@ -53,7 +53,7 @@ function isMovement(event: Steppable): boolean {
   return event.type === 'answered' ? event.reply !== null : ['sent', 'delivered', 'captured'].includes(event.type);
 }
 
-/** Any other event is an act, so a protocol's own events count too. */
+/** The event types that are not acts. Listing these means that a protocol's own events count as acts. */
 const NO_ACTS: ReadonlySet<string> = new Set([
   ...['departed', 'diverted', 'delivered', 'captured', 'recovered', 'paused', 'resumed', 'dawn', 'ended'],
   ...['seated', 'stepped', 'narrated', 'cued', 'chose'],
@@ -63,7 +63,7 @@ export function isAct({ type }: Steppable): boolean {
   return !NO_ACTS.has(type);
 }
 
-/** One command's letters leave with their messengers one after another, with no other act between them. */
+/** The next event, skipping the departures and deliveries that lie between the letters of one command. */
 function nextAct(events: readonly Steppable[], from: number): Steppable | null {
   for (let i = from; i < events.length; i += 1) {
     const event = events[i];
@@ -82,7 +82,7 @@ export function isSameAct(first: { readonly type: string }, second: { readonly t
   return same && contentOf(one) === contentOf(other);
 }
 
-/** A letter without its envelope. */
+/** A letter's content as JSON, without its id and addressee. */
 function contentOf(letter: Letter): string {
   return JSON.stringify({ ...letter, id: undefined, to: undefined });
 }

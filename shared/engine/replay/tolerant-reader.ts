@@ -1,6 +1,6 @@
 /**
- * Reads the events around the protocol, which may come from other programs. The judge ignores them. A replay skips
- * those with the wrong shape, and refuses nothing.
+ * Reads a record's non-protocol events, which may come from other programs. The judge ignores them, and a replay skips
+ * malformed ones instead of rejecting the record.
  */
 import { letterSentBy, type GameEvent } from '../game/events.ts';
 import type { Setting } from '../game/header.ts';
@@ -36,7 +36,7 @@ const SHAPES: Readonly<Record<string, (fields: Fields, seats: readonly Seat[]) =
   recovered: namesSeat,
 };
 
-/** The events that can be replayed, in order. Each keeps its seq, which added events share. */
+/** The events that can be replayed, in order. Each keeps its seq, and a synthesized event shares that of the one before. */
 export function replayable(
   { record, outline }: Protocol,
   events: readonly RecordEvent[],

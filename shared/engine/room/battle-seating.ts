@@ -14,7 +14,7 @@ function withParts({ story }: Outline, { settings }: RoomState, seats: readonly 
   return settings.story === undefined ? seats : seats.filter((seat) => story?.seats.includes(seat));
 }
 
-/** Those of the open seats that have a part. Armies without a person come first, so that each friend has an order to give. */
+/** The open seats that take part in the next game. Armies without a person come first, so that each friend has an order to give. */
 export function seatsForNewcomer(outline: Outline, room: RoomState, open: readonly Seat[]): readonly Seat[] {
   const taken = outline.officerCampsAlone ? [] : [...room.chairs.keys()].filter((seat) => !open.includes(seat));
   const neighbours = (seat: Seat): number => taken.filter((other) => armyOf(other) === armyOf(seat)).length;
@@ -22,8 +22,8 @@ export function seatsForNewcomer(outline: Outline, room: RoomState, open: readon
 }
 
 /**
- * Gives everyone a part if there are enough, and bots the other seats. With `swap`, people change roles first. A program is
- * written for one role, so it keeps its seat.
+ * Gives each person a seat that takes part in the battle, if there are enough, and puts bots in the other seats. With
+ * `swap`, people change roles first. A program is written for one role, so it keeps its seat.
  */
 export function seatForBattle(outline: Outline, room: RoomState, swap: boolean): readonly RoomEvent[] {
   const programs = programSeats(room);
@@ -40,24 +40,24 @@ export function seatForBattle(outline: Outline, room: RoomState, swap: boolean):
     const sameRole = free.find((one) => isProposer(one) === isProposer(seat));
     places.set(sameRole ?? neededSeat(free, [...places.keys()]) ?? ring.find(isFree) ?? seat, member);
   }
-  // The players move first, because a seat that one of them leaves loses its bot.
+  // Seat the players first, because a seat that a player leaves loses its bot.
   return [
     ...[...places].map(([seat, member]): RoomEvent => ({ type: 'sat', member, seat })),
     ...ring.filter(isFree).map((seat): RoomEvent => ({ type: 'manned', seat, bot: true })),
-    // The story allows no captures but its own.
+    // A story scene allows only its scripted captures, so the red army's commander stands down.
     ...(room.settings.story === undefined || room.red === null ? [] : [{ type: 'stood', member: room.red } as const]),
   ];
 }
 
-/** An army's officer and general change places. A lone officer's seat goes round instead. */
+/** Swaps an army's officer and general. If the protocol's officer has no general, everyone rotates by one seat instead. */
 export function otherRole({ officerCampsAlone }: Outline, seat: Seat, ring: readonly Seat[]): Seat {
   if (officerCampsAlone) return placeAfter(seat, ring);
   return (isProposer(seat) ? acceptorOf : proposerOf)(armyOf(seat));
 }
 
 /**
- * A veteran has faced the cunning red army in both roles. The coach leaves each veteran alone, and the opening varies once half
- * of the people are veterans, so that one latecomer doesn't make everyone start again.
+ * Works out the players' experience. A veteran has faced the cunning red army in both roles, and gets no coaching. The
+ * opening varies once half of the people are veterans, so that one latecomer doesn't make everyone start again.
  */
 export function experienceOf(room: RoomState): Experience {
   const { settings, chairs, seatsFought, learnt, sets = NO_SETS } = room;
@@ -68,7 +68,7 @@ export function experienceOf(room: RoomState): Experience {
   const veterans = people.flatMap(({ seat, member }) => (settings.cunning && rolesOf(member) === 2 ? [seat] : []));
   const hasObeyed = ({ member }: { readonly member: Member }): boolean =>
     sets.turns['obeyed']?.includes(member) === true;
-  // A general's standing order could end the battle before their officer has ever given one.
+  // A general's automatic order could end the battle before their officer has ever given an order.
   const awaitsOfficer = (seat: Seat): boolean =>
     people.some((one) => one.seat === proposerOf(armyOf(seat)) && !hasObeyed(one));
   const obeying = people.flatMap((one) => (hasObeyed(one) && !awaitsOfficer(one.seat) ? [one.seat] : []));
@@ -91,7 +91,7 @@ export function isLossless(room: RoomState): boolean {
   return programSeats(room).length > 0 || room.older?.some(isSeated) === true;
 }
 
-/** The settings that change a battle in ways which the clients of wire 10 don't expect. */
+/** The settings that change a battle in ways that clients of wire version 10 don't expect. */
 export const NEWER_SETTINGS = ['drawn', 'versus', 'predictions', 'standingOrders'] as const;
 
 /** The settings of the next game. While a program or an older client takes part, the newer ones have no effect. */

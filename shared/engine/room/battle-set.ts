@@ -1,4 +1,4 @@
-/** With the setting `sets`, a room's battles come in fours. The red army has another trick in each, and there is one score. */
+/** With the setting `sets`, a room plays battles in sets of four, with one score. The red army uses a different trick in each. */
 
 import type { Dice } from '../game/dice.ts';
 
@@ -12,19 +12,19 @@ export type Winner = 'blue' | 'red' | null;
 export interface BattleResult<Player = string> {
   readonly trick: Trick;
   readonly winner: Winner;
-  /** Who had each of the parts that go round, or met each of the moments that teach. The protocol names them. */
+  /** The players who had each rotating part, or experienced each teaching moment. The protocol defines the keys. */
   readonly parts: Readonly<Record<string, readonly Player[]>>;
   /** Left out in a room's first set, and without the setting `drawn`. */
   readonly set?: DrawnSet;
 }
 
-/** A set after the first. Players learn its `order` only one battle ahead. */
+/** A set after the first, whose tricks come in random order. Players learn that `order` only one battle ahead. */
 export interface DrawnSet {
   readonly number: number;
   readonly order: readonly Trick[];
 }
 
-/** A finished game against a friend, which belongs to no set. */
+/** The result of a game in which a friend commanded the red army. It belongs to no set. */
 export interface VersusResult {
   readonly winner: Winner;
 }
@@ -42,10 +42,10 @@ export interface Sets {
 
 export const NO_SETS: Sets = { battles: [], total: { blue: 0, red: 0 }, turns: {} };
 
-/** The battles that come before the next one in its set. */
+/** The finished battles of the set in progress. Empty if the next battle starts a new set. */
 export const setSoFar = ({ battles }: Sets): Sets['battles'] => (battles.length < TRICKS.length ? battles : []);
 
-/** The set to which the next battle belongs, if that follows another. A new one doesn't begin as the last began or ended. */
+/** The next battle's set, or undefined in the first set. A new set never opens with the previous set's first or last trick. */
 export function drawSet(sets: Sets, dice: Dice): DrawnSet | undefined {
   const { battles } = sets;
   if (battles.length < TRICKS.length) return battles[0]?.set;
@@ -63,7 +63,7 @@ export function withResult(sets: Sets, battle: Sets['battles'][number], isHere: 
   return { battles: [...setSoFar(sets), battle], total, turns: { ...sets.turns, ...Object.fromEntries(turns) } };
 }
 
-/** The command of the red army goes round like any other part. */
+/** Adds a versus game to the score, and records its commander, because that job rotates like any other part. */
 export function withVersusResult(sets: Sets, result: VersusResult, commander: string | null): Sets {
   const red = [
     ...(sets.turns['red'] ?? []).filter((one) => one !== commander),
@@ -73,8 +73,8 @@ export function withVersusResult(sets: Sets, result: VersusResult, commander: st
 }
 
 /**
- * A copy can mislead only an officer, so it waits for a later battle if no person is an officer in this one. `isLossless`:
- * a seat's client was promised that letters are only delayed or copied.
+ * The red army's trick in the next battle. A copy can mislead only an officer, so it is postponed if no person is an
+ * officer. `isLossless`: a seat's client expects letters only to be delayed or copied.
  */
 export function nextTrick(sets: Sets, hasOfficer: boolean, isLossless: boolean, drawn?: DrawnSet): Trick {
   const before = setSoFar(sets);
@@ -103,7 +103,7 @@ export interface Subject {
   readonly scene?: string | undefined;
 }
 
-/** Takes the header of a record or of a seat's log. A file may say anything there. */
+/** Reads the subject from the header of a record or of a seat's log. The header may come from a file, so it isn't trusted. */
 export function subjectIn(header: object): Subject {
   const { protocol, story, ambush, trick = ambush?.trick } = header as Subject & { story?: unknown; ambush?: Subject };
   return {

@@ -6,13 +6,13 @@ import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import type { Outline } from '../game/outline.ts';
 import { defaultSettings, type RoomSettings } from './settings.ts';
 
-/** In a class, a bot covers a move that has been due for this long, in milliseconds of game time. */
+/** In a class, a bot takes over from an idle or absent player after this long, in milliseconds of game time. */
 export const COVER_IN_SERIES = { idle: 90_000, absent: 30_000 };
 
 /** How long those who are still reading the last game's ending are warned before the next game, in milliseconds. */
 export const NOTICE_MS = 5000;
 
-/** Messengers and bots are quick, and every letter crosses the valley. The script of an earlier plot is dropped. */
+/** Adapts settings for a battle: fast messengers and bots, no instant delivery within a camp, and no leftover script. */
 export function asBattle(settings: RoomSettings): RoomSettings {
   return {
     ...settings,
@@ -33,7 +33,7 @@ export const battleSettings = (outline: Outline, sets = true): RoomSettings => (
   ...asBattle(defaultSettings(outline)),
   ...(outline.hasCunning && { cunning: true, ...(sets && { sets }) }),
 });
-/** What a page asks for among friends, or alone. */
+/** The settings that the page requests for a game with friends or a solo game. */
 export const friendsSettings = (outline: Outline): RoomSettings => ({
   ...battleSettings(outline),
   ...(outline.hasCunning && { drawn: true, versus: true, predictions: true, standingOrders: true }),
@@ -43,7 +43,7 @@ export const storySettings = (outline: Outline, story: string): RoomSettings => 
   story,
 });
 
-/** A battle deals its own plot, so it can't also be a mission or a lesson. The story is written for the usual armies. */
+/** A battle generates its own plot, so it can't also be a mission or a lesson. A story scene needs the default army count. */
 export function isSoundBattle(outline: Outline, settings: RoomSettings): boolean {
   const { battle, story, armies, mission, campaign, lesson, scene } = settings;
   if (battle === undefined) return story === undefined;

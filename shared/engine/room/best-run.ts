@@ -8,7 +8,7 @@ export interface BestRun {
   readonly length: number;
   /** Null if the host changed the seed along the way. */
   readonly road: string | null;
-  /** Its last night. */
+  /** The session id of the run's last night. */
   readonly session: string;
   /** It beat an earlier run. A room's first has nothing to beat. */
   readonly improved?: true;

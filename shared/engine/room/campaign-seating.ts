@@ -1,4 +1,4 @@
-/** Who plays where in a campaign among friends. The game grows with the company, seats rotate, and bots fill the rest. */
+/** Who plays where in a campaign among friends. The game grows with the number of players, seats rotate, and bots fill the rest. */
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
 import { campaignSettings, FEWEST_WITH_RED, nightOf } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
@@ -77,14 +77,14 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
   return { mission, armies, places };
 }
 
-/** A red army that the friends chose plays every night. One that was drafted for its own night goes home afterwards. */
+/** Whether a person commands the red army in this mission. A chosen commander stays, but a drafted one serves only one night. */
 function hasRedArmy(outline: Outline, { red, nights }: RoomState, mission: number, people: number): boolean {
   const isItsNight = (number: number): boolean => nightOf(outline, number).id === outline.redNight;
   const wasDrafted = isItsNight(mission - 1) && redIn(nights.at(-2)) === null;
   return (red !== null && !wasDrafted) || (isItsNight(mission) && people >= FEWEST_WITH_RED);
 }
 
-/** The red army takes an officer's place if it can. Of those, it goes to whoever has commanded it least. */
+/** Picks the red army's commander: an officer if possible, and among those whoever has commanded it least often. */
 function draft({ nights }: RoomState, places: Lineup['places'], ring: readonly Seat[]): Member | null {
   const movable = [...places].filter(([, place]) => ring.some((seat) => seat === place));
   const officers = movable.filter(([, place]) => place !== 'red' && isProposer(place));
@@ -104,7 +104,7 @@ export function seatForNight(outline: Outline, room: RoomState): readonly RoomEv
     return { type: 'sat', member, seat, ...(isProgram && { program: true }) };
   });
   const bots = outline.seats(armies).filter((seat) => ![...places.values()].includes(seat));
-  // The players move first, because a seat that one of them leaves loses its bot.
+  // Seat the players first, because a seat that a player leaves loses its bot.
   return [
     { type: 'settled', settings: campaignSettings(outline, armies, mission, room.settings) },
     ...moves,

@@ -14,12 +14,12 @@ export const PREVIEW_MS = 10_000;
 /** The paces of a campaign. A room's host or a class's plan chooses one. */
 export const CLOCKS = ['brisk', 'relaxed', 'none'] as const;
 
-/** A smaller company stays together on the red army's night, and faces scripted catches. */
+/** With fewer players, nobody is drafted to command the red army on its night, and the catches are scripted. */
 export const FEWEST_WITH_RED = 4;
 
 /**
- * The room deals the rest of each night when it starts, so that these settings tell the host nothing. Of the `chosen`
- * settings, it keeps those that last from night to night.
+ * A campaign's room settings. Each night's other settings are generated when it starts, so these reveal nothing to the
+ * host. Of the `chosen` settings, only those that last for the whole campaign are kept.
  */
 export function campaignSettings(outline: Outline, armies?: number, mission = 1, chosen: object = {}): RoomSettings {
   const defaults = defaultSettings(outline);
@@ -42,8 +42,8 @@ export function nightOf({ nights = [] }: Outline, mission: number): Night {
   return { round: Math.ceil(mission / length), number: index + 1, length, id: nights[index] ?? '' };
 }
 
-/** No two of these look alike, and without vowels they spell no word. */
+/** No two of these letters look alike, and without vowels they spell no word. */
 const SEED_LETTERS = [...'BCDFGHJKMNPQRSTVWXZ'];
 
-/** A short seed that players can share, to be dealt the same nights. */
+/** A short seed that players can share in order to play the same nights. */
 export const newSeed = (dice: Dice): string => Array.from({ length: 5 }, () => dice.pick(SEED_LETTERS)).join('');

@@ -27,7 +27,7 @@ export type RoomCommand =
    * red army, or with null the server does, and everyone else changes roles.
    */
   | { readonly type: 'start'; readonly swap?: true; readonly notice?: true; readonly red?: Member | null }
-  /** Host only: stays on the result of a mission until `start`. */
+  /** Host only: stops the countdown, so that a mission's result stays on screen until `start`. */
   | { readonly type: 'linger' }
   /** Opens the record of the last game to everyone in the room. */
   | { readonly type: 'release' }
@@ -35,7 +35,7 @@ export type RoomCommand =
   | { readonly type: 'ready'; readonly on: boolean; readonly again?: true }
   /** Only after dawn, because during a night it would be a side channel. */
   | { readonly type: 'react'; readonly with: Reaction }
-  /** From a general, once in a battle. */
+  /** A general's secret prediction, allowed once in each battle. */
   | ({ readonly type: 'predict' } & Prediction)
   | Aid
   /** In an attempt: an answer to a question of the lesson. */
@@ -64,23 +64,18 @@ export type InternalRoomCommand =
   | { readonly type: 'clear' };
 
 export type RoomRefusal =
-  /** Only the host may. */
   | 'not-host'
-  /** Somebody else sits there. */
   | 'seat-taken'
   | 'no-free-seat'
-  /** This room has no such seat. */
   | 'unknown-seat'
   | 'game-on'
   /** A member who has seen more than this seat may see cannot take it during the game. */
   | 'seen-too-much'
-  /** Only while a game is over. */
+  /** The command needs a finished game. */
   | 'no-record'
-  /** There are seats at which nobody sits, not even a bot. */
+  /** Some seats have neither a person nor a bot. */
   | 'seats-empty'
-  /** The room has the maximum number of members. */
   | 'room-full'
-  /** Not in this room. */
   | 'unknown-member'
   /** The class assigns this room's seats. Members cannot change seats or the number of armies. */
   | 'class-seats'

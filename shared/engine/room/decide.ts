@@ -18,10 +18,7 @@ export type RoomDecision =
 const done = (...events: RoomEvent[]): RoomDecision => ({ ok: true, events });
 const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });
 
-/**
- * `session` is the id of a game that begins. `seq` is the last event of the game that is on. `isHostGone` allows
- * `take-over`.
- */
+/** `session` is the id for a new game. `seq` is the running game's last event. `isHostGone` allows `take-over`. */
 export function decideRoom(
   outline: Outline,
   room: RoomState,
@@ -129,7 +126,7 @@ function startWithRed(outline: Outline, room: RoomState, red: Member | null, ses
   return done(...changeSides(outline, room, red), { type: 'begun', session });
 }
 
-/** A campaign that has settings to choose goes on, if the new ones name the night that has just been played. */
+/** Changes the settings. A campaign with its own settings continues if the new ones still name the night just played. */
 function settle(outline: Outline, room: RoomState, settings: RoomSettings): RoomDecision {
   const continues =
     room.intermission !== null &&
@@ -138,7 +135,7 @@ function settle(outline: Outline, room: RoomState, settings: RoomSettings): Room
   return done({ type: 'settled', settings, ...(continues && { continues }) });
 }
 
-/** For each player and game. A room is held in memory. */
+/** The most aid reports for each player and game. It is limited because a room is held in memory. */
 const MOST_AIDS = 200;
 
 /** A report that comes too late is dropped rather than refused, because the player did not ask to send it. */
@@ -167,7 +164,7 @@ function afterDawn(
     return room.again ? done() : done({ type: 'readied', member, on, again: true });
   }
   if (room.ready.includes(member) === on) return done();
-  // Whoever is ready means to play the next battle themselves.
+  // A player who says that they are ready takes their seat back from its bot.
   const seat = room.keepsBots && isCovered(room, member) ? seatOf(room, member) : null;
   return done({ type: 'readied', member, on }, ...(seat ? [{ type: 'manned', seat, bot: false } as const] : []));
 }

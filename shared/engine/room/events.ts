@@ -16,7 +16,7 @@ export interface Reply {
   readonly seq: number;
 }
 
-/** What a player's page reports, because it leaves no trace in the game's record. */
+/** Help that a player received. Their page reports it, because it leaves no trace in the game's record. */
 export type Aid =
   /** The referee objected to this move before it was sent. */
   | { readonly type: 'stopped'; readonly command: Move }
@@ -33,7 +33,7 @@ export interface Aided {
 export const REACTIONS = ['cheer', 'laugh', 'gasp', 'sorry'] as const;
 export type Reaction = (typeof REACTIONS)[number];
 
-/** A waiting player's guess about the game that is on. Only older clients make one. */
+/** A waiting player's guess about the running game. Only older clients make one. */
 export interface Hunch {
   readonly member: Member;
   readonly yes: boolean;
@@ -74,9 +74,8 @@ export type RoomEvent =
     }
   /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
-  /** In a room that plays sets: the `members` whose clients are too old to know them, and those who know nothing newer. */
+  /** In a room that plays sets: the `members` whose clients predate sets. `setsOnly`: those that lack only `NEWER_SETTINGS`. */
   | { readonly type: 'older-clients'; readonly members: readonly Member[]; readonly setsOnly?: readonly Member[] }
-  /** The member is the host from now on. */
   | { readonly type: 'took-over'; readonly member: Member }
   /** The member's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }

@@ -19,7 +19,7 @@ export function nightsSoFar(outline: Outline, { settings, nights, intermission }
   return found;
 }
 
-/** Friends may play a night again if agreement was broken. A class ranks its rooms on the same nights, so they go on. */
+/** Friends may repeat a night if agreement was broken. A class's rooms may not, because they are ranked on the same nights. */
 export function mayRepeat(room: RoomState): boolean {
   return room.class === null && room.intermission !== null && room.nights.at(-1)?.score?.progress?.split === true;
 }
@@ -34,7 +34,7 @@ export function mayOpenGame(
   return game !== undefined && (member === host || (!withheld && game.witnesses.includes(member)));
 }
 
-/** Whether this place has a role that the member has yet to play in the room's campaigns. */
+/** Whether this seat has a role that the member has yet to play in the room's campaigns. */
 export function isNewRole(outline: Outline, { seatsHeld }: RoomState, member: Member, place: Sight | null): boolean {
   if (outline.campaignOf === undefined || place === null || place === 'red') return false;
   return [...(seatsHeld?.get(member) ?? [])].every((seat) => isProposer(seat) !== isProposer(place));

@@ -16,21 +16,21 @@ type Types = Readonly<Partial<Record<'move' | 'event' | 'view' | 'state', unknow
 export interface HostingDefinition<T extends Types = ErasedTypes> {
   /** Validates a move that a client sends. */
   readonly move: GenericSchema<unknown, Narrowed<T>['move']>;
-  /** Gets the new state of a game, which the engine then updates in place. */
+  /** Creates the hooks for one game. It gets the game's initial state, which the engine then updates in place. */
   readonly forGame: (state: Narrowed<T>['state']) => HostedGame<T>;
-  /** Deals a night of a campaign. */
+  /** Generates the settings and plot for a night of a campaign. */
   readonly dealNight?: (table: NightTable, dice: Dice) => DealtNight;
   /** Whether older clients make `dealNight` keep the first edition of the rules. */
   readonly needsFirstEdition?: (table: Pick<NightTable, 'versions' | 'previous'>) => boolean;
-  /** Deals the plot of a battle. What it returns replaces the room's settings in the game's header. */
+  /** Generates the plot of a battle. The result overrides the room's settings in the game's header. */
   readonly dealBattle?: (table: BattleTable, dice: Dice) => Partial<RoomSettings>;
-  /** The settings of a mission on the ladder that older clients play, counted from 1. */
+  /** The settings of a mission, counted from 1, in the fixed sequence that older clients play. */
   readonly missionSettings?: (number: number, armies: number) => RoomSettings;
 }
 
 export type Hosting = HostingDefinition & Required<Pick<HostingDefinition, 'dealNight'>>;
 
-/** Who is about to play which night. */
+/** The input to `dealNight`: who is about to play which night. */
 export interface NightTable {
   readonly id: string;
   readonly armies: number;
@@ -46,7 +46,7 @@ export interface NightTable {
   readonly earlier: readonly { readonly length: number; readonly red: boolean }[];
 }
 
-/** How far a room's battles have moved on from the first. */
+/** What a room's players have played before, which decides how its next battle differs from the first. */
 export interface Experience {
   readonly isVaried: boolean;
   /** The seats whose players no longer get the coach's warnings. */
@@ -64,7 +64,7 @@ export interface BattleTable extends Pick<NightTable, 'people' | 'settings' | 'p
   readonly isLossless: boolean;
 }
 
-/** It replaces the room's settings in the game's header. A protocol may add its own secrets. */
+/** A generated night. It overrides the room's settings in the game's header. A protocol may add its own secrets. */
 export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<NightRules, 'ends'> {
   /** The game time at which last orders are called. Left out for a night without a clock. */
   readonly night?: number;
@@ -87,11 +87,11 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly setLossless?: (on: boolean) => void;
   /** How a finished game counts. Null unless it is a battle of a set. */
   readonly result?: () => BattleResult<Seat> | null;
-  /** The same for a game against a friend. */
+  /** How a finished game counts. Null unless a friend commanded the red army. */
   readonly versusResult?: () => VersusResult | null;
   /** Gets every event, after the engine. */
   readonly follow?: (event: Narrowed<T>['event']) => void;
-  /** Returns the same objects until a part changes, so that its player needs no update. */
+  /** The seats' lesson parts. Each stays the same object until it changes, so that its player is sent no needless update. */
   readonly parts?: () => PartViews;
 }
 

@@ -5,7 +5,7 @@ export const LONGEST_NAME = 60;
 /** The maximum number of names on a roster. */
 export const MOST_NAMES = 400;
 
-/** The name as it is stored. Null if nothing readable is left, or if it is too long without a namesake's number. */
+/** The name as it is stored. Null if nothing readable is left, or if it is too long, not counting a suffix such as "(2)". */
 export function tidyName(raw: string): string | null {
   return tidyText(raw, LONGEST_NAME + raw.length - withoutNumber(raw).length);
 }
@@ -32,7 +32,7 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Cod
 /** Invisible characters that change how the preceding character is drawn. */
 const SHAPERS: readonly { readonly shaper: RegExp; readonly after: RegExp }[] = [
   {
-    // Joiners, between letters that join.
+    // Zero-width joiners and non-joiners, in scripts whose letters join.
     shaper: /[\u200C\u200D]/,
     after:
       /[\p{Script=Arabic}\p{Script=Syriac}\p{Script=Mongolian}\p{Script=Devanagari}\p{Script=Bengali}\p{Script=Gurmukhi}\p{Script=Gujarati}\p{Script=Oriya}\p{Script=Tamil}\p{Script=Telugu}\p{Script=Kannada}\p{Script=Malayalam}\p{Script=Sinhala}\p{Script=Khmer}\p{Script=Myanmar}]/u,
@@ -72,7 +72,7 @@ const PLAIN_WORDS = /^[\w.@-]+(?: [\w.@-]+)*$/;
 
 /** Names that look the same get the same key. Case, width, script, look-alike marks and invisible characters are ignored. */
 export function nameKey(name: string): string {
-  // Each arrival is compared with the whole class, and most names need none of the steps below.
+  // A fast path: each newcomer is compared with the whole class, and most names need none of the steps below.
   if (PLAIN_WORDS.test(name)) return name.toUpperCase();
   // Normalization would turn an acute accent that stands for an apostrophe into a space and a combining mark.
   return name
@@ -105,7 +105,7 @@ export function withoutNumber(name: string): string {
   return name.replace(/(?<last>\S) ?[(（]\d{1,3}[)）]$/, '$<last>');
 }
 
-/** Whether `label` is this name, with or without a namesake's number. */
+/** Whether `label` is this name, with or without a suffix such as "(2)". */
 export function isNamesake(label: string, name: string): boolean {
   const [key, bare] = [nameKey(name), withoutNumber(label)];
   return nameKey(label) === key || (bare !== label && nameKey(bare) === key);

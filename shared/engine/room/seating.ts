@@ -1,4 +1,7 @@
-/** Free play in a protocol whose outline has a `seating`: the game grows with the company, and seats rotate. */
+/**
+ * Seating for free play in a protocol whose outline has a `seating`: the game grows with the number of people, and seats
+ * rotate.
+ */
 import type { Member, RoomEvent } from './events.ts';
 import { placeAfter, ringOf } from './rotation.ts';
 import { heldBy, programSeats, type RoomState, type Sight } from './state.ts';
@@ -18,7 +21,7 @@ export function seatingFor(outline: Outline, people: number): Seating | null {
   return { armies, places: red ? [...ring, 'red'] : ring };
 }
 
-/** A class seats its own rooms, and a lesson has its own seats. */
+/** Null during a game, in a class, which seats its own rooms, and in a lesson, which has fixed seats. */
 function seatingIn(outline: Outline, room: RoomState, people: number): Seating | null {
   const isFree = room.class === null && room.settings.lesson === undefined && room.settings.scene === undefined;
   return isFree && room.phase !== 'playing' ? seatingFor(outline, people) : null;
@@ -75,6 +78,6 @@ export function rotate(outline: Outline, room: RoomState): readonly RoomEvent[] 
   if (room.phase !== 'over' || played.length < 2 || played.includes(false) || !seatingIn(outline, room, players.length))
     return [];
   const moves = players.flatMap(([place, member]) => placed(member, placeAfter(place, ring)));
-  // The players move first, because a seat that one of them leaves loses its bot.
+  // Seat the players first, because a seat that a player leaves loses its bot.
   return [...moves.filter(({ type }) => type !== 'manned'), ...moves.filter(({ type }) => type === 'manned')];
 }

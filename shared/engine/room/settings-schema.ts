@@ -14,7 +14,7 @@ type Entries<Settings> = {
     : v.GenericSchema<unknown, Settings[Name]>;
 };
 
-/** A schema for each setting. Valleys and plots differ by protocol. Without a `plot`, its rows are left out. */
+/** A schema for each setting. The protocol supplies the `valley` and `plot` schemas. Without `plot`, plot settings are omitted. */
 export function settingSchemas<Settings = RoomSettings>(
   outline: Outline,
   valley: Schemas['valley'],
@@ -51,9 +51,9 @@ export type SettingsSources = readonly { readonly outline: Outline; readonly set
 
 export const protocolId = (protocols: Outlined) => v.picklist(protocols.map(({ outline }) => outline.id));
 
-/** The settings of whichever protocol they name. */
+/** The schema of room settings for any of these protocols. The input's `protocol` field selects which applies. */
 export function roomSettings(protocols: SettingsSources): SettingsSchema {
-  // This only ever refuses, and names the field at fault.
+  // The fallback for an unknown protocol. It always fails, with an error on the `protocol` field.
   const unknown = v.looseObject({ protocol: protocolId(protocols) }) as unknown as SettingsSchema;
   return v.lazy((input) => findProtocol(protocols, input ?? {})?.settingsSchema ?? unknown);
 }

@@ -16,7 +16,7 @@ export const COMMON_SETTINGS = {
   night: { is: 'milliseconds' },
   /** The number of the mission, from 1. The room then goes on to the next one by itself. */
   mission: { is: 'count', plot: true },
-  /** The missions are the nights of a campaign. Each night then deals its own level, valley, pace and clock. */
+  /** The missions are the nights of a campaign. Each night then generates its own level, network settings, pace and clock. */
   campaign: { is: [true], plot: true },
   valley: { is: 'valley', default: CALM_VALLEY },
   lesson: { is: 'lesson', plot: true },
@@ -31,13 +31,13 @@ const CUNNING_SETTINGS = {
   cunning: { is: [true], plot: true },
   /** Its battles come in sets of four. See battle-set.ts. */
   sets: { is: [true], plot: true },
-  /** After the first set, the order of the tricks, the hours and the ending are drawn. */
+  /** After the first set, the order of the tricks, the attack times and the ending are random. */
   drawn: { is: [true], plot: true },
-  /** A person who commands the red army has a few moves, and a deadline to play for. See versus.ts. */
+  /** A person who commands the red army has a limited number of moves, and wins at a deadline. See versus.ts. */
   versus: { is: [true], plot: true },
-  /** Each general may predict, in secret, whether a time will stand. */
+  /** Each general may secretly predict whether a time will be the chosen one. */
   predictions: { is: [true], plot: true },
-  /** A player who has once obeyed an announcement does so from then on without a move. */
+  /** Once a player has obeyed an announcement, their army obeys later ones automatically. */
   standingOrders: { is: [true], plot: true },
   /** The host has chosen the level, so the coach stays however many battles people have played. */
   keepLevel: { is: [true], plot: true },

@@ -59,11 +59,10 @@ export interface RoomState {
   readonly chairs: ReadonlyMap<Seat, Chair>;
   /** The seat that each partner shares. */
   readonly partners: ReadonlyMap<Member, Seat>;
-  /** Who commands the red army. */
   readonly red: Member | null;
-  /** With `versus`: the seat that they gave up for that. */
+  /** With `versus`: the seat that the red army's commander gave up. */
   readonly redsSeat?: Seat | undefined;
-  /** How the last game against a friend ended. */
+  /** The result of the last game in which a friend commanded the red army. */
   readonly versus?: VersusResult;
   readonly speed: number;
   /** The class has paused the game for a question. `still`: it was paused before. Null while nothing is asked. */
@@ -76,7 +75,7 @@ export interface RoomState {
   readonly keepsBots?: true | undefined;
   /** In this battle of a series: the rules that each member has learnt, if their class tracks that. */
   readonly learnt?: Readonly<Record<Member, readonly string[]>> | undefined;
-  /** The players who were connected when such a bot came. Reconnecting doesn't send it away. */
+  /** The players who were connected but idle when a bot took over for them. Reconnecting doesn't dismiss that bot. */
   readonly idle?: readonly Member[];
   /** The host has removed a member, so new members need the host's approval. */
   readonly guarded: boolean;
@@ -84,7 +83,7 @@ export interface RoomState {
   readonly released: boolean;
   /** The answers given in an attempt, in order. */
   readonly replies: readonly Reply[];
-  /** The stopped moves and the help in the current or last game, in order. */
+  /** The moves that the referee stopped and the requests for help, in the current or last game, in order. */
   readonly aids: readonly Aided[];
   /**
    * The sight that each member has had in the running game. A member who knows one seat may not take another. The key
@@ -101,7 +100,7 @@ export interface RoomState {
   readonly older?: readonly Member[];
   /** The members whose clients know sets, but none of `NEWER_SETTINGS`. Noted only while the room has one of those. */
   readonly setsOnly?: readonly Member[];
-  /** It outlasts `nights`. Absent until the room has finished a campaign. */
+  /** The room's best campaign run, which outlasts `nights`. Absent until the room has finished a campaign. */
   readonly best?: BestRun | undefined;
   /** What `best` was before the last night, in case that night is replaced. */
   readonly bestBefore?: BestRun | undefined;
@@ -109,23 +108,23 @@ export interface RoomState {
   readonly again?: true | undefined;
   /** The seats that each member has held at a dawn of a campaign. Watching as a partner doesn't count. */
   readonly seatsHeld?: SeatsByMember;
-  /** The same for battles with `cunning`. */
+  /** The seats that each member has held in battles with `cunning`. */
   readonly seatsFought?: SeatsByMember;
   /** The hunches of the current or last night. */
   readonly hunches: readonly Hunch[];
-  /** Those of the current or last battle. Absent until somebody makes one. */
+  /** The predictions in the current or last battle. Absent until somebody makes one. */
   readonly predictions?: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[];
   /** Who is ready for the next battle or night. */
   readonly ready: readonly Member[];
   /** Each member's latest reaction to the last night. */
   readonly reactions: ReadonlyMap<Member, Reaction>;
-  /** The sum of all its nights, by which a class ranks its rooms. */
+  /** The total score of all the room's nights, by which a class ranks its rooms. */
   readonly total?: CampaignTotal;
   /** The class has closed the records of the nights and battles. */
   readonly withheld: boolean;
 }
 
-/** A room is held in memory. */
+/** How many past games a room remembers. It is limited because a room is held in memory. */
 const GAMES_KEPT = 30;
 
 const FREE: Chair = { member: null, bot: false };
@@ -173,12 +172,12 @@ export function programSeats({ chairs }: RoomState): readonly Seat[] {
   return [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
 }
 
-/** The member's current sight of the game. Null for a watcher. */
+/** The seat, or red army, whose log the member sees at the moment. Null for a watcher. */
 export function sightOf(room: RoomState, member: Member): Sight | null {
   return seatOf(room, member) ?? room.partners.get(member) ?? (room.red === member ? 'red' : null);
 }
 
-/** The sight that a member has had in the current or last game. */
+/** The seat, or red army, whose log the member has seen in the current or last game. */
 export function heldBy({ held, members }: RoomState, member: Member): Sight | null {
   return held.get(members.get(member) ?? '') ?? null;
 }
@@ -208,7 +207,7 @@ export function awaitsHost({ class: ofClass, phase, intermission }: RoomState): 
   return ofClass === null && phase === 'over' && intermission === null;
 }
 
-/** It takes the list, because a room can change its protocol between games. */
+/** Applies an event. It takes all the protocols, because a room can change its protocol between games. */
 export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEvent): RoomState {
   switch (event.type) {
     case 'opened':
@@ -385,7 +384,7 @@ type SeatsByMember = ReadonlyMap<Member, ReadonlySet<Seat>>;
 function withPresentSeats({ members, chairs, keepsBots }: RoomState, before: SeatsByMember = new Map()): SeatsByMember {
   const seats = new Map([...before].filter(([member]) => members.has(member)));
   for (const [seat, { member, bot }] of chairs) {
-    // A bot that stays may have played the whole game, and its player still needs the coach.
+    // Don't count a seat that a bot covered: the bot may have played the whole game, so its player still needs the coach.
     if (member !== null && !(keepsBots && bot)) seats.set(member, new Set(seats.get(member)).add(seat));
   }
   return seats;

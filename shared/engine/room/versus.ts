@@ -1,6 +1,7 @@
 /**
- * With the setting `versus`, a friend who commands the red army plays a short game against the others. They have a few moves, and win
- * unless the armies have attacked together on a chosen time by the deadline. The command passes round (ADR 60).
+ * With the setting `versus`, a friend commands the red army in a short game against the others. The commander has a few
+ * moves, and wins unless the armies have attacked together at a chosen time by the deadline. The players take turns to
+ * command (ADR 60).
  */
 import type { RedLimits } from '../game/header.ts';
 import type { Outline } from '../game/outline.ts';
@@ -12,14 +13,14 @@ import type { RoomSettings } from './settings.ts';
 import { seatOf, type RoomState } from './state.ts';
 
 /**
- * The deadline in milliseconds of game time, by the number of people in the armies. Bots are quicker than people, and five people
- * have more hands than the red army can stop. `bench -- versus` measures how fair it is.
+ * The deadline in milliseconds of game time, by the number of people in the armies. Bots are quicker than people, and
+ * five people make more moves than the red army can stop. `bench -- versus` measures how fair it is.
  */
 const DEADLINE_MS = { none: 105_000, some: 145_000, many: 130_000 };
-/** The red army's moves against one, two, and more people who are officers. Each officer can finish what another has begun. */
+/** How many moves the red army gets against one, two, or more human officers. Each officer can finish what another has begun. */
 const MOVES = [6, 7, 9];
 
-/** What replaces the room's settings in the header. Messengers walk slowly enough to be tapped, and there are no last orders. */
+/** Overrides the room's settings in the header. Messengers walk slowly enough to be tapped, and there are no last orders. */
 export function versusRules(
   { valley }: RoomSettings,
   people: readonly Seat[],
@@ -34,7 +35,7 @@ export function versusRules(
   };
 }
 
-/** Whoever has taken the red army's seat since the last game, or else has gone longest without it. Null unless two people play. */
+/** The next commander: a volunteer since the last game, or else whoever has waited longest. Null with fewer than two people. */
 export function nextCommander(room: RoomState, isHere: (member: Member) => boolean): Member | null {
   const had = room.sets?.turns['red'] ?? [];
   const players = [...room.members.keys()].filter(
@@ -56,7 +57,7 @@ export function changeSides(outline: Outline, room: RoomState, commander: Member
   const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
   const ring = ringOf(outline, settings.armies, programs);
   const places = new Map<Seat, Member>();
-  /** The free seat that is most like this one: of the same role, and in an army that has nobody yet. */
+  /** Puts the member in the free seat most like `wanted`: of the same role, and in an army that has nobody yet. */
   function seat(member: Member, wanted: Seat): void {
     const isTaken = (army: number): boolean => [...places.keys()].some((one) => armyOf(one) === army);
     const cost = (one: Seat): number =>

@@ -101,7 +101,10 @@ export class AdmissionRequests<Whose extends string> {
     if (this.#claims.delete(whose)) this.#changed();
   }
 
-  /** The clock leaves a standstill out, but a request must not outlast one, or it would be shown in next week's meeting. */
+  /**
+   * Counts a server standstill, which the clock omits, towards expiry. Otherwise a request could reappear in next week's
+   * meeting.
+   */
   afterStandstill({ from, to }: Standstill): void {
     for (const claim of this.#claims.values()) claim.retriedAt -= to - from;
     this.#expire();

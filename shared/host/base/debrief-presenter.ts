@@ -83,7 +83,6 @@ export class Presenter {
     for (const listener of this.#everyone()) listener.led(null);
   }
 
-  /** Records whether a listener follows the presenter. */
   follow(listener: DebriefSubscriber, who: string, stance: Stance): void {
     this.#following.set(listener, { who, stance });
     this.#update('followers');

@@ -15,7 +15,7 @@ export interface HostDeps {
   /** Milliseconds since 1970. It dates stored data, and decides deadlines and retention. */
   readonly wallTime: () => number;
   readonly ids: Ids;
-  /** 0 ≤ x < 1. It sets the pace of bots, and is not recorded in any log. */
+  /** A random number, 0 ≤ x < 1. It sets the pace of bots, and is not recorded in any log. */
   readonly chance: () => number;
   readonly judge: JudgeGame;
   readonly limits: HostLimits;
@@ -39,11 +39,11 @@ export interface Ids {
 }
 
 export interface HostLimits {
-  /** People in one room, watchers included. */
+  /** The most people in one room, watchers included. */
   readonly members: number;
-  /** Students of one class. */
+  /** The most students in one class. */
   readonly students: number;
-  /** Characters in the logs of one room, with all its games, and in the log of one class. */
+  /** The most characters in the logs of one room, with all its games, and in the log of one class. */
   readonly roomLog: number;
   readonly classLog: number;
   /** Rate limit on these logs for one person, in characters: the burst size and the rate per second. */

@@ -102,7 +102,7 @@ export class EventStream<State, Event extends object, Shown = State> {
     this.#durable = this.#committing;
   }
 
-  /** Changes the pending and the shown values without an event. Values that were the same stay the same. */
+  /** Transforms the pending and the shown states without an event. States that were one object remain one object. */
   replace(this: EventStream<State, Event>, change: (state: State) => State): void {
     const committing = change(this.#committing);
     this.#durable = this.#durable === this.#committing ? committing : change(this.#durable);

@@ -44,7 +44,6 @@ export class GroupCommit {
     return this.#stalled;
   }
 
-  /** Calls back whenever `stalled` changes. */
   onStall(listener: () => void): void {
     this.#listeners.add(listener);
   }

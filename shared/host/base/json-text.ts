@@ -11,7 +11,7 @@ export function jsonOf(value: unknown): string {
   return value instanceof Json ? value.text : JSON.stringify(value);
 }
 
-/** An object of which some members are JSON already. */
+/** Serializes an object, some of whose members are JSON text already. */
 export function jsonObject(members: Readonly<Record<string, unknown>>): Json {
   const parts = Object.entries(members).map(([name, value]) => `${JSON.stringify(name)}:${jsonOf(value)}`);
   return new Json(`{${parts.join(',')}}`);

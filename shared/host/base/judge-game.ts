@@ -7,7 +7,7 @@ import type { FinishedGame } from '../../class/questions/instructive-moments.ts'
 import type { Upset } from '../../class/part.ts';
 import type { Protocols } from '../../full-protocol.ts';
 
-/** The facts about a game that are requested for whole classes. */
+/** A short summary of a game, for requests that cover all the games of a class. */
 export interface GameSummary {
   readonly ruleBreaks: readonly RuleBreak[];
   readonly activity: GameActivity;

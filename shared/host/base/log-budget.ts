@@ -45,7 +45,7 @@ export class LogBudget {
     this.restart(shares.size);
   }
 
-  /** Starts again from this size, and divides what is free into shares. */
+  /** Resets the budget to this log size, and divides the free space into shares. */
   restart(size: number): void {
     const { most, kept = {}, places } = this.#shares;
     this.#size = size;

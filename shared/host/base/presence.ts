@@ -9,7 +9,7 @@ export interface Subscriber extends DebriefSubscriber {
   out(reason: OutReason): void;
 }
 
-/** Updating a large class is slow, so the gap after an update grows to this multiple of the time that it took. */
+/** Updating a large class is slow, so the pause after an update is `factor` times as long as it took, up to `mostMs`. */
 const REST = { factor: 30, mostMs: 400 };
 
 export abstract class Presence<Each extends Subscriber, Sent> {

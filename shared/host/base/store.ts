@@ -23,7 +23,7 @@ export interface Append {
 export type Kept = 'kept' | 'stale';
 
 export interface Stretch {
-  /** How many lines come before these. */
+  /** How many lines of the stream precede `lines`. */
   readonly after: number;
   readonly lines: readonly string[];
   readonly commands: readonly string[];
@@ -49,13 +49,13 @@ export interface Store {
    */
   commit: (appends: readonly Append[]) => Promise<readonly Kept[]>;
   /**
-   * The lines after the first `after`, as they were appended; the first stretch may begin earlier, and several appends may come as
-   * one. −1: the last line.
+   * Reads the lines after the first `after`, or only the last line if that is −1. The first stretch may begin earlier,
+   * and several appends may be merged into one.
    */
   read: (stream: string, after?: number) => Promise<readonly Stretch[]>;
   /** The streams that were last used (appended to) before `moment`, in milliseconds since 1970. */
   idleSince: (moment: number) => Promise<readonly string[]>;
-  /** How many lines each of these has, in one step; a stream that is not there is left out. */
+  /** The line count of each stream, in one query. Streams that don't exist are left out. */
   lengths: (streams: readonly string[]) => Promise<ReadonlyMap<string, number>>;
   /** When it was last used, in milliseconds since 1970; null where there is no such stream. */
   lastAt: (stream: string) => Promise<number | null>;

@@ -3,16 +3,16 @@ export const roomStream = (code: string): string => `room/${code}`;
 export const classStream = (code: string): string => `class/${code}`;
 /** An instructor's roster. Like all names, it is stored apart from the log. */
 export const rosterStream = (code: string): string => `roster/${code}`;
-/** The campus accounts of a class's teaching team, and the classes of one such account. Both have only names. */
+/** The campus accounts of a class's teaching team, and the classes of one such account. Both store only names, and no lines. */
 export const tiesStream = (code: string): string => `ties/${code}`;
 export const personStream = (person: string): string => `person/${person}`;
 export const pictureStream = (id: string): string => `picture/${id}`;
-/** The list of a class's pictures. It has only names. */
+/** The list of a class's pictures. It stores only names, and no lines. */
 export const albumStream = (code: string): string => `album/${code}`;
 /** The caches of a class. They are stored like names too, and have no lines. */
 export const snapshotStream = (code: string): string => `snapshot/${code}`;
 export const shelfStream = (code: string, scope: string): string => `shelf/${code}/${scope}`;
 export const CACHE_KINDS = ['snapshot', 'shelf'];
 export const isCache = (stream: string): boolean => CACHE_KINDS.some((kind) => stream.startsWith(`${kind}/`));
-/** A key of the server's own, as a single line. */
+/** Whether the stream holds one of the server's own keys, as a single line. */
 export const isKey = (stream: string): boolean => stream.startsWith('key/');

@@ -1,6 +1,6 @@
 /**
- * The command handler of a room or a class: decide, make durable, answer, show. The caller is answered after the
- * command's events are durable, and never twice for the same command.
+ * The command handler of a room or a class: it decides a command, commits its events, answers the caller and updates the
+ * views. The caller is answered after the events are durable, and never twice for the same command.
  */
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Clock } from './clock.ts';
@@ -64,7 +64,7 @@ export class StreamWriter implements CommitWriter {
     return this.#closed;
   }
 
-  /** Characters of all streams. */
+  /** The total size of all streams, in characters. */
   get size(): number {
     return this.#budget.size;
   }
@@ -142,7 +142,7 @@ export class StreamWriter implements CommitWriter {
     });
   }
 
-  /** There is something to commit. */
+  /** Schedules a commit. */
   changed(): void {
     if (!this.#outdated) this.#deps.commit.add(this);
   }

@@ -53,7 +53,7 @@ export async function inSteps<Line extends string | object>(
   }
 }
 
-/** The same for a reader that finds its own lines, and yields each one. */
+/** Like `inSteps`, for a generator that finds its own lines and yields each one. */
 export async function finishInSteps<Result>(reading: Generator<string, Result>, clock: Turns): Promise<Result> {
   for (;;) {
     const step = reading.next();

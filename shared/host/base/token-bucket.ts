@@ -3,7 +3,6 @@ export interface TokenBucket {
   tokens: number;
   /** When it was filled last, in milliseconds. */
   at: number;
-  /** Requests refused since the last one that was not. */
   refusedInARow: number;
 }
 

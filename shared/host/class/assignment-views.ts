@@ -42,7 +42,7 @@ interface NamedClass {
 
 const VIEWS = memo<AssignmentView>();
 
-/** `known`: the views of this very state, from its snapshot. They spare a class from reading all its homework to count it. */
+/** `known`: views of this same state, cached in its snapshot. They avoid reading all the homework just to count it. */
 export function assignmentViews(
   protocols: Outlined,
   state: ClassState,

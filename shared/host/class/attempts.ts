@@ -63,7 +63,7 @@ export interface AttemptRequest {
   readonly version: number;
 }
 
-/** What an attempt plays. */
+/** The lesson that an attempt plays. */
 export interface AttemptGame {
   readonly lesson: Lesson;
   /** The client doesn't have the lesson, so its texts go into the room's settings. */
@@ -182,7 +182,7 @@ export class Attempts {
     const [record, name] = [sheet && this.#names.recordOf(sheet.person), sheet && this.#names.of(sheet.person)];
     // After the instructor has deleted a person's name, that person begins again.
     if (sheet === null || record === null || name === null) return refused('bad-token');
-    // After a merge, a student continues the worksheet that counts.
+    // After two records are merged, the student may continue only the worksheet that is marked.
     return this.personIn(record, assignment) === sheet.person ? { sheet, record, name } : refused('bad-token');
   }
 
@@ -197,7 +197,7 @@ export class Attempts {
     return lesson === undefined ? null : lessonWith(this.#deps.protocols, lesson);
   }
 
-  /** Somebody whose name was deleted begins again. */
+  /** Whether this is a homework pseudonym that still has a name. A person whose name was deleted starts over. */
   #isPerson(who: string): boolean {
     return who.startsWith('p') && this.#names.of(who) !== null;
   }

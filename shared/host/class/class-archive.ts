@@ -1,4 +1,7 @@
-/** Keeps a class quick to open: it shelves settled work, takes snapshots, and fetches shelved work on request. */
+/**
+ * Keeps a class quick to open. It takes snapshots, moves finished work to separate caches ("shelves"), and loads those on
+ * request.
+ */
 import { scopeKey, workIn, type Scope } from '../../class/model/evidence.ts';
 import {
   EMPTY_SHELF,
@@ -27,22 +30,22 @@ import { storedScopes } from '../../class/state/sittings.ts';
 import { withEntry } from '../../class/collections.ts';
 
 /**
- * A snapshot is worth its cost once the log after it has `least` characters and `share` of the last snapshot's. The bar is
- * lower at a pause, such as the end of a meeting, because the class will probably be opened from there.
+ * A snapshot is taken once the log since the last one has `least` characters, and `share` of that snapshot's size. The
+ * threshold is lower at a pause, such as the end of a meeting, because the class will probably be opened from there.
  */
 const WORTH = { busy: { least: 512 * 1024, share: 1 / 2 }, pause: { least: 32 * 1024, share: 1 / 32 } };
 /** Folding a line takes as long as reading this many characters. */
 const LINE = 200;
 /** The whole log may be this many times `classLog`. It must fit into memory whenever a cache has to be rebuilt. */
 const WHOLE_LOG = 16;
-/** The command ids that outlive a snapshot: the latest of all, and the latest of each sender. */
+/** How many recent command ids a snapshot keeps for deduplication: overall, and for each sender. */
 const IDS = { all: 500, student: 8, instructor: 200 };
 const SHELVES_IN_MEMORY = 3;
 
 interface ArchivedLog {
   readonly code: string;
   readonly state: ClassState;
-  /** Applies a change that no request can notice to the durable state, and to the decided one. */
+  /** Applies a change that is invisible to requests, to both the durable state and the decided one. */
   readonly trim: (change: (state: ClassState) => ClassState) => void;
   /** Called after a snapshot, with the command ids that it dropped. */
   readonly shrunk: (forgotten: readonly string[]) => void;
@@ -113,7 +116,7 @@ export class ClassArchive {
     return this.#inTurn(() => Promise.resolve());
   }
 
-  /** The durable state, with the shelved work of this scope. `who`: only this one's work is needed. */
+  /** The durable state, with the shelved work of this scope loaded. With `who`, only that person's work is needed. */
   async recall(scope: Scope, who?: string): Promise<ClassState> {
     const key = scopeKey(scope);
     // More may be shelved during the wait, so each round looks at the state again.

@@ -45,7 +45,7 @@ export class ClassBattles {
     return this.#inTurn(async () => {
       const fresh: string[] = [];
       const seating = () => seatWaiting(this.#outline, this.#log.decided, this.#attendance, fresh);
-      // Coming and going must not open rooms without end.
+      // Limits the rooms, so that students who keep joining and leaving can't open ever more.
       const mayOpen = ({ decided: { rooms, students }, writer }: ClassLog) =>
         !writer.closed && rooms.length + fresh.length < students.size;
       let { events, lacking } = seating();

@@ -96,7 +96,7 @@ export class ClassLog implements StreamOwner {
   readonly archive: ClassArchive;
   readonly outdated: () => void;
   readonly #changed: Listeners['changed'];
-  /** Each student's last vote that missed its round. Its activity may close only after another round. */
+  /** Each student's last vote that arrived after its round closed. It is kept, because the activity may have another round. */
   readonly #lateVotes = new Map<string, Activity>();
   readonly #history: Listeners['history'];
   readonly #decide: Listeners['decide'];
@@ -200,14 +200,17 @@ export class ClassLog implements StreamOwner {
     this.run(null, payer, decide, () => undefined);
   }
 
-  /** Notes an answer that came too late to count, so that the evidence doesn't call its student idle. */
+  /** Records an answer that came too late to count, so that its student isn't reported as idle. */
   noteLate(student: string, answer: StudentCommand): void {
     if (answer.type === 'vote') this.#lateVotes.set(student, `vote ${answer.discussion}`);
     const event = lateMiss(this.decided, student, answer);
     if (event !== null) this.append({ who: student }, () => [event]);
   }
 
-  /** Many commands can close an activity, and none of their decisions knows who was connected. */
+  /**
+   * Adds an event, with the connection history of students who missed an activity. The many commands that close one don't
+   * know it.
+   */
   #add(before: ClassState, event: ClassEvent): void {
     const history = this.#history();
     if (event.type === 'arrived') history.arrived(event.student);

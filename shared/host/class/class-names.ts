@@ -36,7 +36,7 @@ export interface StoredNames {
   readonly roster: ReadonlyMap<string, string>;
 }
 
-/** Who a new pseudonym is. Without a record, it gets one of its own. */
+/** The person behind a new pseudonym. If `record` is null, a new record is created. */
 export interface Newcomer {
   readonly name: string;
   readonly record: StudentRecord | null;
@@ -51,7 +51,7 @@ export async function readNames({ store, log }: ClassDeps, code: string, state: 
     intact: await store.names(stream),
     damaged: (await store.damagedNames?.(stream)) ?? new Map(),
   });
-  // A record is written before its name, so in this order a name without a record means that the record is lost.
+  // A record is written before its name. Reading the names first ensures that a name without a record means a lost record.
   const names = await read(classStream(code));
   const roster = await read(rosterStream(code));
   const salvaged = salvagedRegister(roster, names, pseudonymsIn(state));
@@ -77,7 +77,7 @@ export class ClassNames {
   /** Serialises the writes, so that an upload cannot overwrite a newer record. */
   readonly #inTurn = oneAtATime();
   #register: Register;
-  /** What the store holds. */
+  /** The roster's rows as they are in the store. */
   #rows: ReadonlyMap<string, string>;
   #changes: number;
   #isClosed = false;
@@ -127,7 +127,7 @@ export class ClassNames {
     return sectionOf(this.#log.state, this.#register, handle);
   }
 
-  /** Older pages match names themselves unless they are given a key. */
+  /** Includes a roster key, because without one, older clients match names to the roster themselves. */
   participant(who: string): { readonly name: string | null; readonly record: RecordId; readonly key?: StudentKey } {
     const record = this.recordOf(who);
     const key = record?.listed?.key ?? UNLISTED;
@@ -208,7 +208,7 @@ export class ClassNames {
     });
   }
 
-  /** Resolves once the writes so far are done. Later ones fail, or they would bring back the names of a deleted class. */
+  /** Resolves once pending writes are done. Later writes fail, so that they can't restore the names of a deleted class. */
   close(): Promise<void> {
     return this.#inTurn(() => {
       this.#isClosed = true;

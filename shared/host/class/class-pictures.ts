@@ -1,6 +1,6 @@
 /**
- * The pictures of classes (ADR 43). Each is a stream of one line, whose names are the classes that hold it. A class's
- * album lists the pictures that it holds. A picture is deleted when its last holder lets go of it.
+ * Stores the pictures of classes (ADR 43). Each is a one-line stream, whose names list the classes that reference it. A
+ * class's album lists its pictures. A picture is deleted when the last class releases it.
  */
 import type { ClassState } from '../../class/model/class.ts';
 import type { Picture } from '../../class/pictures.ts';
@@ -89,7 +89,7 @@ export class ClassPictures {
     });
   }
 
-  /** Holds the pictures in text that was copied from another class, so that they outlive it. A rehearsal only borrows. */
+  /** References the pictures in material copied from another class, so that they outlive that class. A rehearsal doesn't. */
   adopt(material: object): void {
     const { store, log } = this.#deps;
     const ids = picturesIn(material);
@@ -111,7 +111,7 @@ export class ClassPictures {
     return new Map([...rows].map(([id, entry]) => [id, JSON.parse(entry) as AlbumEntry]));
   }
 
-  /** The album comes first, so that a crash leaves nothing that deleting the class wouldn't find. */
+  /** Writes the album entry first, so that a crash can't leave a reference that deleting the class would miss. */
   async #hold({ id, bytes }: Picture): Promise<void> {
     const { store, wallTime } = this.#deps;
     const { code } = this.#log;
@@ -119,7 +119,7 @@ export class ClassPictures {
     await store.setName(pictureStream(id), code, 'holds');
   }
 
-  /** Spares the last day's pictures, which may be in a draft that only a browser knows. */
+  /** Keeps pictures added in the last day, because an unsaved draft in a browser may use them. */
   async #releaseUnused(): Promise<void> {
     const { store, wallTime } = this.#deps;
     const old = [...(await this.#album())].filter(([, { at }]) => wallTime() - at > DAY_MS);
@@ -129,7 +129,7 @@ export class ClassPictures {
   }
 }
 
-/** Students can look back at the votes of past meetings, which have left the state. */
+/** Also scans the log, because students can look back at past meetings' votes, which are no longer in the state. */
 async function picturesInUse({ store, clock }: ClassDeps, state: ClassState): Promise<ReadonlySet<string>> {
   const used = new Set(picturesIn(pack(state)));
   const lines = (await store.read(classStream(state.code))).flatMap((stretch) => stretch.lines);

@@ -13,7 +13,7 @@ import { SentHints } from './sent-hints.ts';
 export type Who = Student;
 export const INSTRUCTOR: Who = 'instructor';
 
-/** Whose view it is; `atServer` as in a room. */
+/** `atServer`: the viewer is on the server's own machine. */
 export interface ClassViewer {
   readonly who: Who;
   /** Which member of the team it is, if `who` is `INSTRUCTOR`. */
@@ -87,7 +87,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
       this.clock.now(),
       this.#leftAt.get(student) ?? Math.max(this.#since, this.history.arrivalOf(student)),
     ];
-    // Counts the clock's own seconds. They tick for everybody at once, so one number in a patch updates them all.
+    // Rounds to the clock's whole seconds, so all students' counts tick together and one number in a patch updates them all.
     const awayFor = Math.max(0, Math.floor(now / 1000) - Math.ceil(left / 1000));
     return { is: now - left >= GONE_MS ? 'gone' : 'away', awayFor };
   }

@@ -9,9 +9,9 @@ import { removeCaches } from './snapshots.ts';
 import { releasePictures } from './class-pictures.ts';
 import { removeTies } from './team-accounts.ts';
 
-/** Removes everything but its rooms and games. `scopes`: each may have a shelf. */
+/** Removes a class's data, except for its rooms and games. `scopes`: those whose shelves must be removed too. */
 export async function removeClass(store: Store, code: string, scopes: readonly Scope[]): Promise<void> {
-  // The pictures, ties and caches go first, because only the class's log leads to them.
+  // The pictures, account links and caches are removed first, because they can only be found through the class's log.
   await releasePictures(store, code);
   await removeTies(store, code, () => false);
   await removeCaches(store, code, scopes);

@@ -96,7 +96,8 @@ export class ClassRooms {
     const concerned = [...new Set([...before.rooms, ...state.rooms])].filter(
       (code) => this.unreadable.has(code) || this.#concerns(code, before, state),
     );
-    // A room waits for its game's start to be stored. One after another, they would each take a commit and a round of views.
+    // Runs in parallel, because each room waits for its game's start to be stored. In sequence, each would need its own
+    // commit and view update.
     await Promise.all(concerned.map((code) => this.settle(code)));
     if (this.#battles.isOn && (state.plan !== before.plan || state.students !== before.students))
       await this.#battles.seatWaiting();
@@ -133,7 +134,7 @@ export class ClassRooms {
     const { armies, protocol } = room.state.settings;
     const playsCampaign = protocolIn(this.#deps.protocols, room.state.settings).outline.campaignOf === outline.id;
     if (armies !== settings.armies || (protocol !== settings.protocol && !playsCampaign)) {
-      // A company that has grown or shrunk keeps its mission, and whatever else was set for its room.
+      // A room whose group has grown or shrunk keeps its mission and its other settings.
       const isResized =
         protocol === settings.protocol &&
         [settings, room.state.settings].every((one) => isSeatedByCompany(outline, one));
@@ -148,7 +149,7 @@ export class ClassRooms {
     }
     room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(one.student) })));
     this.#noteMembers(room, wanted);
-    // Time stops as soon as that is decided, and goes on only once that is durable.
+    // Pause as soon as a pause is decided, but resume only once the resumption is durable.
     if ([state, decided].some((one) => this.isPaused(one, code))) room.classControl.freeze();
     else room.classControl.thaw();
     room.classControl.withhold(this.hidesReplays(state) || this.hidesReplays(decided));
@@ -222,7 +223,7 @@ export class ClassRooms {
     const set = state.missions.get(code);
     if (set?.after === after) {
       const versions = [...placesIn(state, code).keys()].flatMap((student) => this.#presence.versionOf(student) ?? []);
-      // A room with an older client gets no road, even if the others march.
+      // A room with an older client doesn't play the march, even if the other rooms do.
       const played = set.road === undefined ? outline : outlineInPlay(this.#deps.protocols, state);
       if (state.plan.preview && played.campaignOf !== undefined && classControl.announceNight(played, set))
         room.missions.preview();

@@ -66,7 +66,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
   const ticket = ticketTerms(state);
-  /** A student who came under two pseudonyms owes only one ticket. */
+  /** A student who attended under two pseudonyms owes only one exit ticket. */
   const ticketOf = (student: string): TicketTerms =>
     ticket.isDue &&
     names.recordOf(student)?.pseudonyms.some((who) => who !== student && work.get(who)?.activities.ticket)
@@ -262,7 +262,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   const work = workIn(state.portfolio, scope).get(holder) ?? NO_WORK;
   const [sitting, section] = [sittingOf(state), names.sectionOf(student)];
   const guestOf = isGuest(sitting, section) ? sitting.section : null;
-  // Their own section may be asked the same questions later.
+  // Hide the quiz from a student outside this sitting, because their own section may get the same questions later.
   const isOutside = sitting.section !== null && classroom.decided.absent.has(student);
   const quiz = isOutside ? null : quizAtStep(outline, state, student, classroom.now(), aliases);
   return {

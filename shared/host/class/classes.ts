@@ -54,7 +54,7 @@ export class Classes extends Registry<Classroom> {
   ): Promise<Classroom | Refused> {
     const protocol = findProtocol(subjectsAmong(this.#deps.protocols), chosen?.room ?? {});
     if (protocol === undefined) return refused('not-offered');
-    // The default plan has games.
+    // The default plan has games, so a protocol that can't be played starts with its first prepared plan.
     const steps = plan ?? (hasSeats(protocol.outline) ? undefined : preparedPlans(protocol.outline)[0]);
     const misfit = misfitIn(protocol.outline, steps ?? []);
     if (misfit) return refused(misfit);
@@ -72,14 +72,14 @@ export class Classes extends Registry<Classroom> {
     await classroom?.follow(room);
   }
 
-  /** How a room knows this token's holder. */
+  /** The credential by which a room recognises this token's holder. */
   async passFor(room: Room, tokenHash: string): Promise<Pass> {
     const code = room.state.class;
     const classroom = code === null || room.memberWith(tokenHash) !== null ? null : await this.find(code);
     return classroom?.team.passFor(room.code, tokenHash) ?? { key: tokenHash };
   }
 
-  /** The classes in which this person may be tied to the teaching team. One that can't be read doesn't hide the others. */
+  /** The classes whose teaching team may include this campus account. Unreadable classes are skipped. */
   async tiedTo(person: string): Promise<readonly Classroom[]> {
     const found: Classroom[] = [];
     for (const code of await codesOf(this.#deps.store, person)) {
@@ -166,7 +166,7 @@ export class Classes extends Registry<Classroom> {
     if (stored === null) return null;
     const classroom = this.#build(code, { ...stored, ...(await readNames(this.#deps, code, stored.state)) });
     classroom.term.resume();
-    // Without its snapshot, a class may count as full. Then its first request has to wait for the space.
+    // Without its snapshot, a class may count as full. Its first request then waits until a new snapshot frees the space.
     const isShort = classroom.size() > limits.classLog / 2;
     const saving = classroom.archive.save('pause');
     if (isShort) await saving;

@@ -86,7 +86,7 @@ export class Classroom implements Running {
     for (const room of await this.rooms.all()) room.wake();
   };
 
-  /** `drop` evicts a class from memory after another writer has appended to its log. A subclass may bring its own `kinds`. */
+  /** `drop` evicts a class from memory after another writer has appended to its log. `kinds` lets a subclass replace components. */
   constructor(
     code: string,
     deps: ClassDeps,
@@ -216,7 +216,7 @@ export class Classroom implements Running {
     this.claims.afterStandstill(standstill);
   }
 
-  /** With `step`, the command is refused if it arrives while the class is at any other. `version` is the sender's. */
+  /** Runs an instructor's command. With `step`, it is refused at any other step. `version` is the sender's wire version. */
   teach(id: string, command: ClassCommand, answer: Answer, step?: string, version = WIRE_VERSION): Promise<void> {
     if (!this.gone) this.pictures.adopt(command);
     return this.#teaching.run({ id, instruction: this.instructionFor(command, version), step }, answer);

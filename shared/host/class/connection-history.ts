@@ -6,7 +6,7 @@ import type { Clock } from '../base/clock.ts';
 /** The connections that are remembered for each student. */
 const MOST_VISITS = 100;
 
-/** All times are the clock's. */
+/** All times are readings of the host's monotonic clock. */
 interface Timeline {
   knownFrom: number;
   arrivedAt: number;
@@ -44,7 +44,10 @@ export class ConnectionHistory {
     if (visit !== undefined) visit.to = this.#clock.now();
   }
 
-  /** For an activity that began and ended this many milliseconds ago. Null if any of that time is unknown. */
+  /**
+   * How long an activity lasted for this student, and how much of that they were offline. `began` and `ended` are in
+   * milliseconds ago. Null if any of that time is unknown.
+   */
   missOf(student: Student, began: number, ended = 0): Miss | null {
     const { knownFrom, arrivedAt, visits } = this.#timelineOf(student);
     const now = this.#clock.now();
@@ -54,7 +57,7 @@ export class ConnectionHistory {
       (sum, { from, to }) => sum + Math.max(0, Math.min(to, end) - Math.max(from, start)),
       0,
     );
-    // Even the shortest activity keeps the share of it that was spent offline.
+    // Rounds up, so that even the shortest activity keeps its offline fraction.
     const seconds = Math.ceil((end - start) / 1000);
     return seconds === 0 ? null : { seconds, offline: Math.round(seconds * (1 - online / (end - start))) };
   }

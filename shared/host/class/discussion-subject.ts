@@ -34,14 +34,17 @@ type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'log' | 'verdicts'
 
 type Ranking = ReturnType<typeof mostInstructive>;
 
-/** The games are held in memory during the search. It reads this many events of upsets, and as many of the latest others. */
+/**
+ * Games are held in memory during the search, so it reads about this many events of failed games, and as many of the
+ * latest others.
+ */
 const MAX_EVENTS = 100_000;
 
 /** The best moment that the meeting hasn't discussed, for a client that has no shortlist. */
 export async function bestSubject(deps: Deps, state: ClassState): Promise<Subject> {
   const seed = seedOf(state, state.discussions.length);
   const found = await search(deps, state, discussionsOfMeeting(state), () => seed);
-  // Where there are games, programs rely on `discuss` to ask about them, whichever step came before.
+  // If the protocol has games, API clients rely on `discuss` to ask about them, whichever step came before.
   const followsUp = discussionsOfStep(state).length === 0 && !isPlayed(meetingProtocol(deps.protocols, state));
   const [{ question, origin }] = followsUp ? withFollowUp(deps, state, found, () => seed) : found;
   return withPartners(deps, state, { question, origin });
@@ -59,7 +62,7 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
   );
 }
 
-/** The shortlist's highlighted entry, with its game's film and table. */
+/** The shortlist's highlighted entry, with the frames of its game's replay and its table of rounds. */
 export async function chosenSubject(deps: Deps, state: ClassState): Promise<Opening> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
@@ -74,7 +77,7 @@ export async function chosenSubject(deps: Deps, state: ClassState): Promise<Open
   return { question, origin, film, ...(table && { table }) };
 }
 
-/** Every dashboard asks for the list, and Next needs it again. It changes only when a game does. */
+/** Caches the ranking, which every dashboard requests and the Next button needs again. It changes only when a game does. */
 const RANKED = memo<Promise<readonly RankedSubject[]>>();
 
 /**
@@ -112,7 +115,7 @@ async function entriesOf(deps: Deps, state: ClassState): Promise<readonly Shortl
     });
 }
 
-/** After a puzzle, the question on what it refuted comes first. */
+/** After a puzzle, puts first a question about the misconception that the puzzle refuted. */
 function withFollowUp(deps: Deps, state: ClassState, ranked: Ranking, seedFor: (name: string) => string): Ranking {
   const protocol = meetingProtocol(deps.protocols, state);
   const belief = refutedBefore(protocol.outline, state);
@@ -122,7 +125,7 @@ function withFollowUp(deps: Deps, state: ClassState, ranked: Ranking, seedFor: (
   return [first, ...ranked.filter((one) => momentId(one) !== momentId(first))];
 }
 
-/** Students never see the hash of the instructor's link, so they cannot generate the question to find its key. */
+/** Students never see the hash of the instructor's link, so they can't regenerate the question to find its answer. */
 function seedOf({ link }: ClassState, discussions: number): string {
   return `${link} ${discussions}`;
 }
@@ -140,13 +143,13 @@ async function search(
   const tried: Found[] = [];
   for (const found of questionsOn(protocol, await candidatesOfMeeting(deps, state), earlier, seedFor)) {
     tried.push(found);
-    // Each try folds a game, so other work runs in between.
+    // Each candidate replays a game, so yield to the event loop in between.
     await new Promise<void>((resolve) => deps.clock.soon(resolve));
   }
   return mostInstructive(protocol, tried, earlier, seedFor, fewest, reserved, leadingConcepts(deps, state));
 }
 
-/** Those that the projector names after the battles. */
+/** The most-missed concepts, which the projector shows after the battles. */
 function leadingConcepts({ protocols }: Deps, state: ClassState): readonly string[] {
   return state.tracksRules ? (battlesResult(protocols, state)?.missed.map(({ concept }) => concept) ?? []) : [];
 }

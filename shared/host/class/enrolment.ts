@@ -61,7 +61,7 @@ export class Enrolment {
   readonly #names: ClassNames;
   readonly #rooms: ClassRooms;
   readonly #deps: ClassDeps;
-  /** A new mark is worked out from the durable state, which must have every earlier excuse. */
+  /** Excuses run one at a time, because a new mark is computed from the durable state, which must include all earlier ones. */
   readonly #excusesInTurn = oneAtATime();
 
   constructor(log: ClassLog, names: ClassNames, rooms: ClassRooms, deps: ClassDeps) {
@@ -71,7 +71,7 @@ export class Enrolment {
     this.#deps = deps;
   }
 
-  /** Who a newcomer is, or why they may not join. `cannotBeAsked`: their client can't say which namesake they are. */
+  /** Identifies a newcomer, or refuses them. `cannotBeAsked`: their client can't ask which of several namesakes they are. */
   admit(introduction: Introduction, cannotBeAsked: boolean): Newcomer | Refused {
     const { listedOnly, locked } = this.#log.decided;
     const { name, namesake = false } = introduction;
@@ -195,7 +195,7 @@ export class Enrolment {
     });
   }
 
-  /** Says which roster entry a pseudonym is. A student who wasn't on the roster moves there with all their work. */
+  /** Matches a pseudonym to a roster entry. A student who wasn't on the roster moves to that entry with all their work. */
   async match(who: string, key: StudentKey, name: string): Promise<Refused | null> {
     const own = this.#names.recordOf(who);
     const target = recordsIn(this.#names.register).find(({ listed }) => listed?.key === key);
@@ -206,7 +206,7 @@ export class Enrolment {
     return this.edit((register) => withPseudonym(register, who, target.id));
   }
 
-  /** What an upload would make of the register. Nothing is stored. */
+  /** A dry run of a roster upload. Nothing is stored. */
   tryUpload(entries: readonly RosterEntry[], mode: UploadMode, register = this.#names.register) {
     const next = withRoster(register, this.#names.of, entries, mode);
     const effect = rosterEffect(this.#log.decided, register, next, this.#names.of);
@@ -214,7 +214,10 @@ export class Enrolment {
     return { ok: true, next, effect, digest: digestOf(effect) } as const;
   }
 
-  /** `seen`: the digest of the effect that the instructor has agreed to. It is checked when this edit's turn has come. */
+  /**
+   * `seen`: the digest of the preview that the instructor confirmed. It is checked when this edit reaches the head of the
+   * queue.
+   */
   async upload(entries: readonly RosterEntry[], mode: UploadMode, seen?: string): Promise<Refused | null> {
     let refusal: Refused | null = null;
     const edit: Edit = (register) => {
@@ -329,7 +332,7 @@ export class Enrolment {
   ): Promise<Refused | null> {
     const isAdding = cells.some(({ changes }) => Object.values(changes).some((value) => value !== null));
     if (isAdding && isFull(this.#names.register)) return refused('log-full');
-    // Edits are stored in turn, so a conflict can be ruled out only when this one's turn has come.
+    // Edits are queued, so a conflict can be ruled out only when this one runs.
     let refusal: Refused | null = null;
     const edit: Edit = (register) => {
       const record = recordOf(register, id);

@@ -46,7 +46,7 @@ export class GameMarker {
   readonly #deps: ClassDeps;
   /** When each unmarked game was first seen to be over, in case marking it takes another try. */
   readonly #endedAt = new Map<string, number>();
-  /** What the calls of `catchUp` that wait for their turn have asked for. */
+  /** The filters of the queued `catchUp` calls. */
   readonly #wanted: ((game: Played) => boolean)[] = [];
   #last: Promise<void> = Promise.resolve();
 
@@ -91,7 +91,7 @@ export class GameMarker {
     if (!(await verdicts.isOver(session))) return null;
     if (!this.#endedAt.has(session)) this.#endedAt.set(session, this.#deps.wallTime());
     const read = readRecord(protocols.filter(isPlayed), await verdicts.finishedRecord(session));
-    // The step that ends a game may give a partner a seat in another room.
+    // Reads the room as it was during the game, because the step that ended it may have moved a partner to another room.
     const room = await roomAsOfGame(this.#deps, game.room, session, { withLeavers: true });
     if (!read.ok || room === null) return null;
     const { record } = read;
@@ -144,11 +144,11 @@ export class GameMarker {
     // A battle that began as its step ended belongs to no activity.
     if (room.series !== undefined) return observed;
     const isNight = 'campaign' in record.header;
-    // A campaign's commander may rightly save the catches for a moment that never comes.
+    // A campaign's commander who never acted isn't counted, because saving the catches can be the right choice.
     const hadTask = (sight: Sight): boolean =>
       sight === 'red' ? !isNight || activity.red.acted : activity.seats.some(({ seat }) => seat === sight);
     const sights = new Map([...sightsIn(room)].filter(([, sight]) => hadTask(sight)));
-    // While the class marches, a room with an older client may play missions in place of nights.
+    // While the class plays the march, a room with an older client may play missions instead of nights.
     const replacesNight = 'mission' in record.header && this.#log.decided.plan.roads !== undefined;
     const isCutShort = (isNight || replacesNight) && activity.lasted < SHORTEST_ACTIVITY_MS;
     const counted = activityByStudent(activity, students, sights).filter(({ acted }) => acted || !isCutShort);
@@ -215,7 +215,7 @@ export class GameMarker {
     return miss && isPartner ? { ...miss, partner: true } : miss;
   }
 
-  /** Understanding comes from a person's first attempt that shows anything. Later ones are practice. */
+  /** The evidence from a homework attempt. Only a person's first attempt with any evidence counts, and later ones are practice. */
   #atHome(scope: { readonly assignment: number }, record: SessionRecord, room: RoomState): readonly EvidenceEvent[] {
     const { attempts, portfolio } = this.#log.decided;
     const attempt = attempts.get(room.code);

@@ -32,7 +32,7 @@ export function playPrologue(protocol: Protocol, state: GameState, apply: Apply)
   }
 }
 
-/** Stops short of the step with the index `limit`. */
+/** Advances the scene as far as possible, but stops before the step with the index `limit`. */
 function run(protocol: Protocol, state: GameState, now: number, apply: Apply, limit: number): void {
   const { scene } = state;
   while (scene !== null && !state.paused && !hasEnded(state)) {
@@ -76,17 +76,17 @@ function nextMove({ scenes }: Protocol, state: GameState, scene: SceneState): Di
   if (step === null) return 'done';
   const atOnce = scenes.atOnce(state, scene, step);
   if (atOnce !== null) return atOnce;
-  // Nothing more happens until somebody moves once no messenger is walking, and every letter has its answer.
+  // The scene waits until no messenger is in transit and every letter has been answered.
   if (nextArrival(state) !== null || [...views.values()].some(scenes.owesAnswer)) return 'wait';
   if (isTurn(step)) return scenes.takeTurn(state, scene, step);
   if (step.do !== 'ask') return 'done';
-  // In a room full of people, a question would keep the others waiting.
+  // Only a solo player is asked questions, because a question would keep other people waiting.
   const [alone, other] = people;
   if (scene.answered || alone === undefined || other !== undefined) return 'done';
   return cue(scene, alone, { task: 'ask', topic: step.topic });
 }
 
-/** Cues a person, or waits for them if the cue already stands. */
+/** Prompts a person to do a task, or waits if that prompt is already active. */
 export function cue<Task extends Omit<Cue, 'step'>>(scene: SceneState, seat: Seat, task: Task): Direction {
   const standing = viewAt(scene, seat).cue;
   if (standing?.step === scene.index && standing.task === task.task) return 'wait';

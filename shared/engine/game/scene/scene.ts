@@ -27,7 +27,7 @@ export type WorldAction =
   /** The replies that earlier steps held back arrive. */
   | { readonly do: 'release' };
 
-/** An exception to what a step does with letters. */
+/** Overrides how a step treats the matching letters. */
 export interface LetterRule {
   readonly match: Omit<LetterMatch, 'n' | 'nth'>;
   readonly do: 'capture' | 'hold' | 'copy';
@@ -37,7 +37,7 @@ export type Narration = Readonly<Partial<Record<Seat, Text>>>;
 
 export type Step<T extends Turn = Turn> = (T | WorldAction) & {
   readonly letters?: readonly LetterRule[];
-  /** What each seat is told when the step begins. It stays on the table until that player's next move. */
+  /** What each seat is told when the step begins. It stays on screen until that player's next move. */
   readonly say?: Narration;
   /** The step is skipped if the protocol's safety has been broken already. */
   readonly unless?: 'broken';
@@ -49,7 +49,7 @@ export interface Scene<T extends Turn = Turn> {
   readonly steps: readonly Step<T>[];
 }
 
-/** What the scene asks of a person. It stands until they have made a move. */
+/** A prompt that asks a person to act. It stays active until they have made a move. */
 export interface Cue {
   /** The index of the step, counted from the start of the prologue. */
   readonly step: number;
@@ -58,7 +58,7 @@ export interface Cue {
   readonly topic?: string;
   /** The prompt doesn't name the kind of move, because choosing it is the point. */
   readonly open?: boolean;
-  /** The player has already moved in this step, and it wasn't enough. */
+  /** The player has already moved in this step, but that didn't complete it. */
   readonly again?: boolean;
 }
 
