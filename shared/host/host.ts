@@ -34,7 +34,7 @@ export interface Host extends RoomHost {
   readonly stop: () => Promise<void>;
 }
 
-/** What a host makes its rooms and classes from. An entry point passes those of `compat` to serve earlier releases too. */
+/** The factories for a host's rooms and classes. An entry point passes those from `compat` to serve earlier releases too. */
 export interface HostParts {
   readonly Room: typeof Room;
   readonly Classroom: typeof Classroom;
@@ -143,7 +143,7 @@ async function handOver(rooms: Rooms, classes: Classes, pause: () => Promise<voi
 
 /** Estimated bytes for an empty room or class, an army in a game, a room event, and a roster line. */
 const BYTES = { empty: 16_000, army: 20_000, event: 300, listed: 600 };
-/** Of a room's earlier games only the ids of commands are in memory. */
+/** The share of a room's log size that counts as memory, because only the command ids of its earlier games are kept there. */
 const COMMAND_ID_SHARE = 1 / 8;
 
 function weightOf(item: Room | Classroom): number {

@@ -37,7 +37,7 @@ interface ClassSummary extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 
   readonly length: number;
   /** Its grades still depend on its games. */
   readonly isLegacy: boolean;
-  /** Each may have a shelf. */
+  /** The meetings and homework that may have a shelf to delete. */
   readonly scopes: readonly Scope[];
 }
 
@@ -89,7 +89,7 @@ async function isDue(
   const [kind = '', name = ''] = stream.split('/');
   // The server's own keys are never deleted: all links that it issued would become invalid.
   if (kind === 'key') return false;
-  // A picture goes with the last class that holds it.
+  // A picture is deleted with the last class that references it.
   if (kind === 'picture') return false;
   if (kind !== 'session')
     return age > Math.max(whole, daysForSchedule(owner?.lastDate ?? 0, now - age, limits)) * DAY_MS;

@@ -1,9 +1,9 @@
-/** The registry of labs. It stands apart from that of the protocols, so that no page loads a checker. */
+/** The registry of labs. It is separate from the registry of protocols, so that no page loads a lab's checker. */
 import type { Lab, Role } from '../learning/lab/role.ts';
 import { paxosLab } from './paxos/programs/lab.ts';
 import { raftLab } from './raft/programs/lab.ts';
 
-/** A command that names no lab means the first. */
+/** The first lab is the default for a command that names none. */
 export const LABS: readonly [Lab, ...Lab[]] = [paxosLab, raftLab];
 
 export const ROLES: readonly Role[] = LABS.flatMap(({ roles }) => roles);

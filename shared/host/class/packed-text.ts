@@ -9,7 +9,7 @@ const LEAST_LINE = 1024;
 /** An object with this many keys is used like a map, as a meeting's marks are, so it also gets a line. */
 const LEAST_KEYS = 64;
 
-/** Everything on the way to a map or set is wrapped, so reading can skip all other data. */
+/** Only maps, sets and their ancestors are wrapped, so reading can skip all other data. */
 type Wrapped =
   | { readonly $: 'map'; readonly entries: readonly (readonly [unknown, unknown])[] }
   | { readonly $: 'line'; readonly line: number; readonly size: number }
@@ -17,7 +17,7 @@ type Wrapped =
   /** `lines`: the line of each child that has its own. */
   | { readonly $: 'parent'; readonly of: object; readonly lines?: Readonly<Record<string, number>> };
 
-/** Maps never change, so a map that was read or written before has the same line again. */
+/** Caches each map's serialized line. Maps are immutable, so the line never goes stale. */
 const LINES = new WeakMap<object, string>();
 
 export function pack(value: object): readonly string[] {
@@ -40,7 +40,7 @@ export function pack(value: object): readonly string[] {
     if (line === undefined) {
       const before = lines.length;
       const entries = [...map].map(([key, one]) => [key, wrap(one)] as const);
-      // A line refers to no other line, so that it can be used again.
+      // A map gets a line only if that refers to no other line, so that the cached line can be reused.
       line = lines.length === before ? JSON.stringify(entries) : '';
       if (line.length < LEAST_LINE) return { $: 'map', entries };
       LINES.set(map, line);

@@ -38,7 +38,7 @@ export class PuzzleProgress {
     this.#revision = Math.floor(deps.wallTime());
   }
 
-  /** False unless the student is in the meeting, and the moves are legal in its open puzzle. */
+  /** Records a report. False unless the student is in the meeting, and the moves are legal in its open puzzle. */
   report(state: ClassState, student: Student, report: PuzzleReport): boolean {
     const { puzzle, moves, lost } = report;
     if (puzzle !== this.#follow(state) || !state.students.has(student)) return false;

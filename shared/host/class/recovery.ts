@@ -74,7 +74,7 @@ export async function readRoom(
 
 /**
  * Makes `link`, the hash of a token, the owner's only way into the class and its rooms. False if there is no such class.
- * Each write is tried again for as long as a running server gets in first.
+ * Each write is retried for as long as it conflicts with a running server's.
  */
 export async function recoverClass(deps: ReadingDeps, code: string, link: string): Promise<boolean> {
   const events: readonly ClassEvent[] = [

@@ -1,6 +1,6 @@
 /**
- * Students' requests to rejoin from another browser. When the server's address changes, the whole class asks at once, because
- * a browser keeps its tokens by address. So the instructor can admit all requests that raise no doubt together.
+ * Students' requests to rejoin from another browser. Browsers store tokens by address, so when the server's address
+ * changes, the whole class asks at once. The instructor can therefore admit all unsuspicious requests together.
  */
 import type { Student } from '../../class/model/people.ts';
 import { hasAccount } from '../../class/students/accounts.ts';
@@ -35,7 +35,7 @@ export class RejoinRequests extends AdmissionRequests<Student> {
     });
   }
 
-  /** Whether the student has a way back that proves who they are. A link that was made but never opened doesn't count. */
+  /** Whether the student can rejoin in a way that proves who they are. A personal link that was never opened doesn't count. */
   hasPersonalAccess(student: Student): boolean {
     const record = this.#class.names.recordOf(student);
     return (record !== null && hasAccount(record)) || this.#class.enrolment.cameByLink(student);
@@ -51,14 +51,14 @@ export class RejoinRequests extends AdmissionRequests<Student> {
   }
 
   /**
-   * Admits those of the listed requests that still wait and raise no doubt, and returns their number. Each must name its
-   * student too, because claims are numbered afresh after a restart.
+   * Admits the listed requests that are still pending and unsuspicious, and returns how many. Each must name its student
+   * too, because claims are renumbered after a restart.
    */
   async admitAll(listed: readonly Pick<ClaimView, 'claim' | 'student'>[]): Promise<number | Refused> {
     const students = new Map(listed.map(({ claim, student }) => [claim, student]));
     const clear = this.views.filter(({ claim, student, doubt }) => students.get(claim) === student && !doubt);
     const answers = await Promise.all(clear.map(({ claim }) => this.answer(claim, true)));
-    // A colleague may have pressed at the same moment.
+    // Ignore `claim-over`: a colleague may have answered the same request at the same moment.
     const failure = answers.find((refusal) => refusal !== null && refusal.code !== 'claim-over');
     return failure ?? answers.filter((refusal) => refusal === null).length;
   }

@@ -32,7 +32,10 @@ export function lastDateOf({ start = 0, drafts = [], schedule = [] }: ClassState
   return Math.max(start, ...schedule.flat().map(({ at }) => at), ...drafts.map(({ homework }) => homework.until ?? 0));
 }
 
-/** A class that is waiting for a date isn't abandoned, so its period begins only then. Counted from `usedAt`. */
+/**
+ * The days after `usedAt` to keep a class that awaits a scheduled date, whose period starts only then. 0 if the date has
+ * passed.
+ */
 export function daysForSchedule(lastDate: number, usedAt: number, { classDays, scheduledDays }: DayLimits): number {
   return lastDate > usedAt ? Math.min((lastDate - usedAt) / DAY_MS + classDays, scheduledDays) : 0;
 }

@@ -20,7 +20,7 @@ export class SentHints {
   /** A hint lasts while the student stays at the same step, seat and game. */
   fieldFor(state: ClassState, student: Student): Pick<StudentView, 'hint' | 'hintNote' | 'hintNoteOnly'> {
     const hint = this.#latest.get(student);
-    // Most students have no hint, and finding the occasion means searching the class's games.
+    // Return early: most students have no hint, and checking whether one still applies means searching the class's games.
     if (hint === undefined) return {};
     if (hint.occasion !== occasionOf(state, student)) return {};
     return {

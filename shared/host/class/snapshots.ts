@@ -24,7 +24,7 @@ const VERSION = `7 ${Object.keys(NO_CLASS).join(' ')}`;
 const ROW = 16 * 1024;
 const SURROGATE = /[\ud800-\udfff]/g;
 
-/** The first row of a cache: the length of the log when it was written, and the characters of each of its lines. */
+/** The first row of a cache: the length of the log when it was written, and the size of each of its lines in characters. */
 interface Head {
   readonly version: string;
   readonly length: number;
@@ -40,7 +40,7 @@ export interface ReadingDeps {
 
 export interface Snapshot {
   readonly state: ClassState;
-  /** The lines of the log that it covers, and their characters. */
+  /** How many lines of the log the snapshot covers, and their size in characters. */
   readonly length: number;
   readonly size: number;
   /** The last of those lines. A log that was cut short by a repair no longer has it. */
@@ -57,7 +57,7 @@ interface Digest {
 
 /** A class at the end of its log. */
 export interface StoredLog extends Snapshot {
-  /** The part of the log that the stored snapshot covers, and that snapshot's own characters. */
+  /** The part of the log that the stored snapshot covers, and the snapshot's own size in characters (`bulk`). */
   readonly covered: { readonly length: number; readonly size: number; readonly bulk: number };
 }
 
@@ -66,7 +66,7 @@ export const NO_LOG: StoredLog = {
   covered: { length: 0, size: 0, bulk: 0 },
 };
 
-/** A class, from the lines of its log that follow `state`. */
+/** Applies the remaining lines of a class's log to `state`. */
 export async function classIn(
   { reader, protocols, clock }: Omit<ReadingDeps, 'store'>,
   lines: readonly string[],
@@ -86,7 +86,7 @@ export async function readClass(deps: ReadingDeps, code: string): Promise<Stored
   if (cached !== null) {
     const { value: snapshot, bulk } = cached;
     const { state, length, size, last, homework, people } = snapshot;
-    // These remember the results for as long as the homework stays as it is.
+    // Seed these functions' caches from the snapshot. The results stay valid until the homework changes.
     assignmentViews(protocols, state, homework);
     peopleIn(state, people);
     const stretches = await store.read(classStream(code), length - 1);
@@ -117,7 +117,7 @@ async function continued(deps: ReadingDeps, from: StoredLog, tail: Stretch): Pro
   };
 }
 
-/** Resolves to the snapshot's characters. */
+/** Resolves to the snapshot's size in characters. */
 export function writeSnapshot(protocols: Outlined, store: Store, code: string, snapshot: Snapshot): Promise<number> {
   const digest: Digest = { homework: assignmentViews(protocols, snapshot.state), people: peopleIn(snapshot.state) };
   return writeCache(store, snapshotStream(code), { ...snapshot, ...digest });
@@ -154,7 +154,7 @@ async function writeCache(store: Store, stream: string, value: { readonly length
   return bulkOf(head);
 }
 
-/** Null unless it is whole. A store leaves out a row whose checksum is wrong. */
+/** Null unless the cache is complete. A store leaves out a row whose checksum is wrong. */
 async function readCache<Value>(store: Store, stream: string): Promise<{ value: Value; bulk: number } | null> {
   try {
     const rows = await store.names(stream);
@@ -173,7 +173,7 @@ async function readCache<Value>(store: Store, stream: string): Promise<{ value: 
   }
 }
 
-/** A repair may find rows of two different writes, so a key says at what length of the log its row was written. */
+/** A row's key includes the log's length at the time of writing, because a repair may recover rows of two different writes. */
 function keyOf({ length }: Head, line: number, at: number): string {
   return `${length}/${line}/${at}`;
 }

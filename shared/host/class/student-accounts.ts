@@ -1,4 +1,4 @@
-/** Ties campus accounts to the students of a running class, and keeps those that wait for the instructor. */
+/** Links campus accounts to the students of a running class, and queues unmatched accounts for the instructor's decision. */
 import {
   firstMatch,
   hasAccount,
@@ -27,7 +27,7 @@ export class StudentAccounts {
   readonly #names: ClassNames;
   readonly #enrolment: Enrolment;
   readonly #deps: ClassDeps;
-  /** Two instructors may answer the same account at once. */
+  /** Serialises the decisions, because two instructors may decide on the same account at once. */
   readonly #inTurn = oneAtATime();
 
   constructor(log: ClassLog, names: ClassNames, enrolment: Enrolment, deps: ClassDeps) {
@@ -37,7 +37,7 @@ export class StudentAccounts {
     this.#deps = deps;
   }
 
-  /** The account's personal link, or null while it waits. `again`: it has asked before, so it may have been turned down. */
+  /** The account's personal link, or null while it awaits approval. `again`: this is a retry, so it may have been declined. */
   async linkFor(account: Account, again: boolean, newLink: string): Promise<string | null | Refused> {
     const { person } = account;
     const edit = (register: Register): Register => {
@@ -55,7 +55,7 @@ export class StudentAccounts {
     return refused(again ? 'account-declined' : 'class-full');
   }
 
-  /** Carries out the instructor's answer to an account that waits. */
+  /** Carries out the instructor's decision on an account that awaits approval. */
   run(command: WaitingCommand, newLink: () => string): Promise<Refused | null> {
     return this.#inTurn(async () => {
       const account = waitingAs(this.#names.register, command.person);
@@ -73,7 +73,7 @@ export class StudentAccounts {
     });
   }
 
-  /** Another account has the student's link, so replacing that account takes a new one. */
+  /** Links the account to a student. Replacing another account needs a new personal link, because that account has the old one. */
   async #match(account: Account, id: RecordId, replace: boolean, newLink: () => string): Promise<Refused | null> {
     const found = this.#names.recordOf(id);
     if (found === null) return refused('unknown-student');
@@ -89,7 +89,10 @@ export class StudentAccounts {
     return unstored ?? (isTied ? null : refused('changed-meanwhile'));
   }
 
-  /** A record off the roster is listed only once its student has arrived. */
+  /**
+   * Adds the account as a new student, and joins them at once, because a record that isn't on the roster is only listed
+   * after that.
+   */
   async #add(account: Account, link: string): Promise<Refused | null> {
     const name = tidyName(account.name) ?? tidyName(account.label) ?? account.person.slice(0, 8);
     if (this.#log.decided.listedOnly) return refused('not-on-roster', { name });
@@ -100,7 +103,7 @@ export class StudentAccounts {
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');
     const student = await this.#enrolment.arrive({ name, record }, this.#deps.ids.tokenHash(link), { isInvited: true });
     if (typeof student === 'string') return null;
-    // Otherwise the account would be stored where no instructor can see it.
+    // Joining failed, so put the account back in the queue. Otherwise it would be stored where no instructor can see it.
     await this.#enrolment.edit((register) => withWaiting(withRecords(register, [], [record.id]), account));
     return student;
   }

@@ -23,7 +23,7 @@ import type { GameMarker } from './game-marker.ts';
 import type { TermKeeper } from './term-keeper.ts';
 import type { SubjectSource } from '../../class/steps/step-rules.ts';
 
-/** An instructor acts for a whole class. */
+/** The instructor's rate limit is higher, because they act for a whole class. */
 const PAYER = { who: 'instructor', times: 8 };
 
 interface TeachRequest {
@@ -120,7 +120,7 @@ export class Teaching {
       : refused('no-discussion');
   }
 
-  /** A sitting's marks are final, so its games are ended and marked before it ends. If that can't be stored, it goes on. */
+  /** A sitting's marks are final, so its games are ended and marked first. If storing that fails, the sitting continues. */
   async #gather({ recalls, ...instruction }: Instruction): Promise<Gathered | Refused> {
     const endsSitting = instruction.endsSitting(this.#log.decided, this.#context({ rooms: [] }, []));
     const unstored = endsSitting ? await this.#windUp() : null;
@@ -162,14 +162,14 @@ export class Teaching {
     this.#term.readmit(before);
   }
 
-  /** The homework stays if the student is also in the class under another name. */
+  /** The student's homework pseudonyms. Empty if they are also in the class under another name, so that their homework is kept. */
   #peopleOf(student: string): readonly string[] {
     const others = this.#names.recordOf(student)?.pseudonyms.filter((who) => who !== student) ?? [];
     return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 
   async #subject(source: SubjectSource, rooms: readonly Room[]): Promise<Opening> {
-    // Without the shortlist before it, a question covers every phone at once, so nobody could give last orders.
+    // Without a shortlist first, the question fills every phone at once and nobody could give last orders, so end the games.
     if (source === 'best' && !isPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);
     return (source === 'best' ? bestSubject : chosenSubject)(this.#deps, this.#log.decided);
@@ -181,7 +181,7 @@ export class Teaching {
     await this.#marker.catchUp(({ assignment }) => assignment === undefined);
   }
 
-  /** Ends the meeting's games, and stores what they showed. */
+  /** Ends the meeting's games, and stores their marks. */
   async #windUp(): Promise<Refused | null> {
     const rooms = await this.#rooms.all();
     endGames(rooms);

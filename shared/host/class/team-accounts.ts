@@ -1,6 +1,7 @@
 /**
- * Ties campus accounts to members of the teaching team (ADR 56). A tie is one more token of that member, which the log drops
- * together with their link. The rows here only lead to it, so a row whose token is gone means nothing.
+ * Links campus accounts to members of the teaching team (ADR 56). Each such "tie" is an extra token of that member, which
+ * the log revokes together with their link. The rows stored here only point to that token, so a row whose token is gone
+ * has no effect.
  */
 import { OWNER, type Teacher, type TeacherId } from '../../class/model/team.ts';
 import type { ClassState } from '../../class/model/class.ts';
@@ -23,7 +24,7 @@ export interface Tie {
 export class TeamAccounts {
   readonly #log: ClassLog;
   readonly #store: Store;
-  /** A row is written before its token, and must not be taken for a stale one in between. */
+  /** Serialises the writes. A row is written before its token, and must not be pruned as stale in between. */
   readonly #inTurn = oneAtATime();
 
   constructor(log: ClassLog, store: Store) {
@@ -45,7 +46,7 @@ export class TeamAccounts {
       if ((await this.ties()).some(({ teacher, person }) => teacher.id === id && person === tie.person)) return null;
       await this.#store.setName(tiesStream(code), tie.link, JSON.stringify(tie));
       await this.#store.setName(personStream(tie.person), code, code);
-      // A link that was withdrawn meanwhile must not leave a way in.
+      // If the member's link was revoked meanwhile, the new token must not give them access.
       const { decided } = this.#log;
       if (linkOf(decided, id) !== linkOf(seen, id)) return refused('bad-token');
       const colleague = decided.team?.find((one) => one.id === id);
@@ -79,7 +80,7 @@ export async function removeTies(store: Store, code: string, isKept: (tie: Tie) 
   }
 }
 
-/** The classes in which this person may be tied. */
+/** The codes of the classes whose teaching team may include this campus account. */
 export async function codesOf(store: Store, person: string): Promise<readonly string[]> {
   return [...(await store.names(personStream(person))).keys()];
 }

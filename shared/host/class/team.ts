@@ -45,7 +45,10 @@ export class Team {
     return id === OWNER.id ? OWNER : (this.#log.state.team?.find((one) => one.id === id && !one.revoked) ?? null);
   }
 
-  /** `student`: a pseudonym or a record's id. One who is neither on the roster nor in a section is seen where they attend. */
+  /**
+   * Whether the teacher may see this student, given as a pseudonym or a record's id. A student who is neither on the
+   * roster nor in a section is visible to the sections whose sittings they attended.
+   */
   sees({ sections }: Teacher, student: string): boolean {
     if (sections === null) return true;
     const [section, record] = [this.#names.sectionOf(student), this.#names.recordOf(student)];
@@ -59,7 +62,7 @@ export class Team {
     return this.seesGamesIn(teacher, findGame(this.#log.state, splitId(session).game)?.room ?? '');
   }
 
-  /** A game's record has no names, so it is enough that they host its room, or that one of their students was in it. */
+  /** A game's record has no names, so a teacher may see it if they host its room, or one of their students was in it. */
   seesGamesIn(teacher: Teacher, room: string): boolean {
     if (teacher.sections === null || this.#hosts(teacher, room)) return true;
     return [...(this.#log.state.members.get(room)?.values() ?? [])].some((student) => this.sees(teacher, student));
@@ -76,7 +79,7 @@ export class Team {
     return isFree ? null : refused('still-meeting');
   }
 
-  /** The rooms know only the owner's main link, so every other token of the team stands in for that. */
+  /** Rooms know only the owner's main link, so every other token of the team is mapped to that. */
   passFor(room: string, tokenHash: string): Pass {
     const host = (): Teacher | null => {
       const teacher = teacherWith(this.#log.state, tokenHash);
@@ -92,7 +95,7 @@ export class Team {
     return { key, deputy: { isValid: () => host() !== null && !this.#log.writer.closed, seesName } };
   }
 
-  /** The host of an attempt at homework could end it, and so change its mark. */
+  /** Assistants may not host a homework attempt, because a host could end it and so change its mark. */
   #hosts(teacher: Teacher, room: string): boolean {
     return hasRole(teacher, 'co-instructor') || (this.#log.state.rooms.includes(room) && this.runsMeeting(teacher));
   }
@@ -112,7 +115,7 @@ export class Team {
     for (const { presence } of this.#rooms) presence.dismiss('removed', ({ deputy }) => deputy?.isValid() === false);
   }
 
-  /** Makes colleagues enter their rooms again. A pass is good only for one link of the owner and one copy of the class. */
+  /** Makes colleagues enter their rooms again, because a pass expires when the owner's link changes or the class is reloaded. */
   renewPasses(): void {
     if (this.#log.state.team === undefined) return;
     for (const { presence } of this.#rooms) presence.dismiss('moved', ({ deputy }) => deputy !== undefined);

@@ -15,7 +15,7 @@ import type { ClassDeps } from './deps.ts';
 import { DAY_MS } from './retention-policy.ts';
 import { isGuest, sittingOf } from '../../class/state/sittings.ts';
 
-/** A class that has been at one step for longer than this has gone home. */
+/** A class that has been at one step for longer than this is assumed to have gone home. */
 const LONGEST_STEP_MS = 3 * 60 * 60_000;
 
 export class TermKeeper {
@@ -24,7 +24,7 @@ export class TermKeeper {
   readonly #marker: GameMarker;
   readonly #names: ClassNames;
   readonly #deps: ClassDeps;
-  /** The sitting that each student came to while it was for another section. After a restart, they must ask again. */
+  /** The sitting of another section that each student was turned away from. After a restart, they must ask again. */
   readonly #turnedAway = new Map<Student, number>();
 
   constructor(log: ClassLog, presence: ClassPresence, marker: GameMarker, names: ClassNames, deps: ClassDeps) {
@@ -35,7 +35,10 @@ export class TermKeeper {
     this.#deps = deps;
   }
 
-  /** Makes an absent student present. One of another section must ask to sit in, because they may only want their homework. */
+  /**
+   * Marks an absent student present. A student of another section must ask to sit in, because they may only want their
+   * homework.
+   */
   welcome(student: Student, sitsIn = false): void {
     const { decided } = this.#log;
     if (!decided.absent.has(student)) return;
@@ -47,7 +50,7 @@ export class TermKeeper {
     this.#log.runInternal({ type: 'return', student });
   }
 
-  /** When a sitting's section is corrected, those whom the wrong one kept out come back if they are still here. */
+  /** When a sitting's section is corrected, readmits the students who were wrongly kept out, if they are still connected. */
   readmit(before: ClassState): void {
     const { decided } = this.#log;
     if (decided.meeting !== before.meeting || sittingOf(decided).section === sittingOf(before).section) return;
@@ -57,12 +60,12 @@ export class TermKeeper {
     }
   }
 
-  /** A meeting can be prepared days ahead, so until its first step those who only looked in become absent again. */
+  /** A meeting can be prepared days ahead, so until its first step, students who visited and left are marked absent again. */
   callRoll(): void {
     const { decided } = this.#log;
     const presence = this.#presence;
     if (decided.plan.since !== null) return;
-    // Before the first meeting, only personal links let students look in from home.
+    // Before the first meeting, students can visit from home only through personal links.
     const hasLinks = (): boolean => [...this.#names.register.stored.values()].some(({ link }) => link !== undefined);
     if (decided.meeting === 1 && !hasLinks()) return;
     const students = [...decided.students].flatMap(([student, { place }]) =>
@@ -72,8 +75,8 @@ export class TermKeeper {
   }
 
   /**
-   * Makes the students who aren't connected absent, until they reconnect. A seat waits for its student, and one who has done
-   * the activity with which the plan opens has come.
+   * Marks disconnected students absent until they reconnect. It skips those who have a seat, and those who have done the
+   * meeting's opening activity.
    */
   sendDisconnectedHome(): void {
     const { students: present, portfolio, meeting } = this.#log.decided;
@@ -117,7 +120,7 @@ export class TermKeeper {
     return { firstMeeting: await this.legacyGrades(), homework };
   }
 
-  /** Makes the marks independent of the finished games. It runs before a meeting ends or a game is deleted. */
+  /** Stores the marks in the log, so that they outlive the games' records. It runs before a meeting ends or a game is deleted. */
   async storeMarks(): Promise<Refused | null> {
     await this.#marker.catchUp();
     if (!hasUnstoredGrades(this.#log.state)) return null;

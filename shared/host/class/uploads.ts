@@ -52,7 +52,7 @@ export class Uploads {
     if (refusal !== null) return refusal;
     let isStored = false as boolean;
     await this.#names.change((register) => {
-      // Other edits may have had their turn during the write.
+      // Check again, because other edits may have run during the write to the log.
       isStored = !isStale(register, column, marks);
       return isStored ? withUpload(register, column, from, command, author) : register;
     });

@@ -13,10 +13,9 @@ export interface BotOptions {
   readonly pace: RoomSettings['pace'];
   /** Calls `callback` after this much game time. Returns a function that cancels the timer. */
   readonly after: (milliseconds: number, callback: () => void) => () => void;
-  /** 0 ≤ x < 1 */
+  /** A random number, 0 ≤ x < 1. */
   readonly chance: () => number;
   readonly now: () => number;
-  /** Whether game time is running. */
   readonly running: () => boolean;
   /** Returns false if the move is refused. */
   readonly act: (move: Move) => boolean;

@@ -55,7 +55,7 @@ export class Bots {
     const { valley, pace = settings.pace } = game.header as Pick<Timing, 'valley'> & Partial<Timing>;
     const timing = { valley, pace };
     for (const [seat, { bot }] of chairs) {
-      // The director of a scene plays its bots.
+      // In a scene, the director makes the bots' moves.
       if (!bot || game.header.scene !== undefined) this.#stop(seat);
       else if (!this.#all.has(seat)) this.#start(game, seat, timing);
     }

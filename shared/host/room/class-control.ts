@@ -80,7 +80,10 @@ export class ClassControl {
     return (await Promise.all(asked)).find((refusal) => refusal !== null) ?? null;
   }
 
-  /** Starts a mission with bots on the empty seats. The class knows the `oldest` wire version before anyone has entered. */
+  /**
+   * Starts a mission with bots on the empty seats. `oldest`: the oldest client's wire version, which the class knows
+   * before anyone has entered.
+   */
   async beginMission(outline: Outline, set: MissionSet, oldest: number): Promise<void> {
     const {
       state: { host },
@@ -113,7 +116,7 @@ export class ClassControl {
     await this.begin(this.#deps.ids.session());
   }
 
-  /** The bots that stayed from battle to battle leave with their step, because the next one is marked by itself. */
+  /** Gives players back the seats that bots kept from battle to battle, because the next step is marked separately. */
   returnSeats(): void {
     const { keepsBots, chairs } = this.#pending.state;
     for (const [seat, { member, bot }] of keepsBots ? chairs : [])
@@ -161,7 +164,6 @@ export class ClassControl {
     this.#pending.changed();
   }
 
-  /** Ends the game at once. */
   end(): void {
     const { game, playing } = this.#pending;
     if (game === null || !playing) return;
@@ -174,7 +176,7 @@ export class ClassControl {
     this.#pending.runInternal({ type: 'settle', settings });
   }
 
-  /** Delivers the letters that are due first. Null if no game is running. */
+  /** The running game, after delivering any letters that are due. Null if no game is running. */
   runningGame(): { readonly session: string; readonly state: GameState } | null {
     if (!this.#room.isStalled()) this.#pending.arrive();
     const { game, playing } = this.#pending;

@@ -28,7 +28,6 @@ type ViewerKey = Sight | 'spectator' | 'instructor';
 
 /** The game state that everyone is shown besides the log. */
 interface Shown {
-  /** Game time is running. */
   readonly running: boolean;
   readonly over: boolean;
   readonly parts: PartViews;
@@ -161,7 +160,7 @@ export class Game {
     return this.#speed;
   }
 
-  /** From now on game time goes this many times as fast as the clock. */
+  /** Sets how many times as fast as the clock game time runs from this moment on. */
   setSpeed(speed: number): void {
     if (speed === this.#speed) return;
     this.#setTime(this.now());
@@ -220,7 +219,7 @@ export class Game {
     return (this.#changedAt.get(seat) ?? 0) > have;
   }
 
-  /** How long until a messenger arrives, in milliseconds of game time; null while nobody is due. */
+  /** How long until the next messenger arrives, in milliseconds of game time. Null if none is due. */
   untilArrival(): number | null {
     if (this.still) return null;
     const next = Math.min(

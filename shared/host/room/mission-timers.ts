@@ -1,7 +1,7 @@
 /**
- * The timers of a room that plays missions or battles: a bot covers for a player who holds up the game, a planned raid
- * strikes, and the next game follows the result. They keep nothing durable, so after a restart they begin again, and a host
- * who had given notice starts the game again.
+ * The timers of a room that plays missions or battles: a bot takes over from a player who holds up the game, a planned
+ * raid happens, and the next game starts after the result. Nothing here is stored, so after a restart the timers begin
+ * again, and a host whose countdown was running must start the game again.
  */
 import { SHORTEST_ACTIVITY_MS } from '../../class/marks/counting.ts';
 import type { Seat } from '../../engine/game/seats.ts';
@@ -53,7 +53,7 @@ export class MissionTimers {
   #goneAtDawn: readonly Member[] = [];
   #wasPlaying = false;
   #isPreviewing = false;
-  /** The host's command that waits for the end of its notice. */
+  /** The host's `start` command, deferred until its countdown ends. */
   #noticed: Start | null = null;
   #pausedAt: number | null = null;
   #stopChecking: (() => void) | null = null;
@@ -96,7 +96,7 @@ export class MissionTimers {
     return true;
   }
 
-  /** The game of which the room was given notice won't start. */
+  /** Cancels the countdown to a game that the host had started. */
   withdrawNotice(): void {
     if (this.#noticed === null) return;
     this.#noticed = null;
@@ -170,12 +170,12 @@ export class MissionTimers {
     return this.#goneAtDawn.includes(member) && this.#presence.tabsOf(member) === 0;
   }
 
-  /** The member has tried a move or reopened the room. That takes their seat back from a bot, but an idle one must move. */
+  /** Takes a member's seat back from a bot when they try a move or reopen the room. A player who was idle must move. */
   noteActivity(member: Member, what: 'move' | 'entry'): void {
     const { state } = this.#pending;
     const seat = (state.settings.mission ?? state.settings.battle) === undefined ? null : seatOf(state, member);
     if (seat === null) return;
-    // In a class's battle, a line that keeps dropping must not keep the others waiting.
+    // In a class's battle, reconnecting doesn't reset the timer, so that a flaky connection can't keep the others waiting.
     if (what === 'move' || state.series === undefined) this.#dueSince.delete(seat);
     if (state.chairs.get(seat)?.bot !== true || this.#room.isStalled()) return;
     if (what === 'entry' && state.idle?.includes(member)) return;
@@ -184,7 +184,7 @@ export class MissionTimers {
     this.#setBot(seat, false);
   }
 
-  /** After a standstill every player has to reconnect, so each gets their whole time to move again. */
+  /** Resets the move timers after a server standstill, because every player has to reconnect first. */
   restartWaits(): void {
     this.#dueSince.clear();
   }
@@ -206,7 +206,7 @@ export class MissionTimers {
     this.#stopChecking = null;
     const { game, state } = this.#pending;
     if (game !== null && !this.#room.isOnHold()) {
-      // Nobody waits for a person who plays a campaign alone.
+      // A solo player in a campaign keeps nobody waiting, so no time limits apply.
       const isAlone = state.settings.campaign === true && state.class === null && state.members.size === 1;
       this.#raidIfDue();
       if (!isAlone && !game.still) this.#coverIdle(game);
@@ -229,7 +229,10 @@ export class MissionTimers {
     }
   }
 
-  /** A battle can end without an idle general. The next one, in which they are an officer, must not wait for them afresh. */
+  /**
+   * Gives overdue seats to bots. A battle can end without an idle general, who must not then hold up the next one as an
+   * officer.
+   */
   #coverOverdue(game: Game): void {
     for (const [seat, since] of this.#dueSince)
       if (game.now() - since >= SHORTEST_ACTIVITY_MS) this.#setBot(seat, true);

@@ -16,7 +16,7 @@ import type { DurableRoom } from './uncommitted-room.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 
 export interface RoomSubscriber extends Subscriber, RoomViewer {
-  /** The client's wire version, if it may not be today's. */
+  /** The client's wire version. If omitted, it is the current one. */
   readonly version?: number;
   room(view: RoomView): void;
   /** A `LogFrame`. */
@@ -68,7 +68,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     super.enter(subscriber);
   }
 
-  /** The others may have been waiting only for this member. */
+  /** Also notifies the room, because the others may have been waiting only for this member. */
   override leave(subscriber: RoomSubscriber): boolean {
     const was = super.leave(subscriber);
     if (was && !this.closed) this.#room.left();

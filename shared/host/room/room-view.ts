@@ -57,7 +57,6 @@ export interface Pass {
   readonly deputy?: Deputy;
 }
 
-/** Whose view it is. */
 export interface RoomViewer {
   readonly member: Member;
   readonly deputy?: Deputy | undefined;
@@ -159,7 +158,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
   };
 }
 
-/** Who has had which part stays out, because it would tell a player their part in the next battle. */
+/** The view of a set omits who has had which part, because that would reveal a player's part in the next battle. */
 function setOf(state: RoomState, current: Trick): SetView {
   const { phase, chairs, sets = NO_SETS } = state;
   const battles = phase === 'playing' ? setSoFar(sets) : sets.battles;
@@ -173,7 +172,7 @@ function setOf(state: RoomState, current: Trick): SetView {
   };
 }
 
-/** Until dawn, a member is shown only their own. */
+/** Until dawn, a member sees only their own prediction. */
 function predictionsFor({ phase, predictions = [] }: RoomState, viewer: Member): NonNullable<RoomView['predictions']> {
   return predictions.filter(({ member }) => phase === 'over' || member === viewer);
 }
@@ -188,7 +187,7 @@ function versusOf({ state, game, presence }: ViewedRoom): VersusView {
   };
 }
 
-/** For a client that knows what the room plays next, but couldn't read the game that it has finished. */
+/** The view for a client that supports the room's next protocol, but is too old to read the game that has just finished. */
 export function withoutGame(view: RoomView): RoomView {
   return { ...view, phase: 'lobby', game: null, record: false };
 }

@@ -46,7 +46,6 @@ export interface RegistryDeps extends RoomDeps {
 export class Room implements Running {
   readonly code: string;
   readonly presence: RoomPresence;
-  /** The operations that the room's class performs on it. */
   readonly classControl: ClassControl;
   readonly members: RoomMembers;
   readonly missions: MissionTimers;
@@ -174,7 +173,7 @@ export class Room implements Running {
     this.#writer.run(own, isFree ? null : { who: member }, decide, answer);
   }
 
-  /** A member who has upgraded counts as such from the next game on, so entering again and again can't grow the log. */
+  /** Starts a game. Client upgrades are recorded only here, so that reconnecting again and again can't grow the log. */
   #begin(session: string): void {
     this.#pending.noteOlder((member) => {
       const last = this.#pending.versions.get(member);
@@ -189,7 +188,7 @@ export class Room implements Running {
     return decideRoom(protocol.outline, state, command, member, session, game?.seq, this.presence.hasGone(state.host));
   }
 
-  /** A prediction sends nobody a view. Even an unchanged one would tell the officers that a general has just accepted. */
+  /** A prediction triggers no view update. Even an unchanged view would tell the officers that a general has just accepted. */
   protected changesViews(before: RoomState, after: RoomState): boolean {
     const fields = Object.keys(after) as (keyof RoomState)[];
     return before.predictions === after.predictions
@@ -222,8 +221,8 @@ export class Room implements Running {
   }
 
   /**
-   * A command can be under way for minutes. If its game has given way to another, or its seat has changed in a way that
-   * the sender hadn't seen, it no longer means what they meant. Older clients don't say what they have seen.
+   * Refuses a delayed command, which can be in transit for minutes, if its game has been replaced or its seat has changed
+   * in a way that the sender hadn't seen. Older clients don't say what they have seen.
    */
   #refuseIfStale(member: Member, seen: Seen | undefined): Refused | null {
     if (seen === undefined) return null;

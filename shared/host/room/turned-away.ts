@@ -1,4 +1,7 @@
-/** The programs that couldn't play what a room is set to, so that its host can be told. This is in no log. */
+/**
+ * Tracks the programs that were refused because they can't play the room's protocol, so that its host can be told. It
+ * isn't logged.
+ */
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomState } from '../../engine/room/state.ts';
@@ -7,7 +10,7 @@ export class TurnedAway {
   /** Programs that lost their seats, and haven't entered since. */
   readonly unseated = new Set<Member>();
   readonly #changed: () => void;
-  /** Weak, because the connections come and go. */
+  /** A weak set, so that closed connections can be garbage-collected. */
   #clients = new WeakSet<object>();
   #count = 0;
 
@@ -26,14 +29,14 @@ export class TurnedAway {
     if (this.#count === 1) this.#changed();
   }
 
-  /** The client has come in after all. */
+  /** Forgets a client that has since been admitted. */
   delete(client: object): void {
     if (!this.#clients.delete(client)) return;
     this.#count -= 1;
     if (this.#count === 0) this.#changed();
   }
 
-  /** A change of protocol is the host's answer. */
+  /** Clears the list when the host changes the protocol. */
   follow(before: RoomState, after: RoomState): void {
     if (protocolIdOf(before.settings) !== protocolIdOf(after.settings))
       [this.#clients, this.#count] = [new WeakSet(), 0];

@@ -32,7 +32,7 @@ export interface RoomPast {
   readonly state: RoomState;
   /** Lines of its log. */
   readonly length: number;
-  /** Characters of its log, and of all its games. */
+  /** The size of its log and all its games' logs, in characters. */
   readonly size: number;
   /** Ids of all commands that the room and its games have executed. */
   readonly commands: ReadonlySet<string>;
@@ -99,7 +99,7 @@ export class UncommittedRoom {
     return this.#game;
   }
 
-  /** What decides the edition of the next night's rules. */
+  /** The clients' versions and the last game's header, which decide the edition of the next night's rules. */
   get clients(): Pick<NightTable, 'versions' | 'previous'> {
     const { host, chairs } = this.state;
     const members = [host, ...[...chairs.values()].map(({ member, bot }) => (bot ? null : member))];
@@ -143,8 +143,8 @@ export class UncommittedRoom {
   }
 
   /**
-   * Notes whose clients are older, in the log, so that a restart doesn't forget one that is slow to come back. `versionOf` gives
-   * undefined for a member about whom nothing new is known.
+   * Logs which members have older clients, so that a restart doesn't forget one that is slow to reconnect. `versionOf`
+   * gives undefined for a member about whom nothing new is known.
    */
   noteOlder(versionOf: (member: Member) => number | undefined): void {
     const { settings, members: all, older = [], setsOnly: before = [] } = this.state;
@@ -164,7 +164,7 @@ export class UncommittedRoom {
     this.changed();
   }
 
-  /** Ends the room's game, which is over. A battle of a set is scored in the same event. */
+  /** Closes the room's finished game. A battle of a set is scored in the same event. */
   close(): void {
     const played = this.#game?.hosted.result?.() ?? null;
     const parts = Object.entries(played?.parts ?? {}).map(

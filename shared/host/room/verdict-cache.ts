@@ -72,7 +72,7 @@ export class VerdictCache {
     return storedRecord(this.#protocols, this.#store, session);
   }
 
-  /** The same for a game that the caller knows to be over and not deleted. The judge, its class and all its players read it. */
+  /** Like `record`, but cached, because the judge, the class and all players read it. The game must be over and not deleted. */
   finishedRecord(session: string): Promise<string> {
     const known = this.#records.get(session);
     if (known) return known.text;
@@ -90,7 +90,7 @@ export class VerdictCache {
     return kept.text;
   }
 
-  /** For a game that has been deleted. */
+  /** Evicts a deleted game from the cache. */
   forget(session: string): void {
     for (const id of this.#records.keys()) if (splitId(id).game === session) this.#records.delete(id);
   }

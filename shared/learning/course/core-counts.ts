@@ -1,4 +1,7 @@
-/** The counts of each core item. `npm run bench -- course --write` rewrites them, so don't edit them by hand. */
+/**
+ * The measured counts from which each core item's duration is estimated. `npm run bench -- course --write` rewrites them,
+ * so don't edit them by hand.
+ */
 import type { Counts } from './duration.ts';
 
 export const CORE_COUNTS: Readonly<Partial<Record<string, Counts>>> = {

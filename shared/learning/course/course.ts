@@ -40,7 +40,7 @@ export type Item = (
   | { readonly kind: 'workshop'; readonly id: WorkshopId }
   | { readonly kind: 'sandbox'; readonly id: 'sandbox' }
 ) & {
-  /** For a first attempt. They are computed from the item's counts if it has any, and are otherwise a guess. */
+  /** The duration of a first attempt. It is computed from the item's measured counts if it has any, and is otherwise a guess. */
   readonly minutes: number;
   readonly core: boolean;
   /** The stored id of the page that ended this track before the item joined its core path. */
@@ -64,7 +64,7 @@ const page = (id: PageId): Item => ({ kind: 'page', id, minutes: 4, core: false 
 const workshop = (id: WorkshopId): Item => ({ kind: 'workshop', id, minutes: 3, core: false });
 const sandbox: Item = { kind: 'sandbox', id: 'sandbox', minutes: 5, core: false };
 
-/** A core item keeps its guess until the benchmark has walked it. */
+/** Marks an item as core. It keeps its guessed duration until the course benchmark has measured it. */
 function core(item: Item): Item {
   const counts = CORE_COUNTS[item.id];
   return { ...item, minutes: counts === undefined ? item.minutes : minutesFor(counts), core: true };
@@ -151,7 +151,7 @@ export const FIRST_TRACK = defineTrack('paxos', [
   },
 ]);
 
-/** A student who reached the end of Raft's track before it had this item doesn't owe it. */
+/** A core item that is not required of students who finished Raft's track before the item was added. */
 const lateCore = (item: Item): Item => ({ ...core(item), formerEnd: 'raft-and-paxos' });
 
 const RAFT_TRACK = defineTrack('raft', [
@@ -219,18 +219,18 @@ export function trackOf(item: Item): Track {
   return TRACKS.find(({ items }) => items.includes(item)) ?? FIRST_TRACK;
 }
 
-/** The boss fight, with which a core path ends. */
+/** Whether this is the final workshop of a core path. */
 export const isFinale = (item: Item): boolean => item.core && item.kind === 'workshop';
 
 /** Links and stored progress may know an item by an older id. */
 export const FORMER_IDS: ReadonlyMap<string, string> = new Map([
   ['workshop', 'assemble'],
   ['raft-paper', 'raft-and-paxos'],
-  // Paxos's opening includes all of Raft's, so it counts for both. The reverse isn't true.
+  // Paxos's opening item covers all of Raft's, so it counts for both. The reverse isn't true.
   ['last-seat', 'replicas'],
 ]);
 
-/** If two items answer to the id, `track` decides between them. */
+/** If two items match the id, the one on `track` is preferred. */
 export function itemWith(id: string | null, track = FIRST_TRACK): Item | null {
   return [...track.items, ...ITEMS].find((item) => item.id === id || FORMER_IDS.get(item.id) === id) ?? null;
 }
@@ -274,7 +274,7 @@ export function isOwed(item: Item, isDone: (id: string) => boolean): boolean {
 }
 
 export interface Standing {
-  /** The first item that is owed, or else an unfinished one, going on from the core path's end. Null when nothing is left. */
+  /** The first required item that isn't done, or else an unfinished optional one after the core path. Null when nothing is left. */
   readonly next: Item | null;
   /** True once any item is done. */
   readonly started: boolean;

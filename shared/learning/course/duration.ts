@@ -9,7 +9,7 @@ export interface Counts {
 
 const WORDS_PER_MINUTE = 200;
 const SECONDS_PER_PRESS = 5;
-/** The allowance for wrong turns. */
+/** The factor that allows for a student's mistakes. */
 const DETOURS = 1.25;
 
 export function minutesFor({ presses, words, filmSeconds }: Counts): number {

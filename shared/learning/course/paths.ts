@@ -53,7 +53,7 @@ export interface Onward {
   readonly way: 'ahead' | 'back' | 'elsewhere' | 'new-track';
   /** The path, or the chapter of the core path, that the student has finished and is leaving. */
   readonly finished: Path | null;
-  /** An unfinished scene of the story that `next` passes. */
+  /** An unfinished scene of the story that going to `next` would skip. */
   readonly scene: Item | null;
   /** The following item of a finished path, for a student who is going through it again. */
   readonly again: Item | null;
@@ -77,7 +77,7 @@ export function after(id: string | null, isDone: (id: string) => boolean): Onwar
     left(items).find((one) => isBefore(item, one)) ?? left(items)[0];
 
   const coreGap = left(track.items).find((one) => isOwed(one, isDone));
-  // A scene that was taken where the core path offers it is only a detour.
+  // After a scene that was played where the core path offers it, the student returns to the core path.
   const isDetour = path.kind === 'story' && coreGap === coreOf(track).find((one) => isBefore(item, one));
   const next = isDetour ? undefined : nextOf(path.items);
   if (next === undefined) {

@@ -1,6 +1,6 @@
 /** A program breaks down when it exits, hangs or writes an invalid line. That ends one game, but not the check. */
 
-/** One line for the program. Every life of a node begins with the type `init`. */
+/** One input line for the program. After each start or restart, a node's first input has the type `init`. */
 export interface Input {
   readonly type: string;
 }
@@ -19,7 +19,7 @@ export interface Observer<I> {
   traitsOf(input: I, node: number): readonly string[];
 }
 
-/** After this many breakdowns in one situation, the program is spared it. */
+/** After this many breakdowns in one situation, the program is assumed to break down there, and isn't asked again. */
 const REPEATS = 3;
 
 /** The message is ready to print, and its first line is a heading. */
@@ -34,7 +34,7 @@ export class Breakdown extends Error {
     this.reason = reason;
   }
 
-  /** The same for breakdowns that seem to come from one bug, whatever the game's numbers, ids and expected values. */
+  /** A key that is equal for breakdowns that seem to come from one bug, whatever the game's numbers, ids and expected values. */
   get signature(): string {
     const general = this.reason.replace(/ to be .*/, '').replaceAll(/0x[\da-f]+|\d+|['"][A-Z]['"]/g, '0');
     return `${this.input.type === 'init'} ${general}`;
@@ -56,7 +56,7 @@ export class Hazards {
   readonly #survived = new Set<string>();
   readonly #fatal = new Map<string, Breakdown[]>();
 
-  /** The program for one game. In an essential game, it is observed but spared nothing. */
+  /** Wraps the program for one game, failing at once on inputs known to break it. An essential game sends every input anyway. */
   sparing<I extends Input, O>(subject: Subject<I, O>, observer: Observer<I>, isEssential = false): Subject<I, O> {
     return {
       restart: (node) => subject.restart(node),
@@ -64,7 +64,7 @@ export class Hazards {
         const traits = observer.traitsOf(input, node);
         // All of the traits together, and then each one alone.
         const situations = [...new Set([traits.join(), ...traits])].map((trait) => `${input.type}: ${trait}`);
-        // A broad situation counts only if the program has never got through it.
+        // A single trait predicts a breakdown only if the program has never survived an input with it.
         const suspect = situations.filter((one, i) => i === 0 || !this.#survived.has(one));
         const expected = suspect.map((one) => this.#fatal.get(one)?.[REPEATS - 1]).find(Boolean);
         if (expected !== undefined && !isEssential) throw expected;

@@ -7,12 +7,15 @@ export interface CheckOptions {
   readonly seed: string;
   /** Checks only this area. A failure in another doesn't count, unless it is in an essential game. */
   readonly stage?: string | undefined;
-  /** In place of the role's own number. */
+  /** Overrides the role's number of random games. */
   readonly randomGames?: number;
   readonly subject: Subject;
-  /** The same program, watched for surplus lines after every answer. That is slow, so it only shrinks breakdowns. */
+  /**
+   * The same program, checked for surplus output lines after every answer. That is slow, so it is used only to shrink
+   * breakdowns.
+   */
   readonly watched?: Subject;
-  /** Called after each game, but not for those that are played while shrinking. `earned` is what an interruption would leave. */
+  /** Called after each game, except while shrinking. `earned` has the scores that would stand if the check were interrupted. */
   readonly onGame?: (played: number, total: number, earned: Scores) => void;
   /** Called when a failure has been shrunk. If it throws, that failure doesn't count. */
   readonly onFailure?: () => Promise<void>;
@@ -22,7 +25,7 @@ export interface Checked {
   readonly games: number;
   /** The first shrunk game in each area that the program has failed. */
   readonly failures: ReadonlyMap<string, Trial>;
-  /** The one to explain, which is a breakdown only if that was the first failure. Null if the program has passed. */
+  /** The failure to explain, which is a breakdown only if that was the first failure. Null if the program has passed. */
   readonly failed: Trial | null;
   readonly scores: Scores;
   /** The areas with a game that failed or had steps left out. If one keeps its point, it is still not fully tested. */
@@ -39,18 +42,18 @@ export async function check(options: CheckOptions): Promise<Checked> {
   const total = schedule.length;
   const remarks = new Set<string>();
   const failures = new Map<string, Trial>();
-  /** One bug fails many games, so each of the role's keys is charged once. */
+  /** The `chargeKeys` that have been penalised. One bug fails many games, so each key counts only once. */
   const charged = new Set<string>();
-  /** Likewise, the signatures of the breakdowns that have been charged. */
+  /** The signatures of the breakdowns that have been penalised, which also count only once. */
   const known = new Set<string>();
   const hazards = new Hazards();
-  /** What later games leave out, because the program has lost that score and would get no further. */
+  /** The kinds of step that later games omit, because the program has already lost that point and would get no further. */
   const omitted = new Set<string>();
   const cutShort = new Set<string>();
   let firstBreakdown: Breakdown | undefined;
   let brokenFirst: Trial | undefined;
   let pardon: Role['pardon'];
-  /** The game with the pardoned mistake, if that is minor. It joins the failures at the end. */
+  /** The game with the mistake that `pardon` covers, if that is minor. It is added to the failures at the end. */
   let minor: Trial | undefined;
   let games = 0;
 
@@ -81,7 +84,7 @@ export async function check(options: CheckOptions): Promise<Checked> {
     else if (trial.breakdown !== null) await chargeBreakdown(game, trial, trial.breakdown);
     else {
       await chargeMistake(game, trial).catch((error: unknown) => {
-        // A surplus line has put the answers out of step, which only looked like a mistake.
+        // A surplus output line has misaligned the answers, so what looked like a mistake is a breakdown.
         if (!(error instanceof Breakdown)) throw error;
         return chargeBreakdown(game, trial, error);
       });
@@ -96,14 +99,14 @@ export async function check(options: CheckOptions): Promise<Checked> {
     firstBreakdown ??= breakdown;
     if (games === 0 && exchanges.length === 0) throw breakdown;
     const again = await role.play(setup, watched, () => steps);
-    // If this game isn't the cause, no area can be blamed, and none can be trusted.
+    // If replaying this game doesn't reproduce the breakdown, no area can be blamed, and no score can be trusted.
     if (again.breakdown === null) throw breakdown;
     const isNew = !known.has(again.breakdown.signature);
     known.add(breakdown.signature).add(again.breakdown.signature);
     if (!isNew && !game.isEssential) return;
     const shrunk = await shrink(role, again, watched);
     await onFailure?.();
-    // A program that can no longer start, as with a stale lock file, would be spared all the remaining games.
+    // Detect a program that can't start any more, as with a stale lock file, because it would skip all the remaining games.
     const cannotStart = shrunk.exchanges.length === 0 && !(await startsAsAtFirst());
     const area = game.area ?? (cannotStart ? 'crashes' : role.areaOf(shrunk));
     if (isJudged(area, game) && failures.size === 0) brokenFirst = shrunk;
@@ -140,7 +143,7 @@ export async function check(options: CheckOptions): Promise<Checked> {
     for (const kind of role.leftOutAfter(shrunk, area)) omitted.add(kind);
   }
 
-  /** It also explains any lack of progress in its own area. */
+  /** Adds the minor mistake to the failures. It replaces a stall in its area, which it explains. */
   function chargeMinor(): void {
     if (pardon === undefined || minor === undefined) return;
     const earlier = failures.get(pardon.area);
@@ -158,7 +161,7 @@ export async function check(options: CheckOptions): Promise<Checked> {
     }
   } catch (error) {
     chargeMinor();
-    // If time runs out while a breakdown is being shrunk, the breakdown says more.
+    // If time runs out while a breakdown is being shrunk, report the breakdown, which is more informative.
     if (failures.size === 0 || !(error instanceof Error)) throw firstBreakdown ?? error;
     return { ...result(earned()), interruption: error };
   }
@@ -166,7 +169,7 @@ export async function check(options: CheckOptions): Promise<Checked> {
   return result(scoresOf(role, (area) => isJudged(area) && !failures.has(area)));
 }
 
-/** One stage also gets the games that belong to earlier areas, so that their bugs aren't charged to it. */
+/** The games to play. A single stage also gets the games of earlier areas, so that their bugs aren't blamed on it. */
 function scheduleOf({ role, seed, stage, randomGames = role.randomGames }: CheckOptions): readonly Game[] {
   const scripted = role.scriptedGames();
   const random = Array.from({ length: randomGames }, (_, i) =>

@@ -1,4 +1,7 @@
-/** An answer may have fields of the program's own, so a misspelt one is no error. It is named when the program fails. */
+/**
+ * A program may add its own fields to an answer, so a misspelt field is not an error. Such fields are listed when the
+ * program fails.
+ */
 import { json, listed } from './phrases.ts';
 
 const MOST_NAMED = 5;

@@ -70,7 +70,7 @@ export function readAnswer<O extends object>(
   }
 }
 
-/** Unknown fields, and known ones that have slipped into a message. */
+/** Unknown fields, and known top-level fields that were put inside a message by mistake. */
 function ignoredIn(answer: Json, known: readonly string[]): readonly string[] {
   const misplaced = messagesIn(answer).flatMap((message) => known.filter((field) => field in message));
   const unknown = Object.keys(answer).filter((field) => !known.includes(field) && answer[field] !== null);
@@ -85,7 +85,7 @@ function insteadOf(path: string | undefined, answer: Json): string {
   return names === '' ? '' : ` The fields there are ${cut(names, 100)}.`;
 }
 
-/** Ends the reading of a line. `readAnswer` catches it. */
+/** Thrown when an answer is malformed. `readAnswer` catches it. */
 export class Unexpected extends Error {
   /** The path of the field, if one is missing. */
   readonly missing: string | undefined;

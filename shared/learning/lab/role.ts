@@ -27,13 +27,13 @@ export interface Game<T extends Trial = Trial> {
   readonly setup: T['setup'];
   /** May read the game so far to choose the next step. */
   steps(this: void, trial: T): Iterable<StepOf<T>>;
-  /** The area that a failure costs, whatever remains of the game after shrinking. */
+  /** The area whose point a failure loses, however the game is shrunk. */
   readonly area?: string;
-  /** Without an `area`: those that it is meant to test. A check of one stage picks its games by this. */
+  /** For a game without an `area`: the areas that it is meant to test. A check of one stage picks its games by this. */
   readonly tests?: readonly string[];
   /**
-   * Later games would show nothing new, so any failure here ends the check, even one that has been charged before. Only
-   * the areas whose own games are all over by then keep their point. No step of an essential game is left out.
+   * Any failure in this game ends the check, even one that was already penalised, because later games would show nothing
+   * new. Only the areas whose games are all over by then keep their point. No step of an essential game is left out.
    */
   readonly isEssential?: boolean;
 }
@@ -42,16 +42,15 @@ export interface Game<T extends Trial = Trial> {
 export interface Role<T extends Trial = Trial, I extends Input = Input, O extends object = object> {
   /** Names the role on the command line, the program's file and its columns. */
   readonly name: string;
-  /** What a sentence calls the program, if not by that name. */
+  /** The program's name in messages, if it differs from `name`. */
   readonly title?: string;
   /** The title of each area by its id, in order. Each is worth a point. A program that can't start again loses `crashes`. */
   readonly areas: Readonly<Record<string, string> & { crashes: string }>;
 
-  /** Reads the answer to `input` in the life that began with `init`. A string says what was expected instead. */
+  /** Parses the answer to `input`, from the process that was started with `init`. A string says what was expected instead. */
   readOutput(line: string, init: I, input: I): O | string;
   /** If a game has several processes: what to call the one that got this `init`, such as "server B". */
   nodeName?(init: I): string;
-  /** A new observer for one game. */
   observer(): Observer<I>;
 
   /** The games that are the same for every seed, in the order of play. */
@@ -65,18 +64,21 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
 
   /** The ids that --json reports. Shrinking never adds one. */
   brokenRules(trial: T): readonly string[];
-  /** Whether it failed for lack of progress. Any other failure is explained in preference. */
+  /** Whether the game failed for lack of progress. Any other failure is explained first. */
   isStall(trial: T): boolean;
-  /** One bug fails many games, so a failure costs nothing if all of its keys have been charged. Without keys, it always counts. */
+  /**
+   * Keys that identify the bug, since one bug fails many games. A failure is free if all its keys were already penalised.
+   * Without keys, it always counts.
+   */
   chargeKeys(trial: T): readonly string[];
   /** The hardest area that a shrunk game needs. */
   areaOf(shrunk: T): string;
   /** The kinds of step that later games leave out after this failure, because the program would get no further. */
   leftOutAfter(shrunk: T, area: string): readonly StepOf<T>['do'][];
-  /** For a mistake that shows in every game but matters in one area. It costs that area, and games then overlook it. */
+  /** For a mistake that appears in every game but matters in one area. It loses that area's point, and later games ignore it. */
   readonly pardon?: {
     readonly area: string;
-    /** Any other broken rule is explained in preference. */
+    /** If true, any other broken rule is explained first. */
     readonly isMinor?: boolean;
     covers(shrunk: T): boolean;
     overlook(setup: T['setup']): T['setup'];
@@ -85,13 +87,13 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
   /** Searches for a longer game in which the mistake does harm. */
   playOn?(failed: T, subject: Subject<I, O>, isLate: () => boolean): Promise<T | null>;
   /**
-   * Adds to a finished game what its replay shows beyond the answers. `debug` has the program's stderr for each input. If the
-   * program breaks down under further questions, the game keeps what has been added.
+   * Queries the program after a finished game, for details that the replay shows. `debug` has the program's stderr for
+   * each input. If the program breaks down during these queries, the game keeps what has been added.
    */
   examine?(trial: T, subject: Subject<I, O>, debug: readonly string[]): Promise<void>;
-  /** Its first line is the `reason` in a table of grades. `longer` is what `playOn` has found. */
+  /** Explains a failure. The first line is the `reason` in a table of grades. `longer` is what `playOn` has found. */
   explainFailure(failed: T, longer: T | null): string;
-  /** The game that leads to a breakdown. It follows the breakdown's own message. */
+  /** Describes the game that leads to a breakdown. It is printed after the breakdown's own message. */
   explainBreakdown(failed: T): string;
   explainRemark(id: string): string;
 
@@ -105,11 +107,11 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
 export interface Lab {
   readonly name: string;
   readonly roles: readonly [Role, ...Role[]];
-  /** The handout's name in docs/players, without its endings. */
+  /** The handout's file name in docs/players, without its extensions. */
   readonly handout: string;
 }
 
-/** Says what these games are meant to test, unless one says so itself. */
+/** Sets `tests` on each of these games that doesn't have its own. */
 export const testing = <T extends Trial>(tests: readonly string[], games: readonly Game<T>[]): readonly Game<T>[] =>
   games.map((game) => ({ tests, ...game }));
 

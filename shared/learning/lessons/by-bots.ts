@@ -14,8 +14,8 @@ import type { Protocol } from '../../engine/game/protocol.ts';
 import type { WithLessons } from './part.ts';
 
 /**
- * The game has no bad luck, and stops at a `play` step, which depends on chance. `watch` sees each event before it is
- * applied, and returns false to stop soon after.
+ * Plays without random network faults, and stops at a `play` step, which depends on chance. `watch` sees each event
+ * before it is applied, and returns false to stop soon after.
  */
 export function playByBots(
   protocol: Protocol & WithLessons,

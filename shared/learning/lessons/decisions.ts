@@ -39,7 +39,7 @@ export function hasDecided(
 export function hasActed(protocol: WithLessons, role: Role, record: SessionRecord): boolean {
   if (role !== 'red') return movesOf(protocol, role, record).length > 0;
   const start = startOfPlay(record);
-  // A scene's raid has no `due`.
+  // A scripted raid has no `due`, which tells it from a raid by the red army's commander.
   const isRed = (event: RecordEvent): boolean =>
     event.type === 'captured' || event.type === 'diverted' || (event.type === 'crashed' && 'due' in event);
   return record.events.some((event) => event.seq > start && isRed(event));

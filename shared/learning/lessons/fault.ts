@@ -8,7 +8,7 @@ export interface LessonFault {
 }
 
 export type LessonFaultCode =
-  /** The text as a whole. */
+  /** Faults of the text as a whole. */
   | 'not-json'
   | 'unknown-format'
   | 'too-big'

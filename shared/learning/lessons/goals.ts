@@ -14,9 +14,9 @@ export type Role = Lesson['seats'][number];
 /** The player's own contribution. A player who did nothing reaches no goal. */
 export interface OwnPart {
   readonly acted: boolean;
-  /** Its decisions were right at the first choice. */
+  /** The player got their decisions right at the first try. */
   readonly decided: boolean;
-  /** Its last answer was right; null where nobody is asked, as in class. */
+  /** The player's last answer was right. Null if no question is asked, as in class. */
   readonly answered: boolean | null;
 }
 

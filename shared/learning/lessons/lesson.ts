@@ -16,10 +16,10 @@ export interface Lesson extends Setting, Omit<CommonSettings, PlotSetting | 'nig
   /** Letters, digits and hyphens. Unique among the built-in lessons, or among one collection of custom lessons. */
   readonly id: string;
   readonly title: Text;
-  /** The one idea, as a sentence. */
+  /** The lesson's main idea, in one sentence. */
   readonly idea: Text;
   readonly minutes: number;
-  /** The story before the game, and after it: paragraphs. */
+  /** The paragraphs of the story before the game, and after it. */
   readonly before: readonly Text[];
   readonly after: readonly Text[];
   /** The ending's headline if the player reaches every goal. For lessons that are not meant to end in a plain victory. */
@@ -50,7 +50,7 @@ export const LESSON_BASICS = {
   night: null,
 } as const satisfies Partial<Lesson>;
 
-/** What a lesson of the course writes out: all that neither its outline nor the defaults give, and any default that differs. */
+/** The fields that a built-in lesson's file must give: those not in its outline or the defaults. It may also override defaults. */
 export type Written<L extends Lesson, Defaults> = Omit<L, keyof Defaults | 'id' | 'title' | 'minutes'> & Partial<L>;
 
 export const text = (en: string, zh: string): Text => ({ en, zh });
@@ -76,7 +76,7 @@ type CommonGoal =
   | { readonly kind: 'unbroken' }
   /** No unsafe violation of one's own. */
   | { readonly kind: 'clean' }
-  /** One's own decisions were right at the first choice. */
+  /** The player got their decisions right at the first try. */
   | { readonly kind: 'decide' }
   /** The player answered every question correctly. In a version-1 lesson, only the last one counts. */
   | { readonly kind: 'answer' }

@@ -19,7 +19,7 @@ export interface Moved {
   readonly act: Act | null;
 }
 
-/** Game time in milliseconds, of each event by its seq and of the end. */
+/** The game time in milliseconds: `at` for the event with this seq, and `end` for the end of the game. */
 export interface Clock {
   readonly at: (seq: number) => number;
   readonly end: number;
@@ -35,11 +35,14 @@ export interface Lessons {
   movesIn(events: readonly RecordEvent[]): readonly Moved[];
   /** Null for a move that cannot be a decision. */
   actIn(move: Move, view: PlayerView): Act | null;
-  /** Whether the referee would have nothing to hold against the move. */
+  /** Whether the referee would find no fault with the move. */
   isSound(move: Move, view: PlayerView): boolean;
   /** Whether a player did anything at all, by its own view. */
   hasPlayed(view: PlayerView): boolean;
-  /** Whether a later mistake leaves a right decision standing, as in a game without a scene. */
+  /**
+   * Whether only the first decision of each kind is marked, so that a later mistake doesn't count, as in a game without a
+   * scene.
+   */
   marksOnlyFirst?(view: PlayerView): boolean;
   /** Null if the check needs the clock, and there is none. */
   reaches?(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock: Clock | null): boolean | null;
@@ -49,7 +52,7 @@ export interface Lessons {
   impliedSettings?(lesson: Lesson): object;
 }
 
-/** As much of a protocol as its lessons need. */
+/** The parts of a protocol that its lessons need. */
 export interface WithLessons {
   readonly outline: Outline;
   readonly lessons?: Lessons;

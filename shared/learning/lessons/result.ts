@@ -19,7 +19,7 @@ export interface Result {
   readonly goals: readonly boolean[];
   /** The player's violations, in the judge's order. An army's order counts for both its players. */
   readonly broken: readonly { readonly rule: RuleId; readonly root: boolean }[];
-  /** By question of the lesson. */
+  /** One mark for each question of the lesson. */
   readonly answers: readonly Mark[];
   /** The player did anything at all; older results do not say. */
   readonly acted?: boolean;

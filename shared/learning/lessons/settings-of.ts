@@ -24,7 +24,7 @@ const NO_SETTINGS: ReadonlySet<string> = new Set([
   'expect',
 ]);
 
-/** `own`: the lesson does not come with the game, so the room gets its texts, too. */
+/** `own`: the lesson is a custom one, which clients don't have, so the room's settings include its texts. */
 export function settingsOf({ lessons }: WithLessons, lesson: Lesson, own: boolean): RoomSettings {
   const settings = Object.entries(lesson).filter(([name]) => !NO_SETTINGS.has(name));
   return {

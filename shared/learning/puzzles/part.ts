@@ -87,7 +87,7 @@ export interface Model<T extends Types = Types> extends Game<T['challenge'], T['
 
   /** Positions with the same key have the same future. Null for a position that no shortest win passes through. */
   readonly keyOf: (challenge: T['challenge'], position: T['position']) => string | null;
-  /** Saves the search from going on where no win can follow. */
+  /** Lets the search prune a position from which no win is possible. */
   readonly isHopeless?: (challenge: T['challenge'], position: T['position']) => boolean;
 
   /** The challenge of breaking the plan after this repair. */
@@ -97,7 +97,7 @@ export interface Model<T extends Types = Types> extends Game<T['challenge'], T['
     attack: readonly T['move'][],
     repaired: T['challenge'],
   ) => Rematch<T['position']>;
-  /** The game with these positions as an ordinary record, from which dawn, the verdict and the replay are all told. */
+  /** Converts these positions into an ordinary record, from which the ending, the verdict and the replay are built. */
   readonly recordOf?: (challenge: T['challenge'], positions: readonly T['position'][], id: string) => SessionRecord;
 }
 

@@ -1,4 +1,4 @@
-/** Finds, checks and solves puzzles by their ids. No two protocols share one. */
+/** Finds, checks and solves puzzles by their ids, which are unique across protocols. */
 import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import { startIn, type Model } from './part.ts';
 import { search, finish } from './search.ts';

@@ -1,4 +1,4 @@
-/** Breadth-first search for the shortest win. Pars, hints and "you can't win from here" all come from it. */
+/** Breadth-first search for the shortest win. Par scores, hints and "you can't win from here" all come from it. */
 import { startIn, type Model, type Types } from './part.ts';
 
 export type Found<Move = object> =
@@ -14,7 +14,7 @@ export interface Progress {
   readonly depth: number;
 }
 
-/** A move with those before it. Positions share the beginnings of their paths. */
+/** A linked list of moves, the last first, so that positions share common prefixes. */
 interface Path<Move> {
   readonly move: Move;
   readonly before: Path<Move> | null;

@@ -14,7 +14,7 @@ export interface Notation<D extends Design = Design> {
 export interface Demands {
   /** The lines that can't be changed. All the others start blank. */
   readonly locked: Design;
-  /** How many generals the design must manage without. */
+  /** How many generals may be down while the design must still make progress. */
   readonly down: 0 | 1;
 }
 
@@ -29,9 +29,9 @@ export interface Workshop<T extends Types = Types, D extends Design = Design> ex
   readonly storedAttack?: (attack: T['challenge']) => readonly T['move'][] | undefined;
   /** The challenge of reaching a position from which a fresh round decides nothing. */
   readonly outageOf: (attack: T['challenge'], down: Demands['down']) => T['challenge'];
-  /** The positions of such a round: one that fails, if any does. */
+  /** The positions of a fresh round that starts at `from`. If any such round fails, it is a failing one. */
   readonly freshRound: (outage: T['challenge'], from: T['position'], down: Demands['down']) => readonly T['position'][];
-  /** The line that a win of either challenge depends on. */
+  /** The line of the design that a winning attack exploits, in either challenge. */
   readonly lineAtFault: (design: D, challenge: T['challenge'], win: readonly T['move'][]) => string | undefined;
 }
 

@@ -1,10 +1,10 @@
-/** Turns the candidate answers that a form has drafted into a question's options and key. */
+/** Turns the candidate answers that a question template (a "form") has drafted into the question's options and answer key. */
 import type { Dice } from '../../engine/game/dice.ts';
 
 export interface Candidate<Choice, Misconception> {
   readonly choice: Choice;
   readonly right: boolean;
-  /** What picking this option would show, if it is wrong. A wrong candidate without one is left out. */
+  /** The misconception that picking this option would reveal. A wrong candidate without one is left out. */
   readonly misconception: Misconception | null;
 }
 
@@ -18,7 +18,7 @@ export type Verdict = 'yes' | 'no' | 'unknown';
 
 const MAX_WRONG = 3;
 
-/** Has `isRight` judge each choice. A form never says which of its choices is the key. */
+/** Marks each choice as right or wrong with `isRight`, so that a template never hard-codes its answer key. */
 export function judged<const Choice, const Misconception>(
   choices: readonly (readonly [Choice, Misconception | null])[],
   isRight: (choice: Choice) => boolean,
@@ -37,7 +37,7 @@ export function verdicts<Misconception>(
   );
 }
 
-/** Of several candidates that say the same, the first is used. */
+/** Filters the candidates that can be offered. Of several with the same content, the first is used. */
 export function usable<Choice, Misconception>(
   candidates: readonly Candidate<Choice, Misconception>[],
   idOf: (choice: Choice) => string,

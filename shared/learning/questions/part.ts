@@ -13,7 +13,7 @@ export interface Posed<Concept extends string, Prompt = AnyPrompt, Position = ob
   readonly options: readonly Option[];
 }
 
-/** The rest of a question. */
+/** The part of a question that is hidden until the student has answered. */
 export interface Solution<Misconception extends string, Reason = { readonly code: string }, Witness = object> {
   /** The id of the one right option. */
   readonly key: string;

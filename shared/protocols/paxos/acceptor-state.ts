@@ -1,6 +1,6 @@
 /**
- * The state of an acceptor: what a general owes for its promises and votes, whatever its notebook says. SPEC.md calls
- * it the general's duty. The fold that owns it changes it in place; others only read it.
+ * An acceptor's true state: what its promises and votes oblige a general to do, whatever its notebook says. SPEC.md calls
+ * it the general's duty. The fold that owns it changes it in place, and other code only reads it.
  */
 import type { Pair } from './letters.ts';
 import type { Notebook } from './notebook.ts';
@@ -9,7 +9,7 @@ import type { Proposer } from '../../engine/game/seats.ts';
 export interface AcceptorState {
   /** The highest n of any promise sent or vote cast; 0 if none (`maxBal` in Paxos.tla). */
   promised: number;
-  /** The highest-numbered vote; of two votes at one number (G7) the first (`maxVBal`, `maxVal`). */
+  /** The highest-numbered vote (`maxVBal`, `maxVal`). Of two votes under one number, which breaks G7, it is the first. */
   accepted: Pair | null;
   /** The officer whose letter numbered `promised` was granted first; null while nothing is promised. */
   boundTo: Proposer | null;
@@ -30,14 +30,14 @@ export function hasVotedOther(acceptor: AcceptorState, n: number, value: string)
   return votes !== undefined && votes.size > (votes.has(value) ? 1 : 0);
 }
 
-/** Sending a promise, or voting, at n: nothing below n may be granted from now on. */
+/** Records a promise or a vote at n. No request numbered below n may be granted afterwards. */
 export function grant(acceptor: AcceptorState, n: number, officer: Proposer): void {
   if (n <= acceptor.promised) return;
   acceptor.promised = n;
   acceptor.boundTo = officer;
 }
 
-/** Casting a vote; returns false when it had been cast before. */
+/** Records a vote. Returns false if it had been cast before. */
 export function castVote(acceptor: AcceptorState, vote: Pair, officer: Proposer): boolean {
   grant(acceptor, vote.n, officer);
   const votes = acceptor.votes.get(vote.n);
@@ -48,9 +48,7 @@ export function castVote(acceptor: AcceptorState, vote: Pair, officer: Proposer)
   return true;
 }
 
-/**
- * The state of an acceptor with exactly the past that its notebook shows. It tells root violations from consequences.
- */
+/** The acceptor state that the notebook implies. It is used to tell root violations from their consequences. */
 export function dutyByNotebook(acceptor: AcceptorState, notebook: Notebook): AcceptorState {
   const { promised, accepted } = notebook;
   return {

@@ -42,8 +42,8 @@ function mayRejectAccept(acceptor: AcceptorState, { n, value }: AcceptLetter, ac
 }
 
 /**
- * The answer of an obliging general. It grants whatever it may, and refuses the rest with its promised number. Its
- * notebook then equals its state.
+ * The textbook answer: the general grants whatever it may, and refuses the rest with its promised number. Its notebook
+ * then equals its state.
  */
 export function dutifulAnswer(acceptor: AcceptorState, request: Request): Answer {
   const { promised, accepted } = acceptor;
@@ -88,7 +88,7 @@ export function fits({ kind }: ReplyDraft, letter: Letter): letter is Request {
   return letter.kind === 'accept' && kind !== 'promise';
 }
 
-/** Addresses and numbers a reply: all that a draft leaves open follows from the letter that it answers. */
+/** Completes a draft reply, taking its addresses and numbers from the request that it answers. */
 export function toReply(draft: ReplyDraft, request: Request, id: string): Reply {
   const { n, id: re, from: to, to: from } = request;
   // One literal for each kind, because a game keeps all letters. Spreading would take five times the memory.

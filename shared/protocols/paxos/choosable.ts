@@ -1,6 +1,6 @@
 /**
- * Which values may still be chosen (SPEC.md, "What may still be chosen"; it computes `SafeAt` of Voting.tla forward).
- * Read off the votes and duties alone: what any officer or general knows plays no part.
+ * Which values may still be chosen (SPEC.md, "What may still be chosen"). It computes Voting.tla's `SafeAt` forwards,
+ * from the votes and acceptor states alone. What any officer or general knows plays no part.
  */
 import type { AcceptorState } from './acceptor-state.ts';
 import { allowedBy, type Allowed } from './safe-values.ts';
@@ -11,11 +11,11 @@ export interface Round {
   readonly n: number;
   /** Values of the accepts sent, by anyone. */
   readonly accepts: ReadonlySet<string>;
-  /** Each general's promise (by army): what it reported, in its latest. */
+  /** What each general reported in its latest promise, by army number. */
   readonly promises: ReadonlyMap<number, Pair | null>;
 }
 
-/** `duties` by army, army 1 first. */
+/** `acceptors` are in army order, army 1 first. */
 function canWin({ n }: Round, value: string, acceptors: readonly AcceptorState[], quorum: number): boolean {
   let able = 0;
   for (const acceptor of acceptors) {
@@ -34,8 +34,8 @@ function hasWon({ n }: Round, value: string, acceptors: readonly AcceptorState[]
 }
 
 /**
- * Whether nothing new can be chosen under this number, unless a new accept or an unlawful vote arrives. Values already
- * chosen stay choosable, so they need no new look.
+ * Whether nothing new can be chosen under this number, unless a new accept or a rule-breaking vote arrives. Values that
+ * are already chosen stay choosable, so they needn't be checked again.
  */
 export function isSettled(round: Round, acceptors: readonly AcceptorState[], quorum: number): boolean {
   if (round.accepts.size === 0) return !canStillVote(round, acceptors, quorum);

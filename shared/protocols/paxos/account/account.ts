@@ -42,7 +42,7 @@ export type Ending =
 
 export interface Army {
   readonly army: number;
-  /** When it attacked. Null if it held. */
+  /** The time at which the army attacked. Null if it stayed in camp. */
   readonly value: string | null;
   /** The player who gave its last order. Undefined if nobody did, or without the record. */
   readonly by: Seat | undefined;
@@ -69,7 +69,7 @@ export interface Account extends AnyAccount<RuleId> {
   readonly isScene: boolean;
   /** The game is a battle or a scene that was cut short, which neither side wins. Null without the record. */
   readonly isStopped: boolean | null;
-  /** The game was against a friend, and reached its deadline. */
+  /** A friend commanded the red army, and the game reached its deadline. */
   readonly isOutOfTime: boolean;
   readonly mistakes: readonly Mistake[];
   readonly alsoBlamed: readonly Mistake[];
@@ -93,7 +93,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const ending = endingOf(verdict, game);
   const isParted = new Set(battle.armies.flatMap(({ value }) => value ?? [])).size > 1;
   const isScene = index?.header['story'] !== undefined;
-  // Campaigns and classes score a majority's victory. A battle keeps no score, and one that loses an army isn't won.
+  // Campaigns and classes count a majority's attack as a win. A battle isn't won if its armies attack at different times.
   const stars = { ...starsOf(verdict), ...(isParted && index?.header['battle'] === true && { agreed: false }) };
   const won = stars.agreed || ending === 'chosen';
   const faults = faultsOf(verdict, game);
@@ -132,7 +132,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
 function isStopped({ header, events }: SessionIndex, { outcome }: Verdict): boolean {
   const has = (what: string): boolean => events.some(({ type }) => type === what);
   const { ambush, redLimits } = header as Partial<GameHeader>;
-  // Outside a set, last orders are a way of playing a battle out.
+  // Outside a set, calling last orders is a normal way to finish a battle, and doesn't count as stopping it.
   const isInSet = ambush?.trick !== undefined || redLimits !== undefined;
   if (header['battle'] !== true || !has('ended') || (has('dawn') && !isInSet)) return false;
   if (header['scene'] !== undefined) return outcome === 'undecided';
@@ -146,10 +146,10 @@ function isOutOfTime({ header, events }: Pick<SessionIndex, 'header' | 'events'>
   return (events.at(-1)?.at ?? 0) >= ((header as Partial<GameHeader>).redLimits?.ends ?? Infinity);
 }
 
-/** Each one takes a replay of the game. */
+/** The most mistakes that `alsoBlamed` tests, because each one takes a replay of the game. */
 const MOST_SUSPECTS = 5;
 
-/** Of several moves that each made the difference, the verdict blames only the earliest. */
+/** The later mistakes whose correction alone would also repair the game. The verdict blames only the earliest such move. */
 function alsoBlamed(
   { header, events }: SessionIndex,
   [blamed, ...others]: Verdict['blame'],

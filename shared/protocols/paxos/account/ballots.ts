@@ -18,7 +18,7 @@ export interface Ballot {
   /** The first majority of promises to arrive before the proposal, or all of them if they are fewer. */
   readonly promises: readonly Trail<PromiseLetter>[];
   readonly proposal: { readonly value: string; readonly seq: number } | null;
-  /** The promise that brought the proposed time. */
+  /** The promise that reported the time which the officer then proposed. */
   readonly report: Trail<PromiseLetter> | null;
   /** The time that the officer wanted, and gave up for the reported one. */
   readonly gaveUp: string | null;
@@ -34,7 +34,7 @@ export interface Game {
   /** In the order in which they began. */
   readonly ballots: readonly Ballot[];
   readonly fort: FortNote | null;
-  /** The seq of the vanguard's last event, or 0. */
+  /** The seq of the last event by the vanguard, whose pre-played ballots open a fort's record in the march. 0 without one. */
   readonly vanguard: number;
   /** The ballots that aren't the vanguard's. */
   readonly tonight: readonly Ballot[];
@@ -84,7 +84,7 @@ function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[], va
     .filter(({ letter: { accepted } }) => accepted !== null && accepted.value === proposal?.value)
     .sort((a, b) => (b.letter.accepted?.n ?? 0) - (a.letter.accepted?.n ?? 0));
   const relied = report === null ? held : [report, ...held.filter((one) => one !== report)];
-  // The vanguard didn't have tonight's wishes.
+  // The header's wishes belong to tonight's officers, so they don't apply to the vanguard's ballots.
   const wish = first.sent > vanguard ? wishOf(header, officer) : null;
   const gaveUp = report !== null && wish !== proposal?.value ? wish : null;
   const promises = relied.slice(0, quorumOf(header.armies));
@@ -122,7 +122,7 @@ export interface Proof {
 
 export const firstProof = (game: Game): Proof | null => nthProof(game, 0);
 
-/** The officers are counted from 0, in the order in which they came to know. */
+/** The proof of the `nth` officer to learn the chosen time, counted from 0. */
 export function nthProof({ verdict, trails }: Game, nth: number): Proof | null {
   const known = Object.entries(verdict.knows)
     .flatMap(([seat, since]) => (since === null ? [] : [{ officer: seat as Proposer, ...since }]))
@@ -131,7 +131,7 @@ export function nthProof({ verdict, trails }: Game, nth: number): Proof | null {
   const { officer, seq, value } = known;
   const held = trails.filter((trail) => trail.letter.to === officer && arrivedBy(trail, seq));
   const last = held.find(({ arrived }) => arrived === seq);
-  // In a shared tent, a vote that the officer sees can complete the proof.
+  // If an officer shares a tent with their general, seeing that general's vote can complete the proof.
   const pair = (last && voteIn(last.letter)) ?? verdict.chosen.findLast((one) => one.value === value && one.seq <= seq);
   if (pair === undefined) return null;
   const letters = held

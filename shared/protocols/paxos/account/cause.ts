@@ -68,7 +68,7 @@ function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: Pro
     : { type: 'keep-rule' };
 }
 
-/** The last unsafe move that a pair's round relied on. If that round was fair, the one behind the time that it adopted. */
+/** The last unsafe move that a pair's round relied on. If there is none, the unsafe move behind the time that the round adopted. */
 export function lastSlipBehind(game: Game, pair: Pair): Violation | undefined {
   const ballot = ballotFor(game, pair);
   if (ballot === undefined) return undefined;
@@ -119,7 +119,7 @@ export type Stall =
         }
       /** The letter that called for this seat's next move came just before the end. */
       | { readonly type: 'out-of-time'; readonly seat: Seat }
-      /** A raid took the officer down, with the next move in hand. */
+      /** The officer was raided while they had the next move to make. */
       | { readonly type: 'cut-off'; readonly officer: Proposer }
     ));
 
@@ -152,7 +152,7 @@ export function whyUndecided(game: Game): readonly Stall[] {
   const outbid = outbidIn(game).filter(({ rival }) => game.tonight.includes(rival));
   const officers = [...new Set(outbid.flatMap(({ ballot, rival }) => [ballot.officer, rival.officer]))];
   const duel = { type: 'duel', seq: outbid.at(-1)?.seq ?? 0, officers, rounds: outbid.length } as const;
-  // At a fort, the highest number is often a late rescue. Then the story begins with the officer who started there.
+  // At a fort, the highest number is often a late rescue attempt, so first explain why the fort's first officer stalled.
   const first = game.tonight.findLast(({ officer }) => officer === game.tonight[0]?.officer) ?? highest;
   const earlier = game.fort !== null && first !== highest ? stallsOf(game, first).slice(0, 1) : [];
   return [...(outbid.length > 1 ? [duel] : earlier), ...stallsOf(game, highest)].slice(0, 2);
@@ -180,18 +180,18 @@ function stallsOf(game: Game, ballot: Ballot): readonly Stall[] {
   return [...refusals.slice(0, 1), ...hitchesIn(game, open)];
 }
 
-/** A player has other letters to deal with, so nobody is blamed for leaving one for less than this. */
+/** Nobody is blamed for leaving a letter unanswered for less time than this, because a player has other letters to deal with. */
 const TIME_TO_ACT_MS = 15_000;
 
 /** Whether the night ended soon after this event. An ordinary game has a deadline only once dawn is called. */
 export function isLastMinute({ index: { events }, fort }: Game, seq: number): boolean {
   if (fort === null && !events.some((event) => event.type === 'dawn' && event.seq < seq)) return false;
-  // On the march, the time after the call of dawn is only for heralds and votes.
+  // On the march, the time after last orders are called is only for announcements and votes, so that call is the deadline.
   const end = (fort && events.find(({ type }) => type === 'dawn')) ?? events.at(-1);
   return (end?.at ?? 0) - (events.find((event) => event.seq === seq)?.at ?? 0) < TIME_TO_ACT_MS;
 }
 
-/** Tonight's letters between these seats that were captured, or burnt before they were answered. */
+/** Tonight's letters between these seats that were captured, or destroyed by a raid before they were answered. */
 function lossesBetween({ tonight }: Game, officer: Seat, general?: Seat): readonly Hitch<Letter>[] {
   return tonight
     .filter((ballot) => ballot.officer === officer)
@@ -204,7 +204,7 @@ function lossesBetween({ tonight }: Game, officer: Seat, general?: Seat): readon
     .reverse();
 }
 
-/** An officer's omission, unless a raid or the clock explains it. */
+/** Blames the officer for the omission, unless a raid or the deadline explains it. */
 function excused(game: Game, since: number, omission: Stall & { readonly officer: Proposer }): readonly Stall[] {
   const { officer, seq } = omission;
   const raid = raidOn(game, officer, since);
@@ -214,7 +214,7 @@ function excused(game: Game, since: number, omission: Stall & { readonly officer
   return [...lossesBetween(game, officer).slice(0, 1), { type: 'out-of-time', seq, seat: officer }];
 }
 
-/** Why these requests brought no reply. A general is named only for one that was worth answering, and had time to be. */
+/** Why these requests brought no reply. A general is blamed only if the request was worth answering, and there was time. */
 function hitchesIn(game: Game, requests: readonly Trail<Letter>[]): readonly Stall[] {
   const hurried: Stall[] = [];
   const isMoot = game.fort !== null && game.verdict.battle.outcome !== 'stalemate';
@@ -260,7 +260,7 @@ export function whyUnheard(game: Game): readonly Stall[] {
   if (proof === null) {
     const choices = game.vanguard > 0 ? verdict.chosen : [chosen];
     const ballot = choices.map((pair) => ballotFor(game, pair)).find((one) => one && game.tonight.includes(one));
-    // Only a round of tonight's could have brought the vanguard's choice to light.
+    // Only one of tonight's rounds could have revealed what the vanguard had chosen.
     if (ballot === undefined && game.vanguard > 0) return whyUndecided(game);
     const requests = ballot === undefined ? [] : lastRequests(ballot, 'accept');
     return hitchesIn(game, requests).slice(0, 1);

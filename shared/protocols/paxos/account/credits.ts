@@ -76,7 +76,8 @@ function announcements(game: Game, value: string): readonly Deed[] {
     .flatMap(({ army }): Deed[] => {
       const first = Math.min(...seats.filter((seat) => armyOf(seat) === army).flatMap(learned));
       const news = game.trails.find(({ letter, arrived }) => letter.kind === 'announce' && arrived === first);
-      // An announcement without proof is charged once, however many letters carry it.
+      // Check the sender's knowledge directly, because only the first letter of an unproven announcement is recorded as a
+      // violation.
       const isProven = news !== undefined && learned(news.letter.from).some((seq) => seq < news.sent);
       return isProven ? [{ seat: news.letter.from, seq: news.sent, type: 'announced' }] : [];
     });

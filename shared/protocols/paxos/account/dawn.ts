@@ -1,4 +1,4 @@
-/** What dawn shows of a finished game: its table, the move on which it turned, and how each army came by its time. */
+/** What the ending shows of a finished game: its table of rounds, the decisive move, and how each army got its attack time. */
 import type { GameEvent } from '../../../engine/game/events.ts';
 import { acceptorsOf, armyOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
 import { causesIn, seatingAt, type Move } from '../../../engine/replay/account.ts';
@@ -17,7 +17,7 @@ import type { Game } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
 import { hitOf, sortiesIn, strikeIn, withHits, type Sortie, type Strike } from './strike.ts';
 
-/** A general's report, which took the chosen time from one round into a later one. */
+/** A general's report that carried the chosen time from one round into a later one. */
 export interface Carry {
   readonly general: Move;
   readonly officer: Move;
@@ -34,7 +34,7 @@ export interface Carry {
 }
 
 export interface Informed extends Army {
-  /** What it had when it gave its order: its officer's own proof, another army's announcement, or neither. Null if it held. */
+  /** The basis of the army's order: its officer's own proof, another army's announcement, or a guess. Null if it stayed in camp. */
   readonly source: 'proof' | Move | 'guess' | null;
   /** One of its players claimed, announced or ordered a time without proof. */
   readonly hasErred: boolean;
@@ -48,7 +48,7 @@ export interface Dawn {
   readonly struck: Table;
   /** The mistakes that broke agreement, or else sent an army to its loss or to the wrong time. */
   readonly culprits: readonly Mistake[];
-  /** The story told its player to make them. */
+  /** The story's script told its player to make these mistakes. */
   readonly isScripted: boolean;
   readonly strike: Strike | null;
   readonly sorties: readonly Sortie[];
@@ -60,7 +60,7 @@ export interface Dawn {
   readonly armies: readonly Informed[];
 }
 
-/** `reader` only decides which of a trick's blows is shown. */
+/** `reader` only decides which of the red army's actions is shown, if its trick had several. */
 export function dawnOf(game: Game, account: Account, reader: Seat | null = null): Dawn {
   const { outcome, mistakes } = account;
   const [strike, sorties] = [strikeIn(game, reader), sortiesIn(game)];
@@ -70,7 +70,7 @@ export function dawnOf(game: Game, account: Account, reader: Seat | null = null)
   const agreed = outcome === 'consensus' ? first : undefined;
   const culprits = outcome === 'broken' ? breakersIn(account) : misleadersIn(game, account);
   const whole = wholeTable(game, mistakes);
-  // Beside a wrong move, the red army's flag would make an innocent one look wrong.
+  // If there are culprits, omit the red army's marks, which would make an innocent move look like a wrong one.
   const plain = culprits.length > 0 ? withGuesses(whole, culprits) : marked(whole);
   const carry = agreed ? carryIn(game, account, agreed) : null;
   return {
@@ -78,7 +78,7 @@ export function dawnOf(game: Game, account: Account, reader: Seat | null = null)
     voters: whole.map((row) => votersOf(game, row)),
     struck: marked(wholeTable(game, [])),
     culprits,
-    // The only scene that lets this rule be broken also orders it.
+    // The only scene in which this rule can be broken also tells the player to break it.
     isScripted:
       account.isScene && culprits.length > 0 && culprits.every(({ by, rule }) => by === 'P1' && rule === 'O4'),
     strike,
@@ -97,17 +97,17 @@ export function dawnOf(game: Game, account: Account, reader: Seat | null = null)
 const breakersIn = (account: Account): readonly Mistake[] =>
   account.mistakes.filter(({ seq }) => causesIn(account).some((one) => one.seq === seq));
 
-/** One player's claim, announcement and order of the same time, all without proof. In a battle, they are one tap. */
+/** Whether two mistakes are one player's unproven claim, announcement or order of the same time. In a battle, these are one tap. */
 export const isSameGuess = (a: Mistake, b: Mistake): boolean =>
   a.severity === 'belief' && b.severity === 'belief' && a.by === b.by && a.value === b.value;
 
-/** Follows each stray army's time back, from teller to teller, to the player who guessed it. */
+/** Traces the time of each army that attacked wrongly back through the announcements, to the player who guessed it. */
 function misleadersIn(game: Game, { mistakes, armies, chosen, attacked }: Account): readonly Mistake[] {
   const mistakeAt = (seq: number): Mistake | undefined =>
     mistakes.find((one) => [one, ...one.sequels].some((move) => move.seq === seq));
   function originOf(value: string, isHearer: (seat: Seat) => boolean, until: number): Mistake | undefined {
     const teller = newsOf(game, value, until).find(({ letter }) => isHearer(letter.to))?.letter.from;
-    // Only the first letter of an announcement is charged.
+    // Only the first letter of an announcement is recorded as a mistake.
     const first = game.trails.find(({ letter }) => announces(letter, value) && letter.from === teller);
     return first && (mistakeAt(first.sent) ?? originOf(value, (seat) => seat === teller, first.sent));
   }
@@ -119,7 +119,10 @@ function misleadersIn(game: Game, { mistakes, armies, chosen, attacked }: Accoun
   return [...new Set(guesses.flatMap((guess) => mistakes.find((one) => isSameGuess(one, guess)) ?? []))];
 }
 
-/** Prefers a round whose officer gave way, then one that saved a choice, then one that was chosen, and then one between people. */
+/**
+ * Picks the report to show. Prefers a round whose officer gave up their own time, then one that preserved a chosen time,
+ * then one that was chosen, and then one between people.
+ */
 function carryIn(game: Game, account: Account, agreed: Pair): Carry | null {
   const { chosen, violations } = game.verdict;
   const isFair = (seq: number): boolean => !violations.some((one) => one.seq === seq && one.severity === 'unsafe');
@@ -170,7 +173,10 @@ function withCarry(table: Table, { general, from, into }: Carry): Table {
   return linked(table, rounds, [general.seat]);
 }
 
-/** Those who accepted the lower of two clashing choices and promised the higher should have kept the two alike. */
+/**
+ * Highlights the generals who accepted the lower of two conflicting choices and promised the higher. They should have
+ * prevented the conflict.
+ */
 function withOverlap(table: Table): Table {
   const [lower, ...others] = table.filter(({ verdict }) => verdict !== undefined);
   const higher = others.find(({ value }) => value !== lower?.value);
@@ -212,7 +218,7 @@ function sourceOf(game: Game, { army, value }: Army): Informed['source'] {
   const news = newsOf(game, value, order).find(
     ({ letter }) => armyOf(letter.to) === army && armyOf(letter.from) !== army,
   );
-  // The word of the army's other player is no better than a guess.
+  // An announcement from within the same army counts as a guess.
   return news === undefined ? 'guess' : { seat: news.letter.from, seq: news.sent };
 }
 
@@ -222,7 +228,7 @@ const orderedAt = ({ index }: Game, army: number): number =>
 
 const announces = (letter: Letter, value: string): boolean => letter.kind === 'announce' && letter.value === value;
 
-/** The announcements of a time that had arrived by an event, in that order. */
+/** The announcements of a time that had arrived by the event `until`, in order of arrival. */
 function newsOf({ trails }: Game, value: string, until: number): readonly Trail<Letter>[] {
   return trails
     .filter((trail) => announces(trail.letter, value) && arrivedBy(trail, until))

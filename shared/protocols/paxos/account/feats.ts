@@ -23,7 +23,7 @@ export const FEATS = [
   'asked',
 ] as const;
 
-/** The feats that teach the rules. */
+/** The teaching moments: the feats through which each role learns its rules. */
 export const MOMENTS = {
   officer: ['weighed', 'adopted', 'won'],
   general: ['refused', 'reported', 'replaced'],

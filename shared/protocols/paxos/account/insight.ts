@@ -8,7 +8,7 @@ import type { SessionIndex } from '../replay/session-index.ts';
 export type Insight =
   /** The player knew from the replies of these generals. `by` is empty without the record. */
   | { readonly type: 'knew'; readonly by: readonly Acceptor[] }
-  /** The same, but the replies belong to a later round, which chose the time again. */
+  /** Like `knew`, but the replies belong to a later round, which chose the time again. */
   | { readonly type: 'knew-again'; readonly n: number; readonly by: readonly Acceptor[] }
   | { readonly type: 'told' }
   /** Only these generals had answered that they accepted it. */

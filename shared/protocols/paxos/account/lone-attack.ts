@@ -72,7 +72,10 @@ export function loneAttackAfter(
   return null;
 }
 
-/** A correction can take away an army's order. If another army has attacked, an officer with proof now tells that one too. */
+/**
+ * Completes a corrected game, in which an army may have lost its order. If any army gave one, an officer with proof
+ * informs the rest.
+ */
 export function withAllTold(record: SessionRecord): SessionRecord {
   const { header } = record;
   const events = record.events.filter(({ type }) => type !== 'ended');
@@ -161,8 +164,8 @@ function playStep(line: Line, { type, proposal: { officer, n, value }, generals 
 }
 
 /**
- * Brings the proof of a chosen pair to an officer outside the army `except`: the acceptances to its proposer, or else the
- * reports of a new round to another.
+ * Gives an officer outside the army `except` proof of a chosen pair: its proposer gets the acceptances, or else another
+ * officer gets reports in a new round.
  */
 function learn(line: Line, { n, value }: Pair, except?: number): readonly Seat[] {
   const { referee } = line;
@@ -202,7 +205,7 @@ function announce(line: Line, from: Seat, to: Seat, value: string): void {
   deliver(line, sent ?? fresh);
 }
 
-/** The remaining armies hear from `other`, and each acts on what it believes. */
+/** `other` announces its time to the remaining armies, and each army then orders the time that it believes. */
 function giveOrders(line: Line, lone: Seat, other: Seat): void {
   const { settings, orders } = line.referee;
   const value = beliefOf(line, other);

@@ -1,4 +1,4 @@
-/** Each mistake in a game of Paxos, once, with what the record shows of it. */
+/** Lists each mistake in a game of Paxos once, with details from the record. */
 import { armyOf, proposersOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import { faultsIn, type Faults, type Mistake as AnyMistake, type Move } from '../../../engine/replay/account.ts';
 import { arrivedBy } from '../../../engine/replay/letter-trails.ts';
@@ -25,7 +25,7 @@ interface Switch {
   readonly value: string;
 }
 
-/** An order to attack a fort, whose letters were no proof (O7). */
+/** An order to attack a fort, based on letters that didn't prove a choice (O7). */
 interface UnprovenOrder {
   readonly pair: Pair;
   /** How many generals the officer's letters showed to have accepted that pair. */
@@ -51,7 +51,7 @@ export interface Mistake extends AnyMistake<RuleId> {
   readonly switched?: Switch;
 }
 
-/** After one of these, a general's notebook is wrong, and so are the answers that follow it. */
+/** Breaking one of these rules corrupts a general's notebook, and so makes the later answers wrong too. */
 const SPOIL_NOTEBOOK: readonly RuleId[] = ['G2', 'G3', 'G7', 'G8', 'G9', 'G10'];
 
 export function faultsOf(
@@ -60,9 +60,9 @@ export function faultsOf(
 ): Faults<RuleId> & { readonly mistakes: readonly Mistake[] } {
   const blamed = new Set(blame.map(({ seq }) => seq));
   const faults = faultsIn(violations, ({ seq, rule, root }) => {
-    // A move that needs its own correction is a mistake of its own.
+    // A move that the verdict blames is a separate mistake, because it needs its own correction.
     if (blamed.has(seq)) return [];
-    // One tap shows the proof and announces it.
+    // One tap both claims and announces, so an unproven announcement (O8) belongs to the unproven claim (O7).
     if (rule === 'O8') return ['O7'];
     return root ? [] : SPOIL_NOTEBOOK;
   });

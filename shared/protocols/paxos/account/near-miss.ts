@@ -22,7 +22,7 @@ import type { Mistake } from './mistakes.ts';
 interface Proposal extends Pair {
   readonly officer: Proposer;
   readonly voters: readonly Acceptor[];
-  /** The vanguard has left, so only these letters of its proposal can still be answered. */
+  /** For a proposal of the vanguard, whose officers have left: the only letters that can still be answered. */
   readonly stragglers?: readonly Request[];
 }
 
@@ -52,7 +52,7 @@ interface Round {
   readonly held: readonly Acceptor[];
 }
 
-/** Each general goes by the notebook, even if the mistake has spoilt it. */
+/** A search state. Each general acts on their notebook, even if the mistake has corrupted it. */
 interface Position {
   readonly notebooks: Readonly<Record<Acceptor, Notebook>>;
   readonly rounds: readonly Round[];
@@ -72,7 +72,7 @@ interface Search {
   phasesLeft: number;
 }
 
-/** The search has this many starts, tries this many phases from each, and shows this many plans to the judge. */
+/** Search limits: the starting positions, the phases tried from each, and the plans submitted to the judge. */
 const [MOST_STARTS, MOST_PHASES, MOST_VERDICTS] = [16, 600, 3];
 
 /** Null if the search finds none. `times` are the values that an officer can propose. */
@@ -94,7 +94,10 @@ export function nearMissAfter(game: Game, mistake: Mistake, times: readonly stri
 const eventsUpTo = ({ index }: Game, seq: number): SessionRecord['events'] =>
   (index.events as SessionRecord['events']).filter((event) => event.seq <= seq);
 
-/** Ways to a second value, the shortest first, as yet unjudged. A value that an army has `believed` counts as the first. */
+/**
+ * Plans that get a second value chosen, shortest first and not yet judged. A value that an army has `believed` counts as
+ * the first.
+ */
 export function plansAfter(
   game: Game,
   mistake: Pick<Mistake, 'seq' | 'letter'>,

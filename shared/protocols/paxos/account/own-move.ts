@@ -1,4 +1,4 @@
-/** The move of a player's that best shows why their rules exist, and what the tempting wrong one would have allowed. */
+/** Finds the player's correct move that best shows why their rules exist, and what the tempting wrong move would have allowed. */
 import { letterOf } from '../../../engine/game/message-log.ts';
 import { acceptorsOf, armyOf, isProposer, seatsOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';
@@ -40,11 +40,11 @@ const RULES: Readonly<Record<Kind, readonly RuleId[]>> = {
   unproven: ['O7', 'O8', 'X1'],
 };
 
-/** What a player has been through. */
+/** The warnings that a player has had, and the moves that they have been shown before. */
 export interface Experience {
   /** The rules about which the referee warned them in this game. */
   readonly slips: readonly string[];
-  /** The kinds of move that earlier dawns have shown them, the latest last. */
+  /** The kinds of move that earlier games' endings have shown them, the latest last. */
   readonly shown: readonly string[];
 }
 
@@ -65,11 +65,11 @@ export interface OwnMove extends Omit<Choice, 'wrong'> {
   readonly sideLine: LoneAttack | null;
   /** The player made it only after a warning. */
   readonly hasSlipped: boolean;
-  /** No earlier dawn has shown the player a move of theirs. */
+  /** No earlier game's ending has shown the player a move of theirs. */
   readonly isFirst: boolean;
 }
 
-/** A shorter wait leaves a person no time to be tempted. */
+/** The shortest wait that counts as a decision, because a shorter one leaves a person no time to be tempted. */
 const LEAST_WAIT_MS = 3000;
 
 /** Bounds on the work. Every earlier mistake multiplies what it costs the judge to place the blame. */
@@ -89,7 +89,7 @@ export function ownMoveIn(
   const faults = new Set(verdict.violations.filter(isMistake).map(({ seq }) => seq));
   const choices = choicesIn(record, seat)
     .filter(({ seq, from }) => isOwn(from) && isOwn(seq) && !faults.has(seq))
-    // Refusing the time that won anyway saved nobody.
+    // Skip refusals of the time that was chosen anyway, because they prevented nothing.
     .filter(({ kind, value }) => kind !== 'refused' || value !== verdict.chosen[0]?.value);
   const hasSlipped = (kind: Kind): boolean => RULES[kind].some((rule) => slips.includes(rule));
   const ranked = KINDS.toSorted((a, b) => shown.indexOf(a) - shown.indexOf(b)).flatMap((kind) =>
@@ -188,7 +188,7 @@ function answerChoices({ messages }: Referee, { type, by, re, notebook, reply }:
   if (reply === null || request?.kind !== 'accept') return [];
   const pair = { n: request.n, value: request.value };
   if (reply.kind === 'accepted' || pair.n >= notebook.promised) return [];
-  // A higher entry stays, or the general's later reports would be wrong too.
+  // Keep a higher-numbered vote in the notebook, or the general's later reports would be wrong too.
   const written = (notebook.accepted?.n ?? 0) > pair.n ? notebook : { ...notebook, accepted: pair };
   const wrong = [{ type, by, re, notebook: written, reply: toReply({ kind: 'accepted' }, request, reply.id) }];
   return [{ kind: 'refused', ...pair, wrong }];
@@ -228,7 +228,7 @@ function waitsAfter(referee: Referee, letter: Letter, held: number, wish: string
   return [{ kind, n, value: '', instead, wrong: proposing(referee, from, { n, value: instead }) }];
 }
 
-/** By default, those of the officer's latest round. */
+/** The promises that an officer holds for the number `n`, by default that of their latest round. */
 function promisesOf(referee: Referee, officer: Proposer, n?: number): ReadonlyMap<number, Pair | null> {
   const { promises, highest } = officerIn(referee, officer).proposer;
   return promises.get(n ?? highest) ?? new Map();

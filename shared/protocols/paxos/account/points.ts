@@ -52,7 +52,7 @@ export function momentsIn(
     world === true
       ? [{ type: 'rain', seq, letters: [], seat: by as Seat }]
       : mistakes.filter((one) => one.seq === seq || one.sequels.some((later) => later.seq === seq)).map(erred);
-  // A wrong move is told as one, whatever else made it a turning point.
+  // A turning point that is also a mistake is shown as the mistake.
   const blamed = (point: Point): Point => {
     const mistake =
       point.type === 'proposed' || point.type === 'asked' ? mistakes.find(({ seq }) => seq === point.seq) : undefined;
@@ -64,7 +64,7 @@ export function momentsIn(
   const raids = raidsThatCount(game).map((raid): Point => ({ type: 'raid', letters: [], ...raid }));
   const catches = lastCatch(game.trails).map(stalled);
   const outbid = outbidIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
-  // A rivalry takes longer to tell.
+  // A game with competing officers gets more turning points.
   const wanted = new Set(ballots.map(({ officer }) => officer)).size > 1 ? MOST_POINTS : undefined;
   const setUp = [...rainIn(game), ...mistakes.slice(0, MOST_POINTS).flatMap((one) => firstValue(game, one))];
   if (verdict.outcome === 'broken') {
@@ -83,14 +83,14 @@ export function momentsIn(
   const lie = falseNews(game);
   const stalls = (verdict.outcome === 'undecided' ? whyUndecided(game) : isFought ? whyUnheard(game) : [])
     .map(stalled)
-    // That a letter is late shows only after the last event.
+    // A late letter is shown after the last event, because only then is it known to be late.
     .map((one): Point => (one.stall.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0, result: true } : one));
   const troubles = [...(lie === null ? [] : pointOf(lie)), ...stalls];
   const proof = firstProof(game);
   const settled = won ? settlement(game) : [];
   const decisive = [
     ...chosen,
-    // A duel is shown by its refusals, and silence has no moment.
+    // Skip a duel, which its refusals already show, and `unasked`, which has no event to show.
     ...troubles.filter((one) => one.type !== 'stall' || (one.stall.type !== 'duel' && one.stall.type !== 'unasked')),
     ...(['unsafe', 'belief'] as const)
       .flatMap((kind) => mistakes.find(({ severity }) => severity === kind) ?? [])
@@ -100,7 +100,7 @@ export function momentsIn(
     ...catches,
     ...settled,
   ];
-  // An officer who takes over a reported time is the heart of Paxos, even in a round after the choice.
+  // An officer adopting a reported time is the core of Paxos, so it is shown even in a round after the choice.
   const carried = ballots.filter(({ report, seq }) => report !== null && seq < (proof?.seq ?? Infinity));
   const points = turningPoints(
     decisive,
@@ -121,12 +121,12 @@ export function momentsIn(
     ],
     wanted,
   ).map(blamed);
-  // A failure begins with its weightiest reason, and a success is told in order.
+  // A failure is explained from its main reason, and a success in game order.
   if (!won) return { cause: troubles.length > 0 ? troubles : chosen, points };
   return { cause: [...settled, ...chosen, ...troubles].slice(-2).sort((a, b) => a.seq - b.seq), points };
 }
 
-/** Far more than a scene has, unless its players write letters of their own. */
+/** A limit that a scene reaches only if its players write many letters of their own. */
 const MOST_SCENE_POINTS = 40;
 
 /** A scene of the story is told in full, and ends with the proof that was found last. */
@@ -163,7 +163,7 @@ function raidsThatCount({ index, fort, trails, vanguard }: Game): readonly Move[
   return raidsIn({ events: index.events.filter(({ seq }) => seq < attack && costly.has(seq)) });
 }
 
-/** How a rivalry was settled, if there was one. */
+/** How a contest between officers was settled, if there was one. */
 function settlement(game: Game): readonly Point[] {
   const [first] = game.verdict.chosen;
   const deciding = first && ballotFor(game, first);

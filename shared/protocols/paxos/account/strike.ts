@@ -16,7 +16,7 @@ export interface Strike {
   readonly seq: number;
 }
 
-/** Null outside a set, and if the battle ended before the trick. Of several blows, the reader is shown one that they felt. */
+/** Null outside a set, and if the battle ended before the trick. If the trick hit several times, prefers a hit on the reader. */
 export function strikeIn(game: Game, reader: Seat | null): Strike | null {
   const { trails, index } = game;
   const hits = (blow: TrickBlow, kind: Letter['kind'], isHit: (trail: Trail<Letter>) => boolean): readonly Strike[] =>
@@ -64,7 +64,7 @@ function raidIn({ index, ballots }: Game, reader: Seat | null): Strike | null {
   return round ? { blow: 'raid', n: round.n, officer: round.officer, general, seq } : null;
 }
 
-/** One move of a friend's. */
+/** One move by a friend who commands the red army. */
 export type Sortie = { readonly seq: number } & (
   | { readonly move: 'raid'; readonly seat: Seat }
   | { readonly move: 'capture' | 'hold' | 'copy'; readonly letter: Letter }
@@ -80,7 +80,7 @@ export function sortiesIn({ index, trails }: Game): readonly Sortie[] {
   });
 }
 
-/** A place in the table that a blow has hit. Without a general it is the whole row. */
+/** The cell of the table of rounds that a red army's action hit. Without a general, it is the whole row. */
 export type Hit = Pick<Strike, 'n' | 'officer' | 'general'> & { readonly blow: Blow };
 
 /** A raid hits the latest round, or its officer's. Null for an announcement, and for a raid before any round. */
@@ -97,7 +97,7 @@ export function hitOf({ ballots }: Game, sortie: Sortie): Hit | null {
   return { blow: { move, kind: letter.kind }, n: letter.n, officer, general };
 }
 
-/** Of several blows to one cell, it shows the last. `isTrick`: a trick's raid on a general has hit the round's officer too. */
+/** Marks hits on the table, the last one for each cell. `isTrick`: a trick's hit on a general also marks the whole round. */
 export function withHits(table: Table, hits: readonly Hit[], isTrick: boolean): Table {
   return table.map((row) => {
     const own = hits.filter(({ n, officer }) => n === row.n && officer === row.officer);

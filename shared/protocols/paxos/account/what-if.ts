@@ -1,4 +1,4 @@
-/** One player's part in a finished game, and the other game that shows what hung on it. */
+/** One player's part in a finished game, and an alternative game that shows what depended on it. */
 import type { Seat } from '../../../engine/game/seats.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import type { SessionRecord } from '../play/record.ts';
@@ -22,7 +22,7 @@ export type WhatIf = { readonly record: SessionRecord } & (
 );
 
 export interface Part {
-  /** The player's weightiest mistake. */
+  /** The player's most serious mistake. */
   readonly mistake: Mistake | null;
   /** A right move of theirs, in a game that went well. */
   readonly move: OwnMove | null;

@@ -30,7 +30,7 @@ export const discussing: Discussing<Move, GameEvent, GameHeader, Verdict> = {
   fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],
 };
 
-/** The table goes into the class's log and to every phone, and a player can start any number of rounds. */
+/** Limits the table of rounds, which goes into the class's log and to every phone. A player can start any number of rounds. */
 const MAX_ROUNDS = 30;
 
 function tableIn(record: SessionRecord, verdict: Verdict): Table | undefined {
@@ -67,7 +67,7 @@ function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Tur
 }
 
 function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verdict): Upset | null {
-  // The record's index is costly, and only the time that an unproven announcement named needs it.
+  // Indexing the record is costly, and is needed only to find the time that an unproven announcement named.
   const hasFalseNews = verdict.outcome !== 'broken' && verdict.violations.some(({ rule }) => rule === 'O8');
   const index = hasFalseNews ? sessionIndexOf({ header, events }) : null;
   const { outcome, blame, armies, mistakes } = accountOf(verdict, index);
@@ -87,7 +87,7 @@ function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verd
     // An army that trusted an unproven announcement isn't to blame.
     const news = mistakes.find((one) => one.value === value && [one, ...one.sequels].some(({ rule }) => rule === 'O8'));
     if (news !== undefined) return [{ seq: news.seq, seat: news.by as Seat, rule: news.rule }];
-    // The first army to give its order is alone only because the others had no time to give theirs.
+    // In a game that was cut short, an army attacked alone only because the others had no time to give their orders.
     return wasCutShort ? [] : [{ seq: order.seq, seat: order.by, rule: null }];
   });
   return causes.length === 0 ? null : { kind: 'alone', causes };

@@ -150,7 +150,7 @@ function moveIn(event: GameEvent, { seat, sent }: PlayerView): PlayerCommand | n
   }
 }
 
-/** A general has a task once a request arrives. An officer has one unless the lesson makes it only wait at first. */
+/** A general has a task once a request arrives. An officer has one, unless the lesson begins by making them wait. */
 function hadTask({ header, events }: SessionRecord, seat: Seat): boolean {
   const played = events as readonly GameEvent[];
   if (isProposer(seat)) {

@@ -1,4 +1,7 @@
-/** The cunning red army's secrets, which are dealt before a battle and kept in its header. */
+/**
+ * Generates the cunning red army's secret plot before a battle. It is kept in the header. trap.ts defines the few, the
+ * many, the decoy, the winner and the follower.
+ */
 import type { Dice } from '../../../engine/game/dice.ts';
 import { acceptorsOf, isProposer, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import { drawSet, nextTrick, setSoFar, type Trick } from '../../../engine/room/battle-set.ts';
@@ -7,22 +10,22 @@ import { MOMENTS, type Moment } from '../account/feats.ts';
 import type { Ambush, GameHeader } from '../play/header.ts';
 import { areUsual, SETTINGS, type OwnSettings } from '../settings.ts';
 
-/** How an opening differs from the first one. */
+/** How an opening differs from the basic one, `later-report`. */
 export interface Twists {
   /** The report of the chosen time arrives before the outdated one. */
   readonly rightReportFirst?: true;
   /**
-   * The part of the only person among the officers, if not the decoy. Nothing is reported to the winner, whose own time is
-   * chosen. A follower finds two other officers' times in the reports.
+   * The part that a lone human officer plays, if not the decoy. A winner gets no reports, and their own time is chosen. A
+   * follower finds two other officers' times in the reports.
    */
   readonly lonePart?: 'winner' | 'follower';
-  /** The few's reports arrive twice. */
+  /** The promises of the minority (the few) arrive twice. */
   readonly copiedPromise?: true;
   /** A promise for the decoy's round arrives during that officer's next round. */
   readonly stalePromise?: true;
-  /** The decoy's proposal reaches the many only after they have voted for the winner's. */
+  /** The decoy's proposal reaches the majority (the many) only after they have voted for the winner's. */
   readonly lateAfterVote?: true;
-  /** The decoy's prepare reaches one of the many after the winner's. */
+  /** The decoy's prepare reaches one general of the majority after the winner's prepare. */
   readonly latePrepare?: true;
 }
 
@@ -47,18 +50,21 @@ type Plot = Ambush & Partial<Pick<OwnSettings, 'wishes'>>;
 
 const USUAL_WISHES: readonly string[] = SETTINGS.wishes.default;
 
-/** Null where the red army stands down, because someone else controls the valley or its rules don't suit this many armies. */
+/** Null if the cunning red army doesn't play: a person or a script controls the network, or there aren't 3 to 5 armies. */
 export function dealAmbush(table: BattleTable, dice: Dice): Dealt | null {
   const { settings, red, sets } = table;
   const { armies, valley } = settings;
   if (!settings.cunning || red || valley.script.length > 0 || armies < 3 || armies > 5) return null;
   const { wishes, ...ambush } = sets === null ? singlePlot(table, dice) : plotInSet(table, sets, dice);
-  // With other times, nobody can win by remembering the last verdict. Times that the host has set stay.
+  // Vary the attack times, so that nobody can win by remembering the last verdict. Times that the host has set are kept.
   const isUsual = areUsual((settings as typeof settings & OwnSettings).wishes);
   return { valley: { ...valley, ownCampAtOnce: false }, ...(isUsual && wishes && { wishes }), ambush };
 }
 
-/** The few are these generals, and then bots. Among the many, people come last, where their answers matter most. */
+/**
+ * Splits the generals into a minority (`few`, then bots) and a quorum, in which people come last, where their answers
+ * matter most.
+ */
 function divide(
   { settings: { armies }, people }: BattleTable,
   few: readonly Seat[],
@@ -75,7 +81,7 @@ function singlePlot(table: BattleTable, dice: Dice): Plot {
   const officers = proposersOf(settings.armies);
   if (!isVaried) return { opening: first, ...divide(table, [], dice), officers };
   const last = (previous as GameHeader | null)?.ambush?.opening;
-  // The first battle without a coach must feel new, and still have reports to weigh.
+  // The first battle without a coach must feel new, and still give the officer two reports to compare.
   const isFit = (one: Ambush['opening']): boolean =>
     last === first ? OPENINGS[one].lonePart === 'follower' : one !== last;
   return {
@@ -86,10 +92,16 @@ function singlePlot(table: BattleTable, dice: Dice): Plot {
   };
 }
 
-/** Up to this set, a moment that someone lacks comes before a comeback. One idle player must not rule comebacks out for ever. */
+/**
+ * Up to this set, a missing teaching moment rules out a `comeback` ending. The limit stops one idle player from doing so
+ * for ever.
+ */
 const LAST_TEACHING_SET = 3;
 
-/** Two parts go round: the hero, whose own time wins, and the few, who have to replace the time that they accepted. */
+/**
+ * Two parts rotate: the hero, an officer whose own time wins, and the few, generals who must replace the time that they
+ * accepted.
+ */
 function plotInSet(table: BattleTable, sets: NonNullable<BattleTable['sets']>, dice: Dice): Plot {
   const { settings, people, isLossless } = table;
   const { members, turns } = sets;
@@ -97,7 +109,7 @@ function plotInSet(table: BattleTable, sets: NonNullable<BattleTable['sets']>, d
   const set = settings.drawn && drawSet(sets, dice);
   const trick = nextTrick(sets, [...members.keys()].some(isProposer), isLossless, set);
   const isTeaching = set !== undefined && set.number <= LAST_TEACHING_SET;
-  /** In a later set: whether a person sits here who has yet to meet this moment. */
+  /** Whether this seat has a person who hasn't had this teaching moment. False outside the teaching sets after the first. */
   const lacks = (seat: Seat, moment: Moment): boolean =>
     isTeaching && members.has(seat) && turns[moment]?.includes(members.get(seat) ?? '') !== true;
 
@@ -123,7 +135,7 @@ function plotInSet(table: BattleTable, sets: NonNullable<BattleTable['sets']>, d
     ...bots.toReversed(),
   ];
   const shuffled = dice.shuffled(acceptorsOf(settings.armies));
-  // The few never get to refuse the late proposal, so whoever lacks only that comes last.
+  // The few never get to refuse the late proposal, so a person who lacks only that moment is kept out of them.
   const need = (seat: Seat): number => (lacks(seat, 'replaced') ? 1 : lacks(seat, 'refused') ? -1 : 0);
   const generals = [...new Set([...shuffled.filter((seat) => need(seat) > 0), ...queueFor('few', shuffled, 1)])].filter(
     (seat) => need(seat) >= 0,
@@ -135,7 +147,7 @@ function plotInSet(table: BattleTable, sets: NonNullable<BattleTable['sets']>, d
     .slice(0, settings.armies)
     .sort();
   const [winning = '', ...losing] = set ? dice.shuffled(times) : before.length % 3 === 0 ? times : times.toReversed();
-  // A comeback has fewer of the moments that teach.
+  // A comeback has fewer teaching moments, so it is skipped while anyone still lacks one.
   const isNeeded = people.some((seat) =>
     MOMENTS[isProposer(seat) ? 'officer' : 'general'].some((one) => lacks(seat, one)),
   );

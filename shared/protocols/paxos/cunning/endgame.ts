@@ -4,7 +4,7 @@ import { isRequest, type Letter } from '../letters.ts';
 import type { Field, Plan } from './field.ts';
 import { contradictsProposal, type Round } from './rounds.ts';
 
-/** Null unless two times can win. That is never so after correct play. */
+/** A plan that exploits a mistake. Null unless two different times can win, which never happens after correct play. */
 export function exploit(field: Field): Plan | null {
   return partArmies(field) ?? chooseTwice(field);
 }
@@ -34,7 +34,7 @@ function partArmies(field: Field): Plan | null {
   };
 }
 
-/** Finds two proposals of different times that can both be chosen, and clears their way, the lower one first. */
+/** Finds two proposals of different times that can both be chosen, and lets their letters through, the lower one first. */
 function chooseTwice(field: Field): Plan | null {
   const { survey } = field;
   const proposals = survey.rounds.filter((round) => round.value !== null && survey.canBeChosen(round));
@@ -79,7 +79,7 @@ function leaderAmong(field: Field, officers: readonly Proposer[]): Round | undef
 const disturbs = (field: Field, round: Round | undefined, letter: Letter): boolean =>
   isRequest(letter) && field.survey.roundOf(letter) !== round && field.holdsUntilLate(letter);
 
-/** Protects one round, so that eager officers finish. Bots don't take the announcement away from a person. */
+/** Protects one round from interference, so that competing officers finish. A bot doesn't get to announce ahead of a person. */
 export function finish(field: Field): Plan {
   const { survey, state, activeOfficers } = field;
   const isAboutToAnnounce = (officer: Proposer): boolean => {

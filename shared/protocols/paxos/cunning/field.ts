@@ -1,4 +1,4 @@
-/** The battlefield at one moment, as the red army's plans read it: the letters, and who can be counted on to move. */
+/** The game at one moment, as the red army's plans see it: the letters, and which players can be expected to move. */
 import { acceptorOf, acceptorsOf, armyOf, isAcceptor, proposerOf } from '../../../engine/game/seats.ts';
 import type { Acceptor, Proposer, Seat } from '../../../engine/game/seats.ts';
 import { firstKnownAt } from '../knowledge.ts';
@@ -8,7 +8,7 @@ import { knowledgeOf, officerIn } from '../referee.ts';
 import { PATIENT, slownessOf, type CunningState } from './memory.ts';
 import type { Round, Survey } from './rounds.ts';
 
-/** What the red army wants at one moment. */
+/** What the red army wants at one moment: which letters to hold, and which bot should start a round. */
 export interface Plan {
   readonly holds: (letter: Letter) => boolean;
   /** The bot that should begin a round. */
@@ -17,16 +17,19 @@ export interface Plan {
 
 /** How long the plans wait for a person's move. Someone who plays alone keeps nobody waiting. */
 const IDLE = { inCompany: 50_000, alone: 180_000 };
-/** From the first letter: when hasty officers begin to give way. Any sooner, and they would miss the trap. */
+/**
+ * The time after the first letter from which hasty officers must yield to patient ones. Any sooner, and they would miss
+ * the trap.
+ */
 const DUEL = 150_000;
-/** How long they give way to a patient one who neither moves nor gets a letter. */
+/** How long hasty officers yield to a patient one who neither moves nor gets a letter. */
 const TURN = 60_000;
 
 export class Field {
   readonly state: CunningState;
   readonly survey: Survey;
   readonly slowness: number;
-  /** The next moment at which `hasCome` would answer one of its questions differently. */
+  /** The earliest future moment that `hasCome` was asked about, which is when the plan must be computed again. */
   alarm = Infinity;
   readonly #now: number;
 
@@ -69,7 +72,7 @@ export class Field {
     return Math.max(movedAt.get(seat) ?? 0, heardAt.get(seat) ?? 0);
   }
 
-  /** Whether the officer has lately given up a round in haste. Waiting for a while makes up for that. */
+  /** Whether the officer has abandoned a round too quickly within the last `PATIENT` milliseconds. */
   isHasty(officer: Proposer): boolean {
     return !this.hasCome((this.state.memory.hastyAt.get(officer) ?? -Infinity) + PATIENT);
   }
@@ -106,7 +109,7 @@ export class Field {
     return this.stanceOf(armyOf(officer)) === undefined && !this.isIdle(officer);
   }
 
-  /** The officers who get a part. Hasty ones give way to a patient person, who may first have to be refused and ask again. */
+  /** The officers that the plans include. Hasty ones yield to a patient person, who may first have to be refused and ask again. */
   get activeOfficers(): readonly Proposer[] {
     const active = this.state.header.ambush.officers.filter((officer) => this.isActive(officer));
     if (!this.hasCome((this.state.memory.beganAt ?? Infinity) + DUEL)) return active;
@@ -123,7 +126,10 @@ export class Field {
     );
   }
 
-  /** The plans give no part to an officer who has a proof. One who has overlooked it must still get a round through. */
+  /**
+   * Whether the letter is in the round of an officer who overlooked their proof. The plans ignore such officers, but the
+   * round must get through.
+   */
   isUnplanned(letter: Letter): boolean {
     const { referee, memory } = this.state;
     const round = this.survey.roundOf(letter);
@@ -181,8 +187,8 @@ export class Field {
   }
 
   /**
-   * The rule for a request that no plan needs: it waits until it must be refused. Even then, a general is spared it if its
-   * officer has moved on, except for the first late proposal.
+   * Whether to hold a request that no plan needs. It is held until the general must refuse it. Even then it stays held if
+   * its officer has abandoned the round, except for the first late proposal.
    */
   holdsUntilLate(letter: Extract<Letter, { kind: 'prepare' | 'accept' }>): boolean {
     const { survey } = this;

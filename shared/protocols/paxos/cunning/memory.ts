@@ -14,13 +14,13 @@ import { knowledgeOf } from '../referee.ts';
 export interface Memory {
   /** The seats that no bot plays at the moment. */
   readonly people: Set<Seat>;
-  /** The due times of the messengers that it may still stop. It leaves alone any that has been diverted before. */
+  /** The due times of the messengers that the red army may still hold. It leaves alone any that has been diverted before. */
   readonly walking: Map<string, number>;
-  /** The messengers that it holds, oldest first. Those that the host holds aren't among them. */
+  /** The messengers that the red army holds, oldest first. Those that the host holds aren't among them. */
   readonly held: Set<string>;
-  /** The letters that it surveys, which are all but the prepares of long-abandoned rounds and their replies. */
+  /** The letters that the red army analyses: all but the prepares of long-abandoned rounds and their replies. */
   readonly letters: Map<string, Letter>;
-  /** The held messengers of the other letters. They wait until the battle is decided. */
+  /** The held messengers whose letters are not in `letters`. They wait until the battle is decided. */
   readonly shelved: Set<string>;
   /** Each officer's latest round, and when they last gave one up in haste. */
   readonly asking: Map<Seat, { readonly n: number; readonly since: number; isRefused: boolean }>;
@@ -38,7 +38,7 @@ export interface Memory {
   lastPersonMove: number;
   /** The highest number that each raided seat had used, which is 0 for a general. */
   readonly raided: Map<Seat, number>;
-  /** Somebody else has raided a seat. */
+  /** Somebody other than the cunning red army has raided a seat. */
   isDisturbed?: true;
   /** When the first letter was sent. */
   beganAt: number | null;
@@ -66,13 +66,16 @@ export function newMemory(): Memory {
   };
 }
 
-/** Every decision surveys the letters in memory and scans the shelved ones, so it leaves once there are this many for each army. */
+/**
+ * The red army stops playing beyond this many for each army, because every decision scans all its letters and shelved
+ * messengers.
+ */
 const MOST = { letters: 120, shelved: 1000 };
 
 export const isSwamped = ({ memory, header }: CunningState): boolean =>
   memory.letters.size > MOST.letters * header.armies || memory.shelved.size > MOST.shelved * header.armies;
 
-/** How long its own raids keep a seat down. A host's raids last longer. */
+/** How long the red army's raids keep a seat down. A host's raids last longer. */
 export const DOWN = { officer: 10_000, general: 5000 };
 
 export function remember(state: CunningState, event: GameEvent): void {
@@ -88,7 +91,7 @@ export function remember(state: CunningState, event: GameEvent): void {
       if (event.due !== null && event.fate === 'arrive') walking.set(messengerKey(event), event.due);
       return;
     case 'diverted': {
-      // It stops a messenger at the moment of arrival. A host can only do so earlier.
+      // The red army holds a messenger at the moment of arrival. A host can only do so earlier, which tells the two apart.
       const key = messengerKey(event);
       held[event.due === null && (walking.get(key) ?? Infinity) <= at ? 'add' : 'delete'](key);
       walking.delete(key);
@@ -143,9 +146,12 @@ function noteMove(memory: Memory, { at, seq }: GameEvent, seat: Seat, promptedAt
   if (took > 0) memory.thinking.push(took);
 }
 
-/** It is hasty to give up a round sooner than this without a refusal. No desk advises that. */
+/** Abandoning a round sooner than this, without a refusal, counts as hasty. The interface never advises that. */
 export const PATIENT = 30_000;
-/** Nothing is forgotten for a round that follows the last one sooner than this, so a flood still makes the red army leave. */
+/**
+ * A round that starts this soon after the last one prunes no old letters, so that a flood still makes the red army stop
+ * playing.
+ */
 const FLOOD = 1000;
 /** How many of an officer's latest rounds are never forgotten. */
 const KEPT_ROUNDS = 4;
@@ -160,7 +166,7 @@ function noteRound(state: CunningState, { from, n }: PrepareLetter, at: number):
   if (at - last.since >= FLOOD && !isSwamped(state)) forgetOldRounds(state, from);
 }
 
-/** Forgets up to two rounds' worth of old prepares, so that the survey stays small however long officers duel. */
+/** Forgets up to two rounds' worth of old prepares, so that the analysis stays cheap however long officers duel. */
 function forgetOldRounds({ memory, messengers, answered, header }: CunningState, officer: Seat): void {
   const { letters, held, shelved, arrivedAt } = memory;
   const all = [...letters.values()];
@@ -174,17 +180,17 @@ function forgetOldRounds({ memory, messengers, answered, header }: CunningState,
   for (const key of held) if (!letters.has(messengers.get(key)?.letter ?? '') && held.delete(key)) shelved.add(key);
 }
 
-/** The red army's clocks are set for people who take up to this long over a move. */
+/** The red army's timeouts assume that people take up to this long over a move. */
 const USUAL_THINKING = 6000;
 const SLOWEST = 2.5;
 
-/** The factor by which its clocks stretch for these people. */
+/** The factor by which the red army's timeouts are extended for slow players. */
 export function slownessOf({ thinking }: Memory): number {
   const median = thinking.toSorted((a, b) => a - b)[Math.floor(thinking.length / 2)] ?? 0;
   return Math.min(SLOWEST, Math.max(1, median / USUAL_THINKING));
 }
 
-/** It lets bots learn the time when people are idle. If that is all of them, their network may be down. */
+/** Whether bots have learnt the time while every person stayed idle, which suggests that the people's network is down. */
 export function isDeserted(state: GameState): boolean {
   if (!isCunning(state)) return false;
   const people = [...state.memory.people];

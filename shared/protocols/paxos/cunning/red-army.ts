@@ -1,6 +1,6 @@
 /**
- * The cunning red army (ADR 52). It stops a messenger at the end of its walk if its plan says so, lets it go once the plan
- * allows, and tells bots when to begin a round. It forges no letter, so it can't part armies that play correctly.
+ * The cunning red army (ADR 52). It holds a messenger just before arrival if its plan says so, releases it once the plan
+ * allows, and tells bots when to begin a round. It forges no letters, so it can't split armies that play correctly.
  */
 import { nextArrival } from '../../../engine/game/delivery.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
@@ -17,15 +17,21 @@ import { Survey } from './rounds.ts';
 import { trap } from './trap.ts';
 import { strike, withCopy } from './tricks.ts';
 
-/** From the first letter: when it stops setting traps, which is later for slow people, and how soon after that it only keeps order. */
+/**
+ * How long after the first letter the red army stops setting traps, which is extended for slow players. `LAST_STAND`
+ * later, it holds only the requests that would disturb the leading round.
+ */
 const RETIREMENT = 170_000;
 const LAST_STAND = 180_000;
-/** If nothing has happened for this long and nobody has a move, it lets the letters go. */
+/** If nothing has happened for this long and nobody has a move, the red army releases the held letters. */
 const LULL = 13_000;
-/** A resent request waits for a lull this long. Otherwise resends could pile up faster than a slow general answers. */
+/** A resent request is released only after a lull this long. Otherwise resends could pile up faster than a slow general answers. */
 const LONG_LULL = 120_000;
 
-/** Only a host plays the red army. A replay or a fork sees its holds as ordinary `diverted` events. */
+/**
+ * Adds the cunning red army to a protocol, for live games only. A replay or a fork sees its holds as ordinary `diverted`
+ * events.
+ */
 export function withCunning(protocol: Protocol): Protocol {
   return {
     ...protocol,
@@ -41,13 +47,13 @@ export function withCunning(protocol: Protocol): Protocol {
       const own = protocol.nextHappening(state);
       if (!isCunning(state)) return own;
       const move = moveIn(state);
-      // A standing order doesn't show that anyone is there, so it must not end a battle that everyone has left.
+      // An automatic order doesn't show that anyone is there, so it must not end a battle that everyone has left.
       return own === null || isDeserted(state) || (move !== null && move.at <= own.at) ? move : own;
     },
   };
 }
 
-/** What has been worked out for one state. Between two events, the host asks several times and each bot once a second. */
+/** Results cached for one state, because between two events the host asks several times, and each bot once a second. */
 interface Findings {
   readonly seq: number;
   survey?: Survey;
@@ -72,7 +78,7 @@ function moveIn(state: CunningState): Happening | null {
   return findings.move;
 }
 
-/** Its plans don't allow for a host's raids or last orders. */
+/** Whether the red army has stopped playing. Its plans don't allow for a host's raids or for last orders. */
 function hasLeft(state: CunningState): boolean {
   const { memory, decidedAt, ends } = state;
   return decidedAt !== undefined || ends !== null || memory.isDisturbed === true || isSwamped(state);
@@ -93,7 +99,7 @@ function planFor(field: Field): Plan {
   return exploit(field) ?? (isFoiled ? null : trap(field)) ?? finish(field);
 }
 
-/** The bot that should begin a round now, if any. Null once the red army has left. */
+/** The bot that should begin a round now, if any. Null once the red army has stopped playing. */
 export function cueAt(state: CunningState, now: number): Proposer | undefined | null {
   if (hasLeft(state)) return null;
   const findings = findingsFor(state);
@@ -111,7 +117,7 @@ export function cueAt(state: CunningState, now: number): Proposer | undefined | 
 function nextMove(state: CunningState): Happening | null {
   if (hasEnded(state)) return null;
   const { shelved, held } = state.memory;
-  // Any sooner, the shelved prepares would bury the round that can end the battle.
+  // Release the shelved prepares only once the battle is decided, or they would swamp the round that can end it.
   if (hasLeft(state)) {
     const all = heldIn(state, state.decidedAt === undefined ? held : [...shelved, ...held]);
     return diverting(state.at, all, state.at + state.header.valley.walk[1]);
@@ -133,7 +139,7 @@ function isLull(field: Field): boolean {
   return !isThinking && field.hasCome(at + Math.max(LULL, 2 * (header.pace?.[1] ?? 0)));
 }
 
-/** The requests of abandoned rounds would only swamp the generals, so they go last. */
+/** Releases held letters after a lull. Requests of abandoned rounds go last, because they would only swamp the generals. */
 function endLull(field: Field, now: number): Happening | null {
   const { state, survey } = field;
   const idsOf = (test: (letter: Letter) => boolean): ReadonlySet<string> =>
@@ -162,7 +168,7 @@ function holder(field: Field): (messenger: Messenger) => boolean {
     const letter = letterOf(state.referee.messages, messenger.letter);
     if (letter === null || state.memory.arrivedAt.has(letter.id)) return false;
     if (state.referee.messages.down.has(letter.to)) return true;
-    // Otherwise hasty officers would write faster than a general can answer.
+    // Hold a hasty officer's prepare while the general has a request to answer, or letters would pile up faster than that.
     const isInHand = ({ to, n }: Request): boolean => to === letter.to && n >= survey.promisedBy(to);
     if (letter.kind === 'prepare' && survey.open.some(isInHand) && field.isHasty(letter.from)) return true;
     // A general needn't answer a resent request while the first answer is on its way.
