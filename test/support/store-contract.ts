@@ -82,7 +82,7 @@ export function storeContract(open: () => Store | Promise<Store>): void {
       );
     });
 
-    test('several streams grow in one commit, and none holds what is of another', async () => {
+    test('one commit can append to several streams without mixing their lines', async () => {
       await store.commit([append('a', 0, 2), append('b', 0), append('c', 0, 3)]);
       expect(await store.commit([append('c', 3), append('a', 2)])).toEqual(['kept', 'kept']);
       expect(await linesOf(store, 'a')).toEqual(append('a', 0, 3).lines);
@@ -164,7 +164,7 @@ export function storeContract(open: () => Store | Promise<Store>): void {
       expect([...lengths.values()].reduce((sum, length) => sum + length)).toBe(both === 'kept' ? 6 : 4);
     });
 
-    test('tied appends are stale where the same commit has taken the place of one', async () => {
+    test('tied appends are all stale if an earlier append in the same commit took the position of one', async () => {
       const appends = [append('a', 0), append('b', 0), { ...append('a', 0), tied: true }];
       expect(await store.commit(appends)).toEqual(['kept', 'stale', 'stale']);
       expect(await store.read('b')).toEqual([]);
@@ -223,7 +223,7 @@ export function storeContract(open: () => Store | Promise<Store>): void {
   });
 
   describe('lengths', () => {
-    test('are those of all streams that are there, at once', async () => {
+    test('are returned for several streams at once, omitting those that do not exist', async () => {
       await store.commit([append('a', 0, 2), append('b', 0)]);
       await store.commit([append('a', 2, 3)]);
       expect(await store.lengths(['b', 'nobody', 'a'])).toEqual(

@@ -75,7 +75,7 @@ describe('oxlint keeps the core pure', () => {
   });
 });
 
-describe('oxlint keeps older browsers in', () => {
+describe('oxlint reports APIs that older browsers lack', () => {
   test.each([
     ['methods that they lack', 'client/too-new.ts', 'Older browsers lack it'],
     ['globals that they lack', 'client/too-new-global.ts', 'Older browsers lack it'],
@@ -90,7 +90,7 @@ test('eslint keeps Node, and links without the base path, out of components', ()
   expect([...text.matchAll(/(\d+):\d+.*under a path/g)].map(([, line]) => Number(line))).toEqual([1, 2, 3, 4]);
 });
 
-describe('oxlint knows the types', () => {
+describe('oxlint applies type-aware rules', () => {
   test.each(['switch-exhaustiveness-check', 'no-floating-promises', 'no-explicit-any'])('%s', (rule) => {
     expect(about('server/careless.ts')).toContain(`typescript(${rule})`);
   });

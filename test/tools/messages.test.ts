@@ -308,7 +308,7 @@ describe('messages', () => {
     expect([...en, ...zh].filter(([, text]) => text.trim() === '')).toEqual([]);
   });
 
-  test('every rule, flaw, refusal and wanted thing has its sentence', () => {
+  test('every rule, record error, refusal and expected value has a message', () => {
     expect(FAMILIES.filter((key) => !en.has(key))).toEqual([]);
   });
 
@@ -319,7 +319,7 @@ describe('messages', () => {
     expect(unused).toEqual([]);
   });
 
-  test('the sentence of a flaw uses all that the flaw tells', () => {
+  test('the message for a record error uses all of its parameters', () => {
     const told = unionMembers(RECORD_ERRORS, 'RecordErrorCode').map((code) => [
       code,
       params(en.get(`flaw_${underscored(code)}`) ?? ''),
@@ -327,7 +327,7 @@ describe('messages', () => {
     expect(Object.fromEntries(told)).toEqual(FLAWS);
   });
 
-  test('the sentence of a fault in a lesson uses all that the fault tells', () => {
+  test('the message for a fault in a lesson uses all of its parameters', () => {
     const told = unionMembers(LESSON_ERRORS, 'LessonFaultCode').map((code) => [
       code,
       params(en.get(`lesson_fault_${underscored(code)}`) ?? ''),
@@ -335,7 +335,7 @@ describe('messages', () => {
     expect(Object.fromEntries(told)).toEqual(LESSON_FAULTS);
   });
 
-  test('the sentence of a refusal uses only what the refusal tells', () => {
+  test('the message for a refusal uses only parameters that the refusal has', () => {
     const more = REFUSALS.flatMap((code) =>
       params(en.get(`refusal_${underscored(code)}`) ?? '').filter((name) => !REFUSAL_PARAMS[code]?.includes(name)),
     );

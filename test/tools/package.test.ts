@@ -64,7 +64,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test('it serves the page, a game is played, and SIGTERM ends it in good order', async () => {
+test('the container serves the page and a game, and exits cleanly on SIGTERM', async () => {
   const server = container.start('CMD', { ...PATIENT_SERVER, HOST: '127.0.0.1', PORT: '0' });
   const origin = await readyAt(server);
   const page = await fetch(origin);
@@ -81,13 +81,13 @@ test('it serves the page, a game is played, and SIGTERM ends it in good order', 
   expect(readdirSync(container.volume)).toContain('three-armies.db');
 });
 
-test('its process is not root, and compose.yaml keeps the very folder of the games', () => {
+test('the container does not run as root, and compose.yaml mounts its data folder', () => {
   expect(container.user).toBe('node');
   expect(read('compose.yaml')).toContain(`games:/${path.relative(path.join(folder, 'last'), container.volume)}'`);
 });
 
 test.runIf(isInstalled('PostgreSQL'))(
-  'compose.many.yaml starts it with what it knows, where PostgreSQL and nginx look for it',
+  'the container starts with compose.many.yaml’s settings, whose hosts and ports match',
   async () => {
     const said = read('compose.many.yaml');
     const { hostname, username, pathname } = new URL(/DATABASE_URL: (\S+)/.exec(said)?.[1] ?? '');

@@ -28,7 +28,7 @@ test.each([
   ['ci --omit=dev', {}, /was not built/],
   ['ci', { NODE_ENV: 'production' }, /was not built/],
   ['pack --dry-run', { NODE_ENV: 'production' }, /Running .*build\.ts/],
-])('npm %s with %o', (command, env, printed) => {
+])('in a clone, npm %s with %o prints the expected output', (command, env, printed) => {
   expect(npmInClone(command, env)).toMatch(printed);
 });
 

@@ -31,7 +31,7 @@ const start = (env: Readonly<Record<string, string>> = {}, args: readonly string
 
 const SIGNALS: readonly NodeJS.Signals[] = isLong ? ['SIGTERM', 'SIGINT'] : ['SIGTERM'];
 
-test.each(SIGNALS)('npm starts a light server, and %s to npm stops it in good order', async (signal) => {
+test.each(SIGNALS)('npm start runs a server that uses under 250 MB, and %s to npm stops it cleanly', async (signal) => {
   const npm = start();
   onTestFinished(() => void npm.kill());
   const origin = await readyAt(npm);

@@ -99,7 +99,7 @@ test.each(
   expect(texts.filter((text) => retired.test(text))).toEqual([]);
 });
 
-test('Chinese neither stutters on 时间 nor has a space after its punctuation', () => {
+test('Chinese has neither “时间时” nor a space after its punctuation', () => {
   expect(matching('zh', /时间时|[。！？；，：、] /)).toEqual([]);
 });
 
@@ -132,7 +132,7 @@ test('no code puts a space of its own after a sentence', () => {
   expect(found).toEqual([]);
 });
 
-test('an attack time never reads as an occasion', () => {
+test('English avoids phrases such as “two times”, in which an attack time could be read as an occasion', () => {
   const occasion =
     /\b(two|both) (chosen )?times\b|\b(second|another|one) time\b(?! limit)|\b(first|last) time (that|reported|accepted|you accepted)/i;
   expect(matching('en', occasion)).toEqual([]);

@@ -12,7 +12,7 @@ const diagnose = (everyone: Record<string, object[]>) =>
     Object.entries(everyone).map(([who, evidence]) => [who, { evidence, activities: {} }]),
   );
 
-test('it counts students, so one student’s many mistakes outweigh nobody', () => {
+test('the diagnosis ranks concepts by how many students missed them, not by how many mistakes were made', () => {
   const often = Array.from({ length: 5 }, () => answer('promising', false, { misconception: 'rare' }));
   const common = answer('choosing', false, { misconception: 'common' });
   expect(
@@ -34,7 +34,7 @@ test('needing help is a miss, but an unanswered question or one without a concep
   ]);
 });
 
-test('it names three concepts at most', () => {
+test('the diagnosis names at most three concepts', () => {
   const concepts = ['promising', 'accepting', 'choosing', 'knowing'];
   expect(diagnose({ ann: concepts.map((concept) => answer(concept, false)) })).toHaveLength(3);
 });

@@ -20,11 +20,11 @@ const DESK = `
   marking keeping warnings discussion highlight agenda roster records sections sittings linksOnly rosterOnly
   recoverable waitingAccounts lan stalled`;
 
-test('each field of a class has been checked against the end of a sitting and the deletion of a student', () => {
+test('every field of ClassState is on the list reviewed for ending a sitting and deleting a student', () => {
   expect(fieldsOf('shared/class/model/class.ts', 'ClassState')).toEqual(sorted(STATE));
 });
 
-test('each field of the dashboard’s view has been checked against an assistant’s sections', () => {
+test('every field of DeskView is on the list reviewed for what an assistant may see', () => {
   expect(fieldsOf('shared/wire/class-view.ts', 'DeskView')).toEqual(sorted(DESK));
 });
 

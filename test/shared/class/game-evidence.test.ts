@@ -48,7 +48,7 @@ test("the same moves earn nothing if a student's program makes them", () => {
   expect(evidenceIn(paxos, { header: table.play.header, events }, [], []).size).toBe(0);
 });
 
-test('a night’s blocked move belongs to its fort, and counts that fort’s events', () => {
+test('a blocked move in a march is attributed to its fort, and positioned among that fort’s events', () => {
   const { record } = readRecord(PROTOCOLS, playedNight('turncoat').text);
   const { player: member } = record.events.find(({ type, seat }) => type === 'seated' && seat === 'P1');
   const command = { type: 'accept', fort: 2, to: ['A1'], n: 1000, value: '06:00' };

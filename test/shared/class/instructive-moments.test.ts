@@ -133,7 +133,7 @@ test('among mistakes that did no harm, the commoner one comes first', () => {
   expect(pick([OWN_VALUE, hasty('a'), hasty('b')]).origin?.rule).toBe('O1');
 });
 
-test('an army that was only the first to give its order in a night cut short is no upset', () => {
+test('an army is not counted as attacking alone if the game ended before the others gave their orders', () => {
   const chosen = [...OPENING, ...exchange('P1', 'A2', 1, '06:00')];
   const order = { type: 'ordered', army: 1, by: 'P1', value: '06:00' };
   const holds = [2, 3].map((army) => ({ type: 'ordered', army, by: `P${army}`, value: null }));
@@ -200,13 +200,13 @@ test('a broken rule comes before a flawless game, and the move that was made is 
   expect(question.position.letters.map(({ kind }) => kind)).toEqual(['prepare', 'promise', 'prepare', 'promise']);
 });
 
-test('so does an army that attacked alone', () => {
+test('an army that attacked alone comes before a flawless game', () => {
   const { origin, question } = pick([FLAWLESS, ALONE]);
   expect(origin).toMatchObject({ session: 'alone', seat: 'A1', what: 'alone', rule: 'X1' });
   expect(question).toMatchObject({ prompt: { form: 'is-chosen' }, key: 'unknown' });
 });
 
-test('so does a move that the referee stopped', () => {
+test('a move that the referee stopped comes before a flawless game', () => {
   const { origin, question } = pick([
     FLAWLESS,
     stoppedAt('P2', { type: 'accept', to: ['A1'], n: 2, value: '09:00' }, 'O3'),

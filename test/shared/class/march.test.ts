@@ -86,7 +86,7 @@ test('the red army’s commander gets a seat, and nobody can take their place', 
   expect(teach(toRed)).toBe('no-such-seat');
 });
 
-test('no meeting is about the march', () => {
+test('the march cannot be chosen as a meeting’s protocol or as a class’s room settings', () => {
   expect(settle(campaignSettings(march))).toBe('not-offered');
   expect(teach({ type: 'set-steps', steps, protocol: 'march' })).toBe('not-offered');
 });

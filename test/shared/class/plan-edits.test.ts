@@ -21,7 +21,7 @@ test.each([
   ['an edit of a removed step', 'a b5 c', 'a c', 'a b5 c', 'b'],
   ['the removal of an edited step', 'a c', 'a b5 c', 'a c', 'b'],
   ['two different moves', 'b a c', 'b c a', 'b a c', 'ac'],
-])('merging %s', (_, first, second, merged, conflicting) => {
+])('merging two edits gives the expected steps and conflicts: %s', (_, first, second, merged, conflicting) => {
   const { steps, conflicts } = mergeSteps(plan('a b c'), plan(first), plan(second));
   expect(steps).toEqual(plan(merged));
   expect(conflicts.map(({ id }) => id).join('')).toBe(conflicting);

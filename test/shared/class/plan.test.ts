@@ -32,7 +32,7 @@ const go = (from: number, to = from + 1): ClassCommand => ({ type: 'step', from,
 
 describe('the plans', () => {
   test.each([20, 50, 90] as const)(
-    'that of %i minutes lasts as long, and has every part of a prepared class',
+    'the %i-minute plan adds up to its length, and has every part of a prepared class',
     (length) => {
       const steps = PLANS[length];
       expect(minutesOf(steps)).toBe(length);
@@ -79,7 +79,7 @@ describe('the briefing', () => {
   });
 });
 
-describe('a step', () => {
+describe('moving to a step', () => {
   test('seats everybody, in rooms for the next lesson', () => {
     const state = given(...HERE);
     expect(newRoomsFor(PROTOCOLS, state, go(0), around())).toBe(1);
@@ -89,16 +89,16 @@ describe('a step', () => {
     expect(after(state, events).plan).toMatchObject({ at: 1, since: 5000, round: 1 });
   });
 
-  test('is taken where nobody has come, too', () => {
+  test('works even if nobody has joined', () => {
     expect(types(taken(given(), go(0)))).toEqual(['tickets-graded', 'settled', 'stepped']);
   });
 
-  test('pressed twice, or on two pages, is one step', () => {
+  test('advances once if it is pressed twice, or on two pages', () => {
     const state = after(given(), taken(given(), go(0)));
     expect(taken(state, go(0))).toEqual([]);
   });
 
-  test('gives who comes late a new room, where all seats are taken', () => {
+  test('opens a new room for a latecomer if all seats are taken', () => {
     const full = [1, 2, 3, 4, 5, 6, 7].map((n): ClassEvent => ({ type: 'arrived', student: `s${n}`, token: `t${n}` }));
     const seated = after(given(...full.slice(0, 6)), taken(given(...full.slice(0, 6)), go(0), around(['R1'])));
     const late = after(seated, full.slice(6));
@@ -110,7 +110,7 @@ describe('a step', () => {
     expect(newRoomsFor(PROTOCOLS, late, go(0), around())).toBe(0);
   });
 
-  test('to the next game turns the seats, once a game was played', () => {
+  test('rotates the seats for the next game, once a game has been played', () => {
     const seated = after(given(...HERE), taken(given(...HERE), go(0), around(['R1'])));
     const first = taken(seated, go(1));
     expect(types(first)).toEqual(['stepped']);
@@ -121,14 +121,14 @@ describe('a step', () => {
     expect(after(played, second).settings.room.lesson?.id).toBe('all-at-once');
   });
 
-  test('asks everybody who plays, and time goes on with the next one', () => {
+  test('pauses the games for a question step, and resumes them at the next step', () => {
     const playing = after(given(...HERE), taken(given(...HERE), go(0, 2), around(['R1'])));
     const asked = taken(playing, go(2), around([], 'R1'));
     expect(types(asked)).toEqual(['frozen', 'stepped']);
     expect(types(taken(after(playing, asked), go(3), around([], 'R1')))).toEqual(['thawed', 'stepped']);
   });
 
-  test('is back at the game where time goes on before the answers were shown, and can be asked again', () => {
+  test('returns to the game step if play resumes before the answers are shown, so the question can be asked again', () => {
     const playing = after(given(...HERE), taken(given(...HERE), go(0, 2), around(['R1'])));
     const asking = after(playing, taken(playing, go(2), around([], 'R1')));
     const goesOn = taken(asking, { type: 'thaw' }, around([], 'R1'));
@@ -151,7 +151,7 @@ describe('a step', () => {
     expect(taken(playing, go(2))).toEqual([{ type: 'stepped', step: 4, at: 5000 }]);
   });
 
-  test('unknown-step: beyond the end, and a plan that ends before the class does', () => {
+  test('refuses a step beyond the end, and a new plan that ends before the current step', () => {
     const state = after(given(), [{ type: 'stepped', step: 8, at: 1 }]);
     expect(decideAnyClass(PROTOCOLS, state, go(8), around())).toEqual({ ok: false, code: 'unknown-step' });
     const short: ClassCommand = { type: 'plan', steps: PLANS[20] };
@@ -161,15 +161,15 @@ describe('a step', () => {
 
 const ASKED = { on: true, closed: false, shown: false };
 
-describe('the wall', () => {
-  test('follows the plan; what is held there stays until the next step', () => {
+describe('the projector', () => {
+  test('follows the plan, and keeps a pinned screen until the next step', () => {
     const state = after(given(), taken(given(), { type: 'hold-wall', scene: 'seats' }));
     expect(sceneOf(state.plan, null)).toBe('seats');
     expect(sceneOf(after(state, taken(state, go(0, 2))).plan, null)).toBe('game');
   });
 
   test.each(['rooms', 'replay', 'seats'] as const)(
-    'shows the question while it is open, whatever is held: %s',
+    'shows the question while it is open, whichever screen is pinned: %s',
     (scene) => {
       const { plan } = after(given(), [{ type: 'wall-held', scene }]);
       expect(sceneOf(plan, ASKED)).toBe('question');
@@ -178,7 +178,7 @@ describe('the wall', () => {
     },
   );
 
-  test('gives no answer away: neither held there, nor where time goes on without it', () => {
+  test('shows no result before the answer is revealed, even if the result screen is pinned', () => {
     const { plan } = after(given(), [{ type: 'wall-held', scene: 'result' }]);
     const asking = after(given(), [{ type: 'stepped', step: 3, at: 1 }]).plan;
     for (const one of [plan, asking]) {

@@ -40,7 +40,7 @@ describe('the lost notebook', () => {
     ruleBreaks: [],
   };
 
-  test('rain costs the student nothing, and is no row among the moves', () => {
+  test('a notebook that the rain erases costs the student nothing, and is not listed as their move', () => {
     const marks = marksOf(lostNotebook, new SceneTable(lessonHeader(lostNotebook), 'A2').follow());
     expect(marks).toMatchObject(BLAMELESS);
     expect(marks.rows.filter(({ act, broken }) => act === 'wrote' || broken.length > 0)).toEqual([]);

@@ -28,11 +28,11 @@ describe('new rooms', () => {
     ['pairs', 12, 2],
     ['pairs', 40, 6],
     ['watch', 13, 2],
-  ] as const)('%s: %i students need %i', (leftovers, count, rooms) => {
+  ] as const)('with leftovers set to %s, %i students need %i rooms', (leftovers, count, rooms) => {
     expect(newRooms(count, [], { seats: seatsOf(3), leftovers })).toBe(rooms);
   });
 
-  test('none while seats of other rooms are free', () => {
+  test('none is opened while other rooms have enough free seats', () => {
     const boards: readonly Board[] = [{ room: 'R1', free: ['A2', 'A3'] }];
     for (const leftovers of ['bots', 'pairs', 'watch'] as const) {
       expect(newRooms(2, boards, { seats: seatsOf(3), leftovers })).toBe(0);
@@ -90,7 +90,7 @@ test.each([2, 3, 5, 9])(
   },
 );
 
-test('older clients: from 2 to 60 students: in each game people propose where they can, and nobody has the same seat again', () => {
+test('older clients: with 2 to 60 students, people get the officers’ seats first, and nobody keeps a seat', () => {
   for (let count = 2; count <= 60; count += 1) {
     for (const { length } of seated(count, 3, 'bots').perRoom) {
       let seats: readonly Seat[] = seatsOf(3).slice(0, length);

@@ -75,18 +75,23 @@ describe('slow people agree on a time before the shortest game of a class is ove
 });
 
 describe('the single games of a plan', () => {
-  test.each(GAMES)('$lesson: all six act early, and it ends as it should', ({ minutes, lesson: id }) => {
-    const lesson = id === null ? null : lessonWith(PROTOCOLS, id);
-    const settings = lesson === null ? FREE : settingsOf(paxos, lesson, false);
-    const games = new Map(SEEDS.map((seed) => [seed, played(settings, seed, SLOW, minutes)]));
-    for (const [seed, { commands }] of games) {
-      const early = commands.flatMap(({ actor, at }) => (actor.role === 'player' && at < 100_000 ? [actor.seat] : []));
-      expect([...new Set(early)].sort(), `seed ${seed}`).toEqual([...seatsOf(settings.armies)].sort());
-    }
-    const [outcome = 'consensus'] = lesson?.expect.outcome ?? [];
-    const wrong = others(outcome, (seed) => games.get(seed) ?? expect.fail());
-    expect(wrong.length, `of ${SEEDS.length} games these seeds: ${wrong.join(' ')}`).toBeLessThan(4);
-  });
+  test.each(GAMES)(
+    '$lesson: all six players move early, and the game has the expected outcome',
+    ({ minutes, lesson: id }) => {
+      const lesson = id === null ? null : lessonWith(PROTOCOLS, id);
+      const settings = lesson === null ? FREE : settingsOf(paxos, lesson, false);
+      const games = new Map(SEEDS.map((seed) => [seed, played(settings, seed, SLOW, minutes)]));
+      for (const [seed, { commands }] of games) {
+        const early = commands.flatMap(({ actor, at }) =>
+          actor.role === 'player' && at < 100_000 ? [actor.seat] : [],
+        );
+        expect([...new Set(early)].sort(), `seed ${seed}`).toEqual([...seatsOf(settings.armies)].sort());
+      }
+      const [outcome = 'consensus'] = lesson?.expect.outcome ?? [];
+      const wrong = others(outcome, (seed) => games.get(seed) ?? expect.fail());
+      expect(wrong.length, `of ${SEEDS.length} games these seeds: ${wrong.join(' ')}`).toBeLessThan(4);
+    },
+  );
 });
 
 test('an officer who never writes holds up a scene only until a bot takes the seat', () => {

@@ -29,13 +29,13 @@ test('moves, votes, the ticket and the warm-up all count, and each is told apart
   });
 });
 
-test('a student is found who does nothing, relies on hints, or keeps missing one concept', () => {
+test('flags a student who does nothing, relies on hints, or keeps missing one concept', () => {
   expect(struggle([], { 'game a': false, 'game b': false })).toMatchObject({ skipped: ['game'], concept: null });
   expect(struggle(times(2, { ...RIGHT, helped: true }))).toMatchObject({ concept: 'promising' });
   expect(struggle([...times(3, MOVE), ...times(20, RIGHT)])).toMatchObject({ concept: 'choosing' });
 });
 
-test('nine misses in ten are weaker than two in two', () => {
+test('nine misses in ten rank as a greater weakness than two in two', () => {
   expect(struggle([...times(9, VOTE), RIGHT]).weakness).toBeGreaterThan(struggle(times(2, VOTE)).weakness);
 });
 

@@ -20,7 +20,7 @@ const ruleBreaks = (seats: readonly object[], violations: readonly Violation[]) 
     violations,
   );
 
-test('each person counts once for each rule, whatever follows from what, in the order of the rules', () => {
+test('lists each person once per broken rule, root cause or not, sorted by rule', () => {
   const violations = [broken(first?.seq, 'O1'), broken(second?.seq, 'O1', false), broken(other?.seq, 'G1')];
   const by = other?.type === 'answered' ? other.by : '';
   expect(ruleBreaks([seated('P1', 'm2'), seated(by, 'm3')], violations)).toEqual([
@@ -29,7 +29,7 @@ test('each person counts once for each rule, whatever follows from what, in the 
   ]);
 });
 
-test('bots are left out, and a seat whose player nobody knows is somebody', () => {
+test('omits bots, and lists an unknown player as null', () => {
   expect(ruleBreaks([seated('P1', 'm2', true)], [broken(first?.seq, 'O1')])).toEqual([]);
   expect(ruleBreaks([], [broken(first?.seq, 'O1'), broken(second?.seq, 'O1')])).toEqual([{ rule: 'O1', by: [null] }]);
 });

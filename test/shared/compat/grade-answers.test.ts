@@ -30,7 +30,7 @@ const reply = (answer: Reply['answer'], seq: number): readonly Reply[] => [{ que
 describe('an answer to a question of a lesson', () => {
   const promised = arrives('promise', 'P1');
 
-  test('is held against what was true when it was given', () => {
+  test('is graded against what was true when it was given', () => {
     expect(gradeAnswers(record, 'P1', ask('chosen'), reply(false, promised))).toEqual(['right']);
     expect(gradeAnswers(record, 'P1', ask('chosen'), reply(true, promised))).toEqual(['wrong']);
     expect(gradeAnswers(record, 'P1', ask('chosen'), reply(true, lastSeq))).toEqual(['right']);
@@ -38,13 +38,13 @@ describe('an answer to a question of a lesson', () => {
     expect(gradeAnswers(record, 'P1', ask('open'), reply(true, promised))).toEqual(['right']);
   });
 
-  test('who knows it: exactly those, in any order', () => {
+  test('to “who knows it?” is right only if it names exactly those seats', () => {
     expect(gradeAnswers(record, 'P1', ask('known'), reply([], promised))).toEqual(['right']);
     expect(gradeAnswers(record, 'P1', ask('known'), reply(['P1'], promised))).toEqual(['wrong']);
     expect(gradeAnswers(record, 'P1', ask('known'), reply(true, promised))).toEqual(['wrong']);
   });
 
-  test('counts for nothing before its moment has come for this seat', () => {
+  test('is not graded if the question had not yet come up for that seat', () => {
     expect(gradeAnswers(record, 'P1', ask('chosen'), reply(false, promised - 1))).toEqual([null]);
     expect(gradeAnswers(record, 'A2', ask('chosen'), reply(true, lastSeq))).toEqual([null]);
     expect(gradeAnswers(record, 'red', ask('chosen'), reply(true, lastSeq))).toEqual([null]);
@@ -52,7 +52,7 @@ describe('an answer to a question of a lesson', () => {
     expect(gradeAnswers(record, 'P1', [twice], reply(false, promised))).toEqual([null]);
   });
 
-  test('one that is missing, or to a question that there is not, is none', () => {
+  test('is not graded if it is missing or its question does not exist', () => {
     expect(gradeAnswers(record, 'P1', ask('chosen'), [])).toEqual([null]);
     expect(gradeAnswers(record, 'P1', ask('chosen'), [{ question: 4, answer: true, seq: lastSeq }])).toEqual([null]);
   });

@@ -21,12 +21,12 @@ const grades = (guess: Guess, truth: GroundTruth, seat: Seat | null) => {
 };
 
 describe('no time is chosen', () => {
-  test('who cannot tell is right; “no” is true, and only guessed', () => {
+  test('“cannot tell” is right, and an unfounded “no” is lucky', () => {
     expect(grades(CANNOT, OPEN, 'P1')).toEqual(['right', null, 'right', null]);
     expect(grades(NO, OPEN, 'P1')).toEqual(['lucky', null, 'lucky', null]);
   });
 
-  test('who could rule it out may say “no”', () => {
+  test('“no” is right from a player who could rule a choice out', () => {
     const seen = { ...OPEN, ruledOut: ['A1'] } as const;
     expect([NO, CANNOT].map((guess) => gradeGuess(guess, seen, 'A1').chosen)).toEqual(['right', 'missed']);
     expect([NO, CANNOT].map((guess) => gradeGuess(guess, seen, 'A2').chosen)).toEqual(['lucky', 'right']);
@@ -50,19 +50,19 @@ describe('a time is chosen', () => {
     expect(grades(guess, CHOSEN, seat)).toEqual(expected);
   });
 
-  test('who knows it: everybody can tell it of themselves alone', () => {
+  test('for “who knows it?”, naming oneself is right, and correctly naming others is only lucky', () => {
     const known = (...seats: readonly Seat[]) => gradeGuess({ ...YES, known: seats }, CHOSEN, 'P1').known;
     expect([known('P1'), known('P1', 'A1'), known('A1'), known('P1', 'A2')]).toEqual([
       ...['right', 'lucky', 'wrong', 'wrong'],
     ]);
   });
 
-  test('with letters unopened, who has the proof may say that they cannot tell', () => {
+  test('“cannot tell” is right from a player whose proof is in unopened letters', () => {
     expect(grades({ ...CANNOT, unopened: true }, CHOSEN, 'P1')).toEqual(['right', null, 'right', null]);
     expect(grades({ ...YES, unopened: true }, CHOSEN, 'P1')).toEqual(['right', 'right', 'right', 'right']);
   });
 
-  test('who was told may believe it, and may say that they cannot tell', () => {
+  test('a player who got an announcement may answer either “yes” or “cannot tell”', () => {
     const announced = { ...CHOSEN, told: ['P2'] } as const;
     const believes = { ...YES, known: ['P2'] } as const;
     expect(grades(believes, announced, 'P2')).toEqual(['right', 'right', 'right', 'right']);
@@ -78,7 +78,7 @@ describe('a time is chosen', () => {
 describe('deductions', () => {
   const NONE = { chosen: null, open: null, value: null, toldBy: [] };
 
-  test('a student who can tell that the choice is open, or that only one time is left, is not lucky', () => {
+  test('a student who can deduce whether the choice is open is graded right, not lucky', () => {
     for (const open of [true, false]) {
       const truth = { ...OPEN, open, deduced: { P1: { ...NONE, open } } };
       const graded = [open, null, !open].map((answer) => gradeGuess({ ...CANNOT, open: answer }, truth, 'P1').open);

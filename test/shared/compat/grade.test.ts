@@ -17,8 +17,8 @@ const ask = (guess: Guess | null, on = false): Asked => ({
   guesses: [answerOf('s2', RIGHT, TRUTH), ...(guess === null ? [] : [answerOf('s1', guess, TRUTH)])],
 });
 
-describe('of a class', () => {
-  test('who acted in every round, answered rightly and broke no rule has 100', () => {
+describe('the legacy grade for a class', () => {
+  test('is 100 for a student who played every round, answered correctly and broke no rule', () => {
     const { grade, parts, standing, lasted } = classGrade('s1', [game(1), game(2)], [ask(RIGHT)]);
     expect([grade, standing, lasted]).toEqual([100, 'active', 120_000]);
     expect(parts.map(({ points }) => points)).toEqual([40, 40, 20]);
@@ -41,18 +41,18 @@ describe('of a class', () => {
     expect(grade).toBe(points.reduce((one, other) => one + other));
   });
 
-  test('nothing asked, and all done: 100', () => {
+  test('is 100 for a student who played when no question was asked', () => {
     expect(classGrade('s1', [game(1)], []).grade).toBe(100);
   });
 
-  test('who did nothing has 0, whatever else; so have those who had no seat, or never came, each told apart', () => {
+  test('is 0 for an idle, unseated or absent student, each with their own status', () => {
     expect(classGrade('s1', [game(1, { acted: false })], [ask(RIGHT)])).toMatchObject({ grade: 0, standing: 'idle' });
     expect(classGrade('s2', [game(1)], [ask(RIGHT)])).toMatchObject({ grade: 0, standing: 'unseated' });
     expect(classGrade(null, [game(1)], [ask(RIGHT)])).toMatchObject({ grade: 0, standing: 'absent' });
   });
 });
 
-describe('of an assignment', () => {
+describe('the legacy grade for an assignment', () => {
   const result = (rest: Partial<Result> = {}): Result => ({
     ...{
       ended: 0,
@@ -67,7 +67,7 @@ describe('of an assignment', () => {
   });
   const grade = (best: Result | null, attempts = 1) => assignmentGrade(attempts, best, 1, 0);
 
-  test('goals reached and answers right, of all there are', () => {
+  test('is the share of goals reached and questions answered correctly', () => {
     expect(grade(result()).grade).toBe(100);
     expect(grade(result({ goals: [true, false] }))).toMatchObject({
       grade: 67,
@@ -79,7 +79,7 @@ describe('of an assignment', () => {
     expect(grade(result({ goals: [false, false], answers: [null] })).grade).toBe(0);
   });
 
-  test('who did nothing has 0, whatever was answered; so have those who finished none, or never tried', () => {
+  test('is 0 for a student who made no move, finished no attempt or never tried', () => {
     const idle = result({ goals: [false, false], acted: false });
     expect(grade(idle)).toMatchObject({ grade: 0, standing: 'idle' });
     // An older result does not say.

@@ -37,7 +37,7 @@ function truth(settings: RuleSettings, events: readonly ProtocolEvent[] = [], st
 
 const ruledOut = (...of: Parameters<typeof truth>) => truth(...of).ruledOut;
 
-test('whoever a chosen time was announced to was told, and knows no more; another time tells nobody', () => {
+test('an announcement of the chosen time counts as told, not known, and one of another time as neither', () => {
   const told = (value: string) => {
     const letter = { id: 'news', from: 'P1', to: 'P2', kind: 'announce', value } as const;
     const { known, told } = truth(TWO, [
@@ -55,7 +55,7 @@ test('of three armies nobody can know that no time is chosen: two others may hav
   expect(ruledOut({ ...TWO, armies: 3 })).toEqual([]);
 });
 
-test('of two armies a general who has accepted nothing knows it; so does an officer in the same tent', () => {
+test('with two armies, a general without a vote knows that no time is chosen, as does an officer in their tent', () => {
   expect(ruledOut(TWO)).toEqual(['A1', 'A2']);
   expect(ruledOut(TWO, ACCEPTED)).toEqual(['A2']);
   expect(ruledOut({ ...TWO, tent: 'shared' }, ASKED)).toEqual(['P2', 'A2']);
@@ -63,11 +63,11 @@ test('of two armies a general who has accepted nothing knows it; so does an offi
   expect(ruledOut({ ...TWO, tent: 'shared' }, ACCEPTED)).toEqual(['P1', 'P2', 'A2']);
 });
 
-test('where letters only announce, no general can accept, and everybody knows it', () => {
+test('in a game of announcements only, everybody knows that no time is chosen', () => {
   expect(ruledOut({ ...TWO, letters: 'announcements' })).toHaveLength(4);
 });
 
-test('the only officer of a lesson knows it until a majority may have accepted', () => {
+test('a lesson’s only officer knows that no time is chosen until a majority may have accepted', () => {
   const stage: Stage = { P2: { then: 'rest' }, P3: { then: 'rest' } };
   expect(ruledOut({ ...TWO, armies: 3 }, [], stage)).toEqual(['P1']);
   expect(truth({ ...TWO, armies: 3 }, ACCEPTED, stage).deduced).toMatchObject({ P1: { chosen: false, open: true } });
@@ -101,7 +101,7 @@ test.each(['one-officer', 'crossing', 'retry', 'five-armies'])('every deduction 
   expect(referee.chosenValues.size).toBe(1);
 });
 
-test('a game too long to search is read at face value', () => {
+test('a game that is too long to search still gets the simple deductions', () => {
   const prepares = Array.from({ length: 100 }, (_, i): ProtocolEvent => {
     const letter = { id: `L${i}`, from: 'P1', to: 'A1', kind: 'prepare', n: i + 1 } as const;
     return { seq: i + 1, at: 0, type: 'sent', letter };

@@ -32,7 +32,7 @@ test.each([
   ['forced', 'RRWR WWRW WWWW WWRW'],
   ['chosen', 'WWWW RRRR RWWW RWRW'],
   ['broken', 'WWRW RRWW RRRR RWWW'],
-] as const)('release 0.1.0: %s', (name, expected) => {
+] as const)('guesses are graded as in release 0.1.0: %s', (name, expected) => {
   expect(row(GUESSES, TRUTHS[name], 'P1')).toBe(expected);
 });
 
@@ -57,12 +57,15 @@ test.each([
   ['broken', 'P2', false, 'W-L- RRWL RRLL R-WL R-R-'],
   ['broken', 'P3', false, 'W-L- LLWL LLLL L-WL R-R-'],
   ['broken', null, false, 'W-L- LLWL LLLL L-WL R-R-'],
-] as const)('release 0.2.0: %s, seat %s, unopened letters: %s', (name, seat, unopened, expected) => {
-  const isChosen = TRUTHS[name].chosen.length > 0;
-  const truth: GroundTruth = { ...TRUTHS[name], ruledOut: isChosen ? [] : ['P1'], told: isChosen ? ['P2'] : [] };
-  const guesses = [...GUESSES, CANNOT_TELL].map((guess) => (unopened ? { ...guess, unopened } : guess));
-  expect(row(guesses, truth, seat)).toBe(expected);
-});
+] as const)(
+  'guesses are graded as in release 0.2.0: %s, seat %s, unopened letters: %s',
+  (name, seat, unopened, expected) => {
+    const isChosen = TRUTHS[name].chosen.length > 0;
+    const truth: GroundTruth = { ...TRUTHS[name], ruledOut: isChosen ? [] : ['P1'], told: isChosen ? ['P2'] : [] };
+    const guesses = [...GUESSES, CANNOT_TELL].map((guess) => (unopened ? { ...guess, unopened } : guess));
+    expect(row(guesses, truth, seat)).toBe(expected);
+  },
+);
 
 test('"cannot tell" comes from the second release, even if the first one began the pause', () => {
   expect(row([CANNOT_TELL], TRUTHS.open, 'P1')).toBe('R-R-');

@@ -48,13 +48,13 @@ const HELD_BACK: Stage = {
   },
 };
 
-test('a cue is due once its moment has come, wherever in the valley', () => {
+test('a cue becomes due when its trigger happens, even at another seat', () => {
   expect(dueCue(partOf(by(HELD_BACK, [['P1', { type: 'prepare', to: ALL, n: 1 }]]), 'P2'))).toBeNull();
   const parts = by(HELD_BACK, [['P1', { type: 'prepare', to: ALL, n: 1 }], 1000]);
   expect(dueCue(partOf(parts, 'P2'))?.do).toEqual({ type: 'prepare', to: ALL, n: 2 });
 });
 
-test('a moment that is to come several times is counted from the beginning', () => {
+test('a trigger that needs several occurrences counts them from the start of the game', () => {
   const stage: Stage = {
     P2: {
       cues: [{ when: { type: 'delivered', kind: 'prepare', n: 1, times: 3 }, do: { type: 'order', value: null } }],
@@ -66,14 +66,14 @@ test('a moment that is to come several times is counted from the beginning', () 
   expect(dueCue(partOf(by(stage, [begun, 1000, third, 1000]), 'P2'))).not.toBeNull();
 });
 
-test('an act to several is done once everyone has a letter, however many acts that took', () => {
+test('a cue with several recipients is done once each has a letter, however many moves that took', () => {
   const stage: Stage = { P1: { cues: [{ when: null, do: { type: 'prepare', to: ALL, n: 1 } }] } };
   const first: [Seat, PlayerCommand] = ['P1', { type: 'prepare', to: ['A1', 'A2'], n: 1 }];
   expect(isOver(partOf(by(stage, [first]), 'P1'))).toBe(false);
   expect(isOver(partOf(by(stage, [first, ['P1', { type: 'prepare', to: ['A3'], n: 1 }]]), 'P1'))).toBe(true);
 });
 
-test('a letter to somebody else is not of that act, nor is a second one to the same', () => {
+test('a letter to another recipient, or a second one to the same, does not complete a cue', () => {
   const stage: Stage = { P1: { cues: [{ when: null, do: { type: 'prepare', to: ['A1', 'A2'], n: 1 } }] } };
   const to = (...generals: readonly ('A1' | 'A2' | 'A3')[]): [Seat, PlayerCommand] => [
     'P1',
@@ -85,7 +85,7 @@ test('a letter to somebody else is not of that act, nor is a second one to the s
   expect(isOver(partOf(by(stage, [to('A1', 'A3'), to('A2')]), 'P1'))).toBe(true);
 });
 
-test('another act than the next one leaves the part where it is, and a later one passes what was left out', () => {
+test('an unscripted move does not advance the script, and a later cue’s move skips those before it', () => {
   const stage: Stage = {
     P1: {
       cues: [
@@ -99,7 +99,7 @@ test('another act than the next one leaves the part where it is, and a later one
   expect(partOf(by(stage, [['P1', { type: 'order', value: '06:00' }]]), 'P1').done).toBe(2);
 });
 
-describe('the game has left the story', () => {
+describe('leaving the script', () => {
   const stage: Stage = {
     P1: {
       cues: [
@@ -128,7 +128,7 @@ describe('the game has left the story', () => {
     [...by(stage, acts).values()].map((part) => part.astray);
   const begins: readonly [Seat, PlayerCommand] = ['P1', { type: 'prepare', to: ALL, n: 1 }];
 
-  test('not while everyone does what is next, in however many acts', () => {
+  test('is not reported while everyone follows their next cue, in however many moves', () => {
     const parts: readonly (readonly [Seat, PlayerCommand])[] = [
       ['P1', { type: 'prepare', to: ['A2', 'A3'], n: 1 }],
       ['P1', { type: 'prepare', to: ['A1'], n: 1 }],
@@ -137,7 +137,7 @@ describe('the game has left the story', () => {
     expect(astray(...parts, 1000)).toEqual([null, null]);
   });
 
-  test('nor for a letter more of what is next, or was said before', () => {
+  test('is not reported for an extra or repeated letter of a cue', () => {
     const promise = {
       when: { type: 'delivered', kind: 'promise', times: 9 },
       do: { type: 'order', value: null },
@@ -150,16 +150,16 @@ describe('the game has left the story', () => {
   test.each([
     ['another number than the next', { type: 'prepare', to: ALL, n: 4 }],
     ['a later act before the next', { type: 'accept', to: ['A1'], n: 1, value: '06:00' }],
-  ] as const)('for everybody, once an officer does %s', (_, command) => {
+  ] as const)('is reported for every seat once an officer plays %s', (_, command) => {
     expect(astray(2000, ['P1', command])).toEqual([2000, 2000]);
   });
 
-  test('once an officer does what is next before its moment', () => {
+  test('is reported once an officer plays the next cue before its trigger', () => {
     const early: readonly [Seat, PlayerCommand] = ['P1', { type: 'accept', to: ['A1'], n: 1, value: '06:00' }];
     expect(astray(begins, 500, early)).toEqual([500, 500]);
   });
 
-  test('once a general answers otherwise than it is to', () => {
+  test('is reported once a general answers differently from their cue', () => {
     const play = begin(stage);
     const parts = newParts(stage);
     const follow = (from: number): void => {
@@ -179,7 +179,7 @@ describe('the game has left the story', () => {
     expect(partOf(parts, 'P1').astray).toBe(1500);
   });
 
-  test('an officer who waits for what never comes proposes by itself, once it has been patient', () => {
+  test('a bot officer whose cue never triggers proposes on its own after a timeout', () => {
     const play = begin(stage);
     let rejected = false;
     playStage(play, {
@@ -231,7 +231,7 @@ test('an officer with cues does nothing else before the last one, and then plays
   expect(verdict.violations).toEqual([]);
 });
 
-test('a general answers what its part has an answer for, and everything else as its duty asks', () => {
+test('a bot general uses its scripted answer where it has one, and otherwise follows the protocol', () => {
   const stage: Stage = {
     A1: {
       cues: [
@@ -264,7 +264,7 @@ test('O4: a stubborn officer proposes its own wish against what the promises rep
   expect(verdict.violations.map(({ rule, by: culprit }) => [rule, culprit])).toContainEqual(['O3', 'P2']);
 });
 
-test('G10: a general who lives by its notebook forgets its vote with it', () => {
+test('G10: a general who relies on the notebook alone forgets the vote when it is erased', () => {
   const stage: Stage = {
     A1: {
       temper: 'notebook',
@@ -310,7 +310,7 @@ test('two officers who echo each other confirm every announcement, and each dare
   expect(orders).toEqual(['P1', 'P2']);
 });
 
-test('a night calls the last orders by itself, and ends the game', () => {
+test('a game with a time limit calls for the last orders by itself, and then ends', () => {
   const play = newPlay(headerFor('night', {}, { night: { at: 5000, within: 2000 } }));
   playStage(play, { seats: [] });
   expect(play.events.map(({ type, at }) => [type, at])).toEqual([

@@ -84,7 +84,7 @@ describe('a battle', () => {
   ];
 
   it.each(companies.flatMap((seats) => paces.map((pace) => [seats, pace])))(
-    'makes numbers and reports matter to %s at a pace of %j ms',
+    'involves %s in a rejection and a reported vote, at a pace of %j ms',
     async (seats, pace) => {
       const people = seats.split(' ');
       const { start, finish } = await table(people, { seed: [seats, pace[0]].join(' '), pace });
@@ -253,7 +253,7 @@ describe('a battle', () => {
     expect([state(), { ...state(), class: 'K7Q4MX' }].map(isOpenIn)).toEqual([true, false]);
   });
 
-  it('tells players nothing of its plot', async () => {
+  it('tells players nothing of its scripted events', async () => {
     const { start, friends } = await table(2);
     await start();
     for (const { view } of friends) expect(JSON.stringify(view)).not.toMatch(/rival|"match"/);
@@ -287,7 +287,7 @@ describe('a battle', () => {
     { ...BATTLE, story: 'crossing', armies: 5 },
     { ...battleSettings(twoPhaseCommit), story: 'crossing' },
     { ...battleSettings(march), campaign: true },
-  ])('can’t be combined with another plot (%#)', (settings) => {
+  ])('can’t be combined with another kind of scripted game (%#)', (settings) => {
     expect([BATTLE, settings].map((one) => v.is(roomSettings(PROTOCOLS), one))).toEqual([true, false]);
   });
 });
@@ -372,7 +372,7 @@ describe('a person who commands the red army', () => {
     expect(Math.min(...walks)).toBeGreaterThanOrEqual(4000);
   });
 
-  it('leaves the next battle quick again', async () => {
+  it('does not slow the messengers of the next battle once they step down', async () => {
     const { start, finish, friends, header } = await table([null]);
     friends[0].arrange({ type: 'command' });
     await start();
@@ -382,7 +382,7 @@ describe('a person who commands the red army', () => {
     expect(header().valley.walk).toEqual(BATTLE.valley.walk);
   });
 
-  it('gets the room’s own valley with an older client', async () => {
+  it('gets the room’s usual messenger speed if their client is older', async () => {
     const { start, friends, header, enterAs } = await table([null]);
     enterAs(9, friends[0]);
     friends[0].arrange({ type: 'command' });

@@ -100,7 +100,7 @@ describe('a whole campaign', () => {
     expect(room.viewFor({ member: 'm1', atServer: false }).campaign).toMatchObject({ night: 4, length: 4 });
   });
 
-  it('deals each night from its seed, and tells the host nothing of it', async () => {
+  it('generates each night from its seed, and reveals none of it to the host', async () => {
     const plots = new Set<string>();
     for (const seed of ['a', 'b', 'c', 'd']) {
       const { host, room, start } = await company(6, { mission: 4, seed });
@@ -300,7 +300,7 @@ describe('during a night', () => {
     expect(guesser.view?.campaign?.hunches.map(({ right }) => right)).toEqual([false, true, true]);
   });
 
-  it('the red army can only catch, and only a few times', async () => {
+  it('the red army can only capture messengers, and only a few times', async () => {
     const { friends, room, start, untilDawn, events } = await company(6, { mission: 5 });
     await start();
     const red = friends.find(({ view }) => view?.you.role === 'red');

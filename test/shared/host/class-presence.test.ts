@@ -53,7 +53,7 @@ function attendant(who: Who): ClassSubscriber {
   return { who, atServer: true, show, nudge: nothing, led: nothing, followers: nothing, out: nothing };
 }
 
-test('who is away for five minutes is gone, and the desk is shown it though nothing else happens', () => {
+test('the dashboard shows a student as gone after five minutes away, without any other event', () => {
   const ann = attendant('s1');
   for (const one of [attendant(INSTRUCTOR), ann, attendant('s2')]) hall.enter(one);
   clock.advance(600_000);
@@ -64,7 +64,7 @@ test('who is away for five minutes is gone, and the desk is shown it though noth
   expect(shown).toEqual(['gone', 'here']);
 });
 
-test('who has never come since the class was read is gone after as long', () => {
+test('a student who has not connected since the class was loaded is gone after five minutes', () => {
   hall.enter(attendant(INSTRUCTOR));
   clock.advance(299_000);
   expect(shown).toEqual(['away', 'away']);
@@ -72,7 +72,7 @@ test('who has never come since the class was read is gone after as long', () => 
   expect(shown).toEqual(['gone', 'gone']);
 });
 
-test('who comes back in time is not gone; and while nobody is away nothing ticks', () => {
+test('a student who returns in time is not gone, and no timer runs while nobody is away', () => {
   const ann = attendant('s1');
   for (const one of [attendant(INSTRUCTOR), ann, attendant('s2')]) hall.enter(one);
   hall.leave(ann);
@@ -83,7 +83,7 @@ test('who comes back in time is not gone; and while nobody is away nothing ticks
   expect(waiting.size).toBe(0);
 });
 
-test('a class that has left the memory waits for nothing any more', () => {
+test('an unloaded class leaves no timer running', () => {
   const ann = attendant('s1');
   hall.enter(ann);
   hall.close();

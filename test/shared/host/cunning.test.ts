@@ -61,20 +61,23 @@ function deliveredTo(battle, seat) {
 }
 
 describe('a first battle', () => {
-  it.each(['P1', 'P3', 'A2', 'P2 A1', 'P1 P2 A1 A3'])('makes the rules matter to %s', async (names) => {
-    const seats = names.split(' ');
-    const battle = await playBattle({ seed: names, seats });
-    for (const seat of seats)
-      expect(deedsOf(battle, seat)).toMatchObject(
-        isAcceptor(seat) ? { refuses: true, reports: true } : { proposes: true },
-      );
-    for (const seat of seats.filter((one) => !isAcceptor(one)))
-      expect(new Set(deliveredTo(battle, seat).flatMap(({ accepted }) => accepted?.value ?? [])).size).toBe(2);
-    expect(judgeRecord(battle)).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
-    expect(battle.events.filter(({ type }) => type === 'captured')).toEqual([]);
-  });
+  it.each(['P1', 'P3', 'A2', 'P2 A1', 'P1 P2 A1 A3'])(
+    'makes generals reject and report, and officers choose between reports, with people at %s',
+    async (names) => {
+      const seats = names.split(' ');
+      const battle = await playBattle({ seed: names, seats });
+      for (const seat of seats)
+        expect(deedsOf(battle, seat)).toMatchObject(
+          isAcceptor(seat) ? { refuses: true, reports: true } : { proposes: true },
+        );
+      for (const seat of seats.filter((one) => !isAcceptor(one)))
+        expect(new Set(deliveredTo(battle, seat).flatMap(({ accepted }) => accepted?.value ?? [])).size).toBe(2);
+      expect(judgeRecord(battle)).toMatchObject({ violations: [], battle: { outcome: 'victory', earned: true } });
+      expect(battle.events.filter(({ type }) => type === 'captured')).toEqual([]);
+    },
+  );
 
-  it.each(seatsOf(3))('is brisk for one person as %s', async (seat) => {
+  it.each(seatsOf(3))('is short and has no long waits for one person as %s', async (seat) => {
     const battle = await playBattle({ seed: seat, seats: [seat] });
     expect(secondsOf(battle)).toBeLessThan(130);
     expect(longestSilence(battle, seat)).toBeLessThan(15);
@@ -83,14 +86,17 @@ describe('a first battle', () => {
   const mistakes = [['P1'], ['A1'], ['P2', 'P1', 'A1', 'A3'], ['A3', 'P1', 'P2', 'A1']].flatMap((seats) =>
     beliefsOf(seats[0]).flatMap((belief) => [3, 5].map((armies) => [belief, seats, armies])),
   );
-  it.each(mistakes)('parts the armies after %s among %j, with %i armies', async (belief, seats, armies) => {
-    // Keeping one's own time is harmless for whichever rival wins, so both officers share the misconception.
-    const culprits = isAcceptor(seats[0]) ? [seats[0]] : seats.filter((seat) => !isAcceptor(seat));
-    const mistaken = Object.fromEntries(culprits.map((seat) => [seat, belief]));
-    const battle = await playBattle({ seed: belief, seats, mistaken, settings: { armies } });
-    expect(isParted(battle)).toBe(true);
-    expect(culprits).toContain(judgeRecord(battle).blame[0].by);
-  });
+  it.each(mistakes)(
+    'splits the armies after the mistake %s among %j, with %i armies',
+    async (belief, seats, armies) => {
+      // Keeping one's own time is harmless for whichever rival wins, so both officers share the misconception.
+      const culprits = isAcceptor(seats[0]) ? [seats[0]] : seats.filter((seat) => !isAcceptor(seat));
+      const mistaken = Object.fromEntries(culprits.map((seat) => [seat, belief]));
+      const battle = await playBattle({ seed: belief, seats, mistaken, settings: { armies } });
+      expect(isParted(battle)).toBe(true);
+      expect(culprits).toContain(judgeRecord(battle).blame[0].by);
+    },
+  );
 
   it('leaves an army alone if its officer announces a time without proof', async () => {
     const table = await afterBattles(0, { seed: 'rash', seats: ['P1'] });
@@ -117,7 +123,7 @@ describe('a first battle', () => {
     expect(deedsOf(battle, 'P1').adopts).toBe(true);
   });
 
-  it('shows a general that their report was taken up', async () => {
+  it('sends a general a proposal that adopts the time which they reported', async () => {
     const proposals = deliveredTo(await playBattle({ seed: 'heeded', seats: ['A1'] }), 'A1').filter(
       ({ kind }) => kind === 'accept',
     );
@@ -301,7 +307,7 @@ describe('a duel of hasty officers', () => {
   });
 });
 
-describe("the red army's work", () => {
+describe('the red army’s analysis of the game', () => {
   /** Lists the survey and the state behind each look at the clock, which every plan takes. */
   function watchPlans() {
     const hasCome = Reflect.get(Field.prototype, 'hasCome');
@@ -314,7 +320,7 @@ describe("the red army's work", () => {
     return looks;
   }
 
-  it('is one survey for each state', async () => {
+  it('runs once for each state', async () => {
     const looks = watchPlans();
     await playBattle({ seed: 'once', seats: ['P1', 'A2'] });
     expect(new Set(looks.map(({ survey }) => survey)).size).toBe(new Set(looks.map(({ seq }) => seq)).size);
@@ -331,7 +337,7 @@ describe("the red army's work", () => {
     expect(looks.length).toBe(0);
   });
 
-  it('ends for good in a flood of letters, which it lets go without those of the duel before', async () => {
+  it('stops for good in a flood of letters, and releases those but not the earlier duel’s', async () => {
     const table = await afterBattles(0, { seed: 'flood', seats: ['P1', 'P2', 'A1', 'A2', 'A3'] });
     const officers = officersAt(table);
     await duel(table, officers, 60);
@@ -370,7 +376,7 @@ describe('later battles', () => {
   const toldIn = ({ friends }) =>
     friends.map(({ play: { header } }) => [header.level, header.uncoached, header.varied]);
 
-  it('vary and lose the coach once people have played both roles', async () => {
+  it('vary, and turn coaching off, once people have played both roles', async () => {
     const table = await afterBattles(1, coached);
     expect(toldIn(table)).toEqual(Array(2).fill(['coached', undefined, undefined]));
     await skip(table, true);

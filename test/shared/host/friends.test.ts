@@ -25,7 +25,7 @@ async function stopped(table, start = { swap: true }) {
 }
 
 describe('later sets', () => {
-  it('follow a first set that is dealt as it is without the setting', async () => {
+  it('follow a first set that is the same as without the setting', async () => {
     const [drawn, usual] = [await open('P1 A2 P3'), await open('P1 A2 P3', { settings: {} })];
     for (let battle = 0; battle < 4; battle += 1) {
       const [one, other] = [await stopped(drawn), await stopped(usual)];
@@ -63,7 +63,7 @@ describe('later sets', () => {
     },
   );
 
-  it('deal first the moments that someone lacks, so that six people meet them all in two sets', async () => {
+  it('begin with the key situations that someone has not met, so that six people meet them all in two sets', async () => {
     const table = await open('P1 P2 P3 A1 A2 A3', { slowness: 1 });
     const battles = [...(await table.playSet()), ...(await table.playSet())];
     const games = battles.map(gameIn);

@@ -22,7 +22,7 @@ function counted(outcome: (count: number) => Promise<{ readonly count: number } 
   return { clock, ask };
 }
 
-test('what is asked again within ten minutes is answered as before, also while it is being done', async () => {
+test('a request that is repeated within ten minutes gets the first answer, even while that is pending', async () => {
   const { clock, ask } = counted((count) => Promise.resolve({ count }));
   expect(await Promise.all([ask('a'), ask('a'), ask('b')])).toEqual([{ count: 1 }, { count: 1 }, { count: 2 }]);
   clock.advance(TEN_MINUTES - 1);
@@ -31,7 +31,7 @@ test('what is asked again within ten minutes is answered as before, also while i
   expect(await ask('a')).toEqual({ count: 3 });
 });
 
-test('what was refused, or went wrong, is tried anew', async () => {
+test('a request that was refused or threw is run again when it is repeated', async () => {
   const refusing = counted((count) => Promise.resolve(count === 1 ? refused('store-down') : { count }));
   expect(await refusing.ask('a')).toMatchObject({ ok: false });
   expect(await refusing.ask('a')).toEqual({ count: 2 });

@@ -13,7 +13,7 @@ function running(code: string, closed: (string | null)[], idle = 0): Running {
   };
 }
 
-test('what is asked for twice is read once; what is not there is looked for again', async () => {
+test('concurrent lookups share one read, and a miss is not cached', async () => {
   const read: string[] = [];
   const registry = new Registry((code) => {
     read.push(code);
@@ -25,7 +25,7 @@ test('what is asked for twice is read once; what is not there is looked for agai
   expect(read).toEqual(['A', 'B', 'B']);
 });
 
-test('what nobody has open leaves the memory after its time', () => {
+test('an entry that nobody has open is unloaded after its idle time', () => {
   const closed: (string | null)[] = [];
   const registry = new Registry(() => Promise.resolve(null));
   registry.add(running('new', closed, 60_000));
@@ -35,7 +35,7 @@ test('what nobody has open leaves the memory after its time', () => {
   expect(closed).toEqual(['moved']);
 });
 
-test('what was still being read when the host stopped does not run', async () => {
+test('an entry that finishes loading after the host has stopped is closed at once', async () => {
   const closed: (string | null)[] = [];
   const registry = new Registry((code) => Promise.resolve(running(code, closed)));
   const found = registry.find('A');

@@ -80,7 +80,7 @@ describe('retention', () => {
     expect(await store.read('session/used')).toHaveLength(1);
   });
 
-  test('the key of links to replays stays, however long no link was made', async () => {
+  test('the signing key of replay links is never deleted', async () => {
     for (const stream of ['key/links', 'session/over']) await append(stream, {});
     expect(await deletedOn(400)).toEqual(['session/over']);
   });
@@ -101,7 +101,7 @@ describe('retention', () => {
     expect(await deletedOn(366)).toEqual(['class/C', 'room/X']);
   });
 
-  test('whatever is appended to counts anew', async () => {
+  test('an append restarts a stream’s retention period', async () => {
     await append('room/R', {});
     now = 20 * DAY;
     await append('room/R', {});
@@ -109,7 +109,7 @@ describe('retention', () => {
     expect(await deletedOn(50)).toEqual(['room/R']);
   });
 
-  test('a session that cannot be read is kept as long as one that is over, and stops nothing', async () => {
+  test('an unreadable game is kept as long as a finished one, and does not stop the cleanup', async () => {
     for (const stream of ['session/bad', 'session/open']) await append(stream, {});
     const isOver = (session: string) =>
       session === 'bad' ? Promise.reject(new Error('damaged')) : Promise.resolve(false);
@@ -117,7 +117,7 @@ describe('retention', () => {
     expect(await deletedOn(31, { isOver })).toEqual(['session/bad']);
   });
 
-  test('while a class cannot be read, nothing is deleted that might be its own and is to be kept', async () => {
+  test('while a class cannot be read, finished games that might belong to it are kept', async () => {
     await teach(played('over'));
     await append('session/open', {});
     const read = (stream: string, after?: number) =>
@@ -145,20 +145,23 @@ describe('retention as the instructor has chosen it', () => {
     [7, 7],
     [90, 90],
     [365, 365],
-  ])('over %i days: games that are over go then, unfinished ones after 7', async (days, last) => {
-    await teach({ type: 'kept', days }, played('over'), played('open'));
-    await append('session/over-elsewhere', {});
-    expect(await deletedOn(6)).toEqual([]);
-    const first = await deletedOn(7);
-    expect(first).toContain('session/open');
-    if (last > 30) expect(await deletedOn(31)).toEqual(['session/over-elsewhere']);
-    if (last > 7) expect(await deletedOn(last - 1)).toEqual([]);
-    const then = last > 7 ? await deletedOn(last) : first;
-    expect(then).toContain('session/over');
-    expect(await store.read('class/C')).toHaveLength(last > 180 ? 0 : last > 7 ? 3 : 2);
-  });
+  ])(
+    'with %i days chosen, finished games are deleted after that period, and unfinished ones after 7 days',
+    async (days, last) => {
+      await teach({ type: 'kept', days }, played('over'), played('open'));
+      await append('session/over-elsewhere', {});
+      expect(await deletedOn(6)).toEqual([]);
+      const first = await deletedOn(7);
+      expect(first).toContain('session/open');
+      if (last > 30) expect(await deletedOn(31)).toEqual(['session/over-elsewhere']);
+      if (last > 7) expect(await deletedOn(last - 1)).toEqual([]);
+      const then = last > 7 ? await deletedOn(last) : first;
+      expect(then).toContain('session/over');
+      expect(await store.read('class/C')).toHaveLength(last > 180 ? 0 : last > 7 ? 3 : 2);
+    },
+  );
 
-  test('a server that keeps nothing for so long does not do so here either', async () => {
+  test('the server’s longestDays caps the period', async () => {
     await teach({ type: 'kept', days: 365 }, played('over'));
     const limits = limitsFrom('{"longestDays":60}');
     expect(await deletedOn(59, { limits })).toEqual([]);
@@ -174,7 +177,7 @@ describe('retention as the instructor has chosen it', () => {
     expect(await deletedOn(185)).toEqual(['class/C', 'session/over']);
   });
 
-  test('a class in which nobody is finds in its log what is gone, and is no younger for it', async () => {
+  test('an unloaded class logs its expired games without restarting its own retention period', async () => {
     await teach(played('open'), played('over'));
     await deletedOn(7);
     expect((await classNow()).played).toMatchObject([
@@ -217,7 +220,7 @@ describe('retention as the instructor has chosen it', () => {
     expect(await deletedOn(days, { limits })).toEqual(['class/C']);
   });
 
-  test('a class that is in memory is told, and writes its log itself', async () => {
+  test('a loaded class is notified of expired games, and writes its log itself', async () => {
     await teach(played('open'));
     const told: (readonly [string, readonly string[]])[] = [];
     const expire = (code: string, sessions: readonly string[]) => {
@@ -230,7 +233,7 @@ describe('retention as the instructor has chosen it', () => {
     expect(await lengthOf('class/C')).toBe(length);
   });
 
-  test('a game that went earlier without a word is told of now', async () => {
+  test('a game that is already missing from the store is marked as gone', async () => {
     await teach(played('over'));
     await store.remove('session/over');
     await deletedOn(1);

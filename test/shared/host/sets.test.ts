@@ -39,7 +39,7 @@ async function restart(table, friends = table.friends) {
 
 describe('a correct set', () => {
   it.each(['P1', 'A2', 'P1 A2', 'P1 P3', 'P1 A2 P3', 'P1 A2 P3 A1'])(
-    'has every moment for each of %s',
+    'gives every key situation to each of %s',
     async (names) => {
       const table = await open(names);
       const battles = await table.playSet();
@@ -58,15 +58,18 @@ describe('a correct set', () => {
   it.each([
     ['P1', ['late', 'lost-', 'copied-promise', 'raid']],
     ['A3', ['late', 'copied-promise', 'lost-', 'raid']],
-  ])('strikes a lone player who begins as %s in every battle, and dawn shows where', async (name, blows) => {
-    for (const [i, battle] of (await (await open(name)).playSet()).entries()) {
-      const [{ game, account }, [{ seat }]] = [judged(battle), battle.people];
-      const { strike, table } = dawnOf(game, account, seat);
-      expect(strike.blow).toContain(blows[i]);
-      expect([strike.officer, strike.general]).toContain(seat);
-      expect(table.filter(({ blow }) => blow).map(({ n }) => n)).toEqual([strike.n]);
-    }
-  });
+  ])(
+    'targets a lone player who begins as %s in every battle, and the summary at dawn shows where',
+    async (name, blows) => {
+      for (const [i, battle] of (await (await open(name)).playSet()).entries()) {
+        const [{ game, account }, [{ seat }]] = [judged(battle), battle.people];
+        const { strike, table } = dawnOf(game, account, seat);
+        expect(strike.blow).toContain(blows[i]);
+        expect([strike.officer, strike.general]).toContain(seat);
+        expect(table.filter(({ blow }) => blow).map(({ n }) => n)).toEqual([strike.n]);
+      }
+    },
+  );
 
   it('gives each of six people both parts within two sets, across a restart', async () => {
     const table = await open('P1 P2 P3 A1 A2 A3');

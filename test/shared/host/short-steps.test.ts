@@ -65,33 +65,36 @@ test.each([
   expect(longest).toBeLessThan(MOST);
 });
 
-test.each([null, 'A1'] as const)('a long game behind a link for the seat %s', async (seat) => {
-  const store = memoryStore(() => 0);
-  const session = randomIds.session();
-  const header = JSON.stringify(gameHeader(paxos.outline, CLASS_DEFAULTS.room, session, 'seed'));
-  const order = { type: 'ordered', army: 1, by: 'A1', value: '06:00' };
-  const events = [...Array.from({ length: 3000 }, () => order), { type: 'ended' }];
-  const lines = [header, ...events.map((event, i) => JSON.stringify({ seq: i + 1, at: 0, ...event }))];
-  await store.commit([{ stream: `session/${session}`, after: 0, lines, commands: [] }]);
-  const none = { find: () => Promise.resolve(null) };
-  const sharing = {
-    store,
-    rooms: none,
-    protocols: PROTOCOLS,
-    classes: none,
-    limits: { linkDays: 1 },
-    wallTime: () => 0,
-    clock: systemClock,
-    linkKey: linkKeyIn(store),
-  };
-  const link = linkFor({ session, seat, until: 60_000 }, await sharing.linkKey());
-  const longest = await longestStep(async () => {
-    expect(await openLink(link, sharing)).toHaveProperty('until');
-  });
-  expect(longest).toBeLessThan(MOST);
-});
+test.each([null, 'A1'] as const)(
+  'opening a link to a long game does not block the event loop (seat %s)',
+  async (seat) => {
+    const store = memoryStore(() => 0);
+    const session = randomIds.session();
+    const header = JSON.stringify(gameHeader(paxos.outline, CLASS_DEFAULTS.room, session, 'seed'));
+    const order = { type: 'ordered', army: 1, by: 'A1', value: '06:00' };
+    const events = [...Array.from({ length: 3000 }, () => order), { type: 'ended' }];
+    const lines = [header, ...events.map((event, i) => JSON.stringify({ seq: i + 1, at: 0, ...event }))];
+    await store.commit([{ stream: `session/${session}`, after: 0, lines, commands: [] }]);
+    const none = { find: () => Promise.resolve(null) };
+    const sharing = {
+      store,
+      rooms: none,
+      protocols: PROTOCOLS,
+      classes: none,
+      limits: { linkDays: 1 },
+      wallTime: () => 0,
+      clock: systemClock,
+      linkKey: linkKeyIn(store),
+    };
+    const link = linkFor({ session, seat, until: 60_000 }, await sharing.linkKey());
+    const longest = await longestStep(async () => {
+      expect(await openLink(link, sharing)).toHaveProperty('until');
+    });
+    expect(longest).toBeLessThan(MOST);
+  },
+);
 
-test('a long log of a room, where somebody asks who has played', async () => {
+test('finding a game’s players in a long room log does not block the event loop', async () => {
   const store = memoryStore(() => 0);
   const lines = Array.from({ length: 1000 }, () => JSON.stringify({ type: 'settled', settings: CLASS_DEFAULTS.room }));
   await store.commit([{ stream: 'room/R', after: 0, lines, commands: [] }]);
@@ -100,7 +103,7 @@ test('a long log of a room, where somebody asks who has played', async () => {
   ).toBeLessThan(MOST);
 });
 
-test('many forks, all at the same moment', async () => {
+test('opening many forks at once does not block the event loop', async () => {
   const [store, clock] = [memoryStore(() => 0), systemClock];
   const commit = new GroupCommit({ store, clock, metrics: NO_METRICS, onError: () => undefined });
   const forks = new Forks({

@@ -104,7 +104,7 @@ async function expectSame(log: ClassLog, whole: ClassState): Promise<void> {
 }
 
 test.each(isLong ? ['a', 'b', 'c', 'd'] : ['a'])(
-  'with crashes, failed writes and damaged caches: seed %s',
+  'a class loads the same state despite crashes, failed writes and damaged caches: seed %s',
   async (seed) => {
     const dice = new Dice(seed);
     const store = memoryStore(() => 0);
@@ -141,7 +141,7 @@ test.each(isLong ? ['a', 'b', 'c', 'd'] : ['a'])(
 );
 
 describe('a snapshot', () => {
-  test('spares the class its past, in the store and in memory', async () => {
+  test('lets a class load without reading its old log or holding past evidence in memory', async () => {
     const store = memoryStore(() => 0);
     const { log, whole } = await taught(store, { ...SHAPE, isUntidy: false });
     const read: string[] = [];
@@ -190,7 +190,7 @@ describe('a snapshot', () => {
     expect(again.held.length).toBe(log.held.length);
   });
 
-  test('and the shelves are deleted with their class', async () => {
+  test('is deleted with its class, as are the archives of past work', async () => {
     const store = memoryStore(() => 0);
     const { log } = await taught(store);
     const caches = [snapshotStream('C'), ...[...log.state.shelves.keys()].map((key) => shelfStream('C', key))];

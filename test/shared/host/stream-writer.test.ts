@@ -63,7 +63,7 @@ function writerOn(store = moodyStore(memoryStore(Date.now))) {
   return { store, stream, commit, say, answers, outdated, kept };
 }
 
-test('what is decided is shown and answered once it is durable, and the same command is carried out once', async () => {
+test('a command is published and answered only once it is durable, and a duplicate runs once', async () => {
   const { store, stream, say, answers, kept } = writerOn();
   store.slowCommits = true;
   say('a');

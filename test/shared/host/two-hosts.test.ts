@@ -76,7 +76,7 @@ async function find(host: Host, code: string): Promise<Room> {
   return room;
 }
 
-test('whoever writes to a copy that is behind is told to go on elsewhere, and nothing of it is kept', async () => {
+test('a write to a stale copy of a room is refused as "moved", and nothing of it is stored', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];
   const first = await here.rooms.open();
@@ -91,7 +91,7 @@ test('whoever writes to a copy that is behind is told to go on elsewhere, and no
   expect([...again.state.members.values()]).toEqual(['host', 'Ann', 'Bo']);
 });
 
-test('a seat that changes on a copy whose game is behind changes in both logs, or in none', async () => {
+test('a seat change on a stale copy reaches both the room’s and the game’s log, or neither', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];
   const room = await here.rooms.open();
@@ -116,7 +116,7 @@ test('a seat that changes on a copy whose game is behind changes in both logs, o
   expect(JSON.parse(last?.lines.at(-1) ?? '')).toMatchObject({ type: 'seated', seat: 'A1', player: null });
 });
 
-test('whoever only reads is told as well, once somebody looks; a copy that is not behind stays', async () => {
+test('dropStale unloads a stale copy and tells its watchers, but keeps a current copy', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];
   const first = await here.rooms.open();
@@ -132,7 +132,7 @@ test('whoever only reads is told as well, once somebody looks; a copy that is no
   expect(there.rooms.running(first.code)).toBeNull();
 });
 
-test('a copy of a class that is behind undoes nothing in a room that it does not know', async () => {
+test('a stale copy of a class undoes nothing in a room that it does not know', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];
   const opened = await here.classes.open('teacher', () => Promise.resolve(''));
@@ -173,7 +173,7 @@ test('bots and messengers of two copies never act twice', async () => {
   expect(new Set(answered).size).toBe(answered.length);
 });
 
-test('a copy that is only looked at rests: its bots and its time go on once somebody enters', async () => {
+test('a loaded copy runs neither its bots nor its clock until somebody enters', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];
   const room = await here.rooms.open(settingsWith({ walk: [500, 900] }));
@@ -198,7 +198,7 @@ test('a copy that is only looked at rests: its bots and its time go on once some
   expect(copy.game?.seq).toBeGreaterThan(seq);
 });
 
-test('a host that leaves hands over all that it has decided, and acts no more', async () => {
+test('a host that shuts down stores its pending commands, and unloads its rooms', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];
   const room = await here.rooms.open();

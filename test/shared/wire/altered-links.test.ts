@@ -65,6 +65,6 @@ test.each([
   '//',
   '//a.example',
   '/%5Ca/b',
-])('%s is no page', (address) => {
+])('%s cannot be repaired into a page’s address', (address) => {
   expect(repairAddress(address)).toBeNull();
 });

@@ -35,11 +35,11 @@ type Entries = Readonly<Record<string, BaseSchema<unknown, unknown, BaseIssue<un
 const requests = Object.entries(REQUESTS).map(([name, { entries }]) => [name, entries as Entries] as const);
 const documented = new Map(rowsOf('Request').map((row) => [quoted(row['Request'])[0], row['Parameters']]));
 
-test('it lists the requests that are served, and no others', () => {
+test('the protocol reference lists exactly the requests that are served', () => {
   expect([...documented.keys()].sort()).toEqual(requests.map(([name]) => name).sort());
 });
 
-test.each(requests)('%s: it names every field, with "?" where it may be left out', (name, entries) => {
+test.each(requests)('%s: the reference names every field, with "?" if it is optional', (name, entries) => {
   const cell = documented.get(name) ?? '';
   for (const [field, { type }] of Object.entries(entries)) {
     const [mark] = cell.split(`\`${field}\``).slice(1);
@@ -48,12 +48,12 @@ test.each(requests)('%s: it names every field, with "?" where it may be left out
   }
 });
 
-test('its examples connect with the current WIRE_VERSION', () => {
+test('the reference’s examples connect with the current WIRE_VERSION', () => {
   const versions = lines.join('\n').match(/(?<=auth: \{ version: )\d+/g);
   expect([...new Set(versions)]).toEqual([String(WIRE_VERSION)]);
 });
 
-test('it lists the plain requests for links', () => {
+test('the reference lists the HTTP requests for share links', () => {
   const paths = rowsOf('Path').flatMap((row) => quoted(row['Path']));
   expect(paths).toEqual(Object.keys(SHARES).map((name) => `/${name}`));
 });
@@ -61,11 +61,11 @@ test('it lists the plain requests for links', () => {
 describe('refusals', () => {
   const codes = rowsOf('Code').flatMap((row) => quoted(row['Code']));
 
-  test('no code stands there twice', () => {
+  test('no code is listed twice', () => {
     expect([...new Set(codes)]).toEqual(codes);
   });
 
-  test('every code for which the page has a sentence is there, but for what it says of its own', () => {
+  test('every code that the client has a message for is listed, except "offline"', () => {
     const messages = JSON.parse(readFileSync(path.join(root, 'messages/ui/words/errors/en.json'), 'utf8')) as object;
     const known = Object.keys(messages).flatMap((key) => /^refusal_(.*)$/.exec(key)?.[1]?.replaceAll('_', '-') ?? []);
     expect(known.length).toBeGreaterThan(50);

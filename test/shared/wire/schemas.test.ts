@@ -39,7 +39,7 @@ const valley = (change: object): boolean => settle({ valley: { ...ROOM_DEFAULTS.
 
 describe('every request', () => {
   test.each(WELL_FORMED.map(([name, request]) => [name, JSON.stringify(request), request] as const))(
-    '%s %s: is what it says, and yields it unchanged',
+    '%s %s: passes its schema unchanged',
     (name, _text, request) => {
       const parsed = v.safeParse(REQUESTS[name], request);
       expect(parsed.success).toBe(true);
@@ -47,7 +47,7 @@ describe('every request', () => {
     },
   );
 
-  test('is listed among them', () => {
+  test('has a well-formed example', () => {
     expect([...new Set(WELL_FORMED.map(([name]) => name))].sort()).toEqual(Object.keys(REQUESTS).sort());
   });
 
@@ -60,7 +60,7 @@ describe('every request', () => {
     expect(({} as Record<string, unknown>)['n']).toBeUndefined();
   });
 
-  test('needs every field that is not marked as one that may be missing', () => {
+  test('requires every field that is not marked as optional', () => {
     const optional = ['settings', 'promised', 'accepted', 'from', 'to', 'kind', 'n', 'nth', 'passphrase', 'password'];
     for (const [name, request] of WELL_FORMED) {
       for (const key of Object.keys(request)) {
@@ -84,17 +84,20 @@ describe('every request', () => {
     }
   });
 
-  test.each([null, undefined, 1, 'text', true, [1], () => undefined, new Map()])('is no %s', (value) => {
-    for (const name of Object.keys(REQUESTS) as RequestName[]) {
-      if (!BARE.includes(name) || !(value instanceof Map)) expect(accepts(name, value), name).toBe(false);
-    }
-  });
+  test.each([null, undefined, 1, 'text', true, [1], () => undefined, new Map()])(
+    'refuses %s as its payload',
+    (value) => {
+      for (const name of Object.keys(REQUESTS) as RequestName[]) {
+        if (!BARE.includes(name) || !(value instanceof Map)) expect(accepts(name, value), name).toBe(false);
+      }
+    },
+  );
 });
 
 describe('numbers', () => {
   const BAD = [0, -1, 0.5, NaN, Infinity, -Infinity, 2 ** 53, '1', null, [1], 1n, true];
 
-  test.each(BAD)('no proposal, copy or count is %s', (n) => {
+  test.each(BAD)('refuses %s as a proposal number, copy or count', (n) => {
     expect(act({ type: 'prepare', to: ['A1'], n })).toBe(false);
     expect(act({ type: 'accept', to: ['A1'], n, value: '06:00' })).toBe(false);
     expect(act({ type: 'claim', n, value: '06:00', evidence: [] })).toBe(false);
@@ -104,7 +107,7 @@ describe('numbers', () => {
     expect(valley({ script: [{ match: { nth: n }, do: 'capture' }] })).toBe(false);
   });
 
-  test.each(BAD.filter((n) => n !== 0))('nothing promised, held or timed is %s', (n) => {
+  test.each(BAD.filter((n) => n !== 0))('refuses %s as a promised number, log position or duration', (n) => {
     expect(act({ type: 'write', entry: { promised: n } })).toBe(false);
     expect(act({ type: 'answer', re: 'letter', entry: {}, reply: { kind: 'reject', promised: n } })).toBe(false);
     expect(act({ type: 'dawn', within: n })).toBe(false);
@@ -112,7 +115,7 @@ describe('numbers', () => {
     expect(accepts('enter', { code: 'ZZZZ99', token: 'x'.repeat(32), session: null, have: n })).toBe(false);
   });
 
-  test('the largest safe integer is one, and nothing promised is 0', () => {
+  test('accepts the largest safe integer, and 0 as a promised number', () => {
     expect(act({ type: 'prepare', to: ['A1'], n: Number.MAX_SAFE_INTEGER })).toBe(true);
     expect(act({ type: 'write', entry: { promised: 0 } })).toBe(true);
     expect(act({ type: 'answer', re: 'letter', entry: {}, reply: { kind: 'reject', promised: 0 } })).toBe(true);
@@ -150,7 +153,7 @@ describe('texts', () => {
     }
   });
 
-  test('seats are those of nine armies at most, and each act names its own side', () => {
+  test('seats go up to army 9, and a prepare cannot be addressed to an officer', () => {
     expect(['P1', 'A9', 'any'].map((seat) => arrange({ type: 'sit', seat }))).toEqual([true, true, true]);
     expect(['A0', 'A10', 'a1', 'B1', 'A1 ', '', 1, null].some((seat) => arrange({ type: 'sit', seat }))).toBe(false);
     expect(arrange({ type: 'bot', seat: 'any', on: true })).toBe(false);
@@ -158,7 +161,7 @@ describe('texts', () => {
     expect(act({ type: 'announce', to: ['P1', 'A1'], value: '06:00' })).toBe(true);
   });
 
-  test('ids, tokens and members have their form', () => {
+  test('ids, tokens and members must match their formats', () => {
     const ids = ['12345678', 'x'.repeat(40), 'a-b_c-d-e'];
     for (const id of ids) expect(accepts('arrange', { id, command: { type: 'stand' } }), id).toBe(true);
     for (const id of ['1234567', 'x'.repeat(41), 'with space', 'with:colon', 'ünïcödé--', 'line\nbreak', 12345678]) {
@@ -187,7 +190,7 @@ describe('texts', () => {
     );
   });
 
-  test('nothing is longer than it may be', () => {
+  test('texts over their length limits are refused', () => {
     const many = <T>(count: number, one: T): T[] => Array<T>(count).fill(one);
     expect(act({ type: 'claim', n: 1, value: '06:00', evidence: many(100, 'letter') })).toBe(true);
     expect(act({ type: 'claim', n: 1, value: '06:00', evidence: many(101, 'letter') })).toBe(false);
@@ -211,7 +214,7 @@ test.each(CONCEPTS)('every option of a question on %s can be chosen', (concept) 
 describe('the lesson of a room', () => {
   const own = forPlayers(crossing);
 
-  test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s is one', (_, lesson) => {
+  test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('the settings of %s are accepted', (_, lesson) => {
     for (const isOwn of [false, true])
       expect(settle(settingsOf(protocolIn(PROTOCOLS, lesson), lesson, isOwn))).toBe(true);
   });
@@ -236,7 +239,7 @@ describe('the lesson of a room', () => {
     ['a stubborn general', { A1: { temper: 'stubborn' } }],
     ['an echo among three armies', { P1: { temper: 'echo' } }],
   ];
-  test.each(wrong)('wants nothing of a seat that is no part of it: %s', (_, stage) => {
+  test.each(wrong)('refuses a script that asks a seat for something outside its role: %s', (_, stage) => {
     expect(settle({ stage })).toBe(false);
     const room = { ...ROOM_DEFAULTS, stage };
     const command = { type: 'settle', settings: { room, leftovers: 'bots' } };
@@ -245,7 +248,7 @@ describe('the lesson of a room', () => {
   });
 });
 
-describe('what has many faults', () => {
+describe('a request with many faults', () => {
   /** An object whose first field is wrong, and which tells when a later one is read. */
   const spied = (fields: object, read: (key: string) => void): object =>
     new Proxy(fields, {
@@ -255,7 +258,7 @@ describe('what has many faults', () => {
       },
     });
 
-  test('a lesson that has not the shape of one is read up to its first fault, however many there are', () => {
+  test('validation of a malformed lesson stops at its first fault', () => {
     const read: string[] = [];
     const cards = Array.from({ length: 8000 }, () => ({}));
     const lesson = spied({ ...oneOfficer, cards, format: 'another' }, (key) => read.push(key));
@@ -264,7 +267,7 @@ describe('what has many faults', () => {
     expect(read).toEqual(['stage', 'scene']);
   });
 
-  test('whatever is asked is read up to its first fault, and that one is told', () => {
+  test('validation stops at the first fault, and reports that one', () => {
     const wishes = Array.from({ length: 8000 }, () => 0);
     const request = { id: ID, command: { type: 'settle', settings: { ...ROOM_DEFAULTS, wishes } } };
     const { issues } = v.safeParse(REQUESTS.arrange, request, FIRST_FAULT);
@@ -278,7 +281,7 @@ describe('commands that nobody may send', () => {
     expect(arrange({ type })).toBe(false);
   });
 
-  test('nobody says who they are', () => {
+  test('a command cannot name its own sender, seat, role or time', () => {
     for (const key of ['by', 'seat', 'actor', 'at', 'role'])
       expect(act({ type: 'pause', [key]: 'P1' }), key).toBe(false);
   });

@@ -12,11 +12,11 @@ function samples(costAt: (age: number) => number): readonly Sample[] {
 }
 
 describe('growth over a long game', () => {
-  test('a cost that stays is none, whatever the machine does meanwhile', () => {
+  test('is 0 for a constant cost, despite noise from the machine', () => {
     expect(growthOf(samples(() => 50))).toBeCloseTo(0);
   });
 
-  test('a cost that grows by half from the first to the last is a half', () => {
+  test('is 0.5 for a cost that grows by half from the first sample to the last', () => {
     expect(growthOf(samples((age) => 50 * 1.5 ** (age / 9)))).toBeCloseTo(0.5);
   });
 });

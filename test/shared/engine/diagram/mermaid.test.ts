@@ -47,7 +47,7 @@ describe('the crossing scene as a sequence diagram', () => {
     ]);
   });
 
-  test('an act is noted after the letter that it answers, what is chosen across all lanes', () => {
+  test('a promise is noted after its prepare, and a chosen time across all lanes', () => {
     const first = lines.indexOf('P1->>A1: prepare 1');
     expect(first).toBeGreaterThan(0);
     expect(lines.findIndex((line) => line.startsWith('Note over A1: promise'))).toBeGreaterThan(first);
@@ -55,7 +55,7 @@ describe('the crossing scene as a sequence diagram', () => {
   });
 });
 
-test('a letter that still walks stands at the end', () => {
+test('a letter that is still in transit is listed last', () => {
   const letter = { id: 'L1', from: 'P1', to: 'A2', kind: 'prepare', n: 1 };
   const game = witnessed({ armies: 3, acceptRule: 'textbook', tent: 'separate' }, [
     { seq: 1, at: 0, type: 'sent', letter },

@@ -34,13 +34,13 @@ describe('the crossing scene in full', () => {
     expect(shapeOf('L1')?.head).toMatch(new RegExp(`^M[0-9.]+ ${lane('A1') - 2}L`));
   });
 
-  test('a captured one ends at 80 % of its way, with no head', () => {
+  test('a captured letter ends at 80 % of its way, with no arrowhead', () => {
     const { head, end, fate } = shapeOf('L3') ?? {};
     expect([head, fate]).toEqual(['', 'captured']);
     expect(end?.y).toBeCloseTo(lane('P1') + 0.8 * (lane('A3') - lane('P1')));
   });
 
-  test('a stamp ends where the act is, and the thread joins the quorum', () => {
+  test('a vote’s stamp ends at the moment of the vote, and a line joins the votes of a quorum', () => {
     const vote = picture.marks.find(({ mark }) => mark.type === 'vote' && mark.n === 2);
     expect((vote?.point.x ?? 0) - (vote?.centre.x ?? 0)).toBe(29);
     expect(picture.threads.map(({ points }) => points.length)).toEqual([2, 2]);
@@ -53,7 +53,7 @@ describe('the crossing scene in full', () => {
     expect(said.filter((words) => words === 'accepted 2')).toHaveLength(2);
   });
 
-  test('nearly every word finds a place', () => {
+  test('at most four labels are dropped for lack of room', () => {
     const wanted = 4 + 3 + 11 + 2 + 2; // fans, captured, replies, chosen, knows
     expect(picture.labels.length).toBeGreaterThanOrEqual(wanted - 4);
   });
@@ -72,26 +72,29 @@ const smaller = ({ x, y, width, height }: Box) => ({
   height: height - 0.4,
 });
 
-test.each([false, true])('no label lies on a label, and only one with a leader on a letter (turned: %s)', (turned) => {
-  const games = [CROSSING, exampleGame('duel'), exampleGame('five-armies'), exampleGame('copies')];
-  for (let seed = 1; seed <= 10; seed += 1) {
-    const { header, events } = randomGame(seed);
-    games.push(witnessed(header, events));
-  }
-  let labels = 0;
-  for (const game of games) {
-    const picture = pictureAt(game, turned);
-    labels += picture.labels.length;
-    picture.labels.forEach(({ box, leader }, i) => {
-      expect(picture.labels.slice(i + 1).filter((other) => overlap(box, other.box))).toEqual([]);
-      if (leader === undefined)
-        expect(picture.letters.filter(({ shaft }) => crosses(shaftOf(shaft), smaller(box)))).toEqual([]);
-    });
-  }
-  expect(labels).toBeGreaterThan(100);
-});
+test.each([false, true])(
+  'labels never overlap, and cross an arrow only if they have a leader line (vertical: %s)',
+  (turned) => {
+    const games = [CROSSING, exampleGame('duel'), exampleGame('five-armies'), exampleGame('copies')];
+    for (let seed = 1; seed <= 10; seed += 1) {
+      const { header, events } = randomGame(seed);
+      games.push(witnessed(header, events));
+    }
+    let labels = 0;
+    for (const game of games) {
+      const picture = pictureAt(game, turned);
+      labels += picture.labels.length;
+      picture.labels.forEach(({ box, leader }, i) => {
+        expect(picture.labels.slice(i + 1).filter((other) => overlap(box, other.box))).toEqual([]);
+        if (leader === undefined)
+          expect(picture.letters.filter(({ shaft }) => crosses(shaftOf(shaft), smaller(box)))).toEqual([]);
+      });
+    }
+    expect(labels).toBeGreaterThan(100);
+  },
+);
 
-test('time runs down where the picture is turned, and lanes stand side by side', () => {
+test('in a vertical picture, time runs down and lanes stand side by side', () => {
   const { lanes, letters, width, height } = pictureAt(CROSSING, true);
   expect(height).toBeGreaterThan(width);
   const { start } = shaftOf(letters.find(({ letter }) => letter.id === 'L1')?.shaft ?? '');
@@ -131,7 +134,7 @@ describe('a stretch of a long game', () => {
   const look = { moment: state.at, turned: false };
   const middle = { start: state.time / 2, length: 60_000 };
 
-  test('holds what reaches into it, and no more', () => {
+  test('includes only the letters and marks that overlap the viewport', () => {
     const { letters, marks, edge, width } = pictureOf(state, { ...look, viewport: middle }, WORDS);
     expect(letters.length).toBeGreaterThan(10);
     expect(letters.length).toBeLessThan(state.flights.done.length / 4);
@@ -142,14 +145,14 @@ describe('a stretch of a long game', () => {
     for (const { point } of marks) expect(point.x).toBeGreaterThanOrEqual(edge);
   });
 
-  test('has stamps from near by, small ones from farther away, and squares where there are too many', () => {
+  test('has less detail the further it is zoomed out', () => {
     const details = [20_000, 160_000, state.time].map((length) => {
       return pictureOf(state, { ...look, viewport: { start: 0, length } }, WORDS).detail;
     });
     expect(details).toEqual(['full', 'less', 'least']);
   });
 
-  test('in squares is a few paths, however many letters there are, and each can still be found', () => {
+  test('at the least detail is drawn with a few paths, but still lists every letter', () => {
     const { small, letters } = pictureOf(state, { ...look, viewport: wholeOf(state.time) }, WORDS);
     expect(letters.length).toBe(state.flights.done.length + state.flights.open.size);
     expect(small.flatMap(({ strokes }) => strokes).length).toBeLessThan(2 * 3 * 9);
@@ -163,7 +166,7 @@ describe('a filter', () => {
     return pictureOf(state, look, WORDS);
   };
 
-  test('by number leaves that number’s letters, marks and words', () => {
+  test('by proposal number highlights only that number’s letters, marks and labels', () => {
     const { letters, marks, labels } = shown(2, null);
     const bright = letters.filter(({ pale }) => !pale);
     expect(bright.map(({ letter }) => 'n' in letter && letter.n)).toEqual(Array.from(bright, () => 2));
@@ -172,13 +175,13 @@ describe('a filter', () => {
     expect(labels.flatMap(({ lines }) => lines).filter((line) => /\d/.test(line) && !line.includes('2'))).toEqual([]);
   });
 
-  test('by seat leaves what it sent and got', () => {
+  test('by seat keeps the letters that the seat sent and received', () => {
     const bright = shown(null, 'A2').letters.filter(({ pale }) => !pale);
     expect(bright.length).toBeGreaterThan(8);
     for (const { letter } of bright) expect([letter.from, letter.to]).toContain('A2');
   });
 
-  test('its numbers are those that letters bear', () => {
+  test('offers the proposal numbers that occur in letters', () => {
     expect(numbersIn(state)).toEqual([1, 2, 3]);
   });
 });

@@ -39,7 +39,7 @@ function marksOf(state: SpaceTime, type: Mark['type']): readonly string[] {
 const SPACING = { start: 78, gap: 84, silentGap: 48 };
 
 describe('lanes', () => {
-  test('the first writer above, generals in order, the other officers below, who is silent last and closer', () => {
+  test('are ordered: the first officer to write, the generals, the other officers, and silent seats last', () => {
     expect(lanesOf(drawn(CROSSING), SPACING)).toMatchObject([
       { seat: 'P1', kind: 'officer', silent: false, at: 78 },
       { seat: 'A1', kind: 'general', silent: false, at: 162 },
@@ -50,13 +50,13 @@ describe('lanes', () => {
     ]);
   });
 
-  test('an officer with another number who writes first has the lane above', () => {
+  test('the officer who writes first gets the top lane, even if it is not officer 1', () => {
     const letter = { id: 'L1', from: 'P2', to: 'A1', kind: 'prepare', n: 2 };
     const game = witnessed(SETTINGS, [{ seq: 1, at: 0, type: 'sent', letter }]);
     expect(lanesOf(drawn(game), SPACING).map(({ seat }) => seat)).toEqual(['P2', 'A1', 'A2', 'A3', 'P1', 'P3']);
   });
 
-  test('before any letter everybody has one', () => {
+  test('every seat has a lane before any letter is sent', () => {
     expect(lanesOf(newSpaceTime(paxos.outline, notation, { armies: 2 }), SPACING).map(({ seat }) => seat)).toEqual([
       'P1',
       'A1',
@@ -72,18 +72,18 @@ describe('letters', () => {
     expect({ start, end, fate }).toEqual({ start: 1000, end: 4000, fate: 'arrived' });
   });
 
-  test('a captured one ends where it was taken', () => {
+  test('a captured letter ends where it was captured', () => {
     const { start, end, fate } = flightOf(drawn(CROSSING), 'L3');
     expect({ start, end, fate }).toEqual({ start: 3000, end: 8000, fate: 'captured' });
   });
 
-  test('every letter of the scene is drawn once, and none walks when it is over', () => {
+  test('every letter of the scene is drawn once, and none is in transit at the end', () => {
     const state = drawn(CROSSING);
     expect(state.flights.open.size).toBe(0);
     expect(state.flights.done.map(({ letter }) => letter.id).sort()).toEqual([...state.posted.keys()].sort());
   });
 
-  test('one that arrives twice has a line for each arrival, both from the one act', () => {
+  test('a letter that arrives twice has a line for each arrival, both from the same move', () => {
     const state = drawn(exampleGame('copies'));
     const byLetter = [...state.posted.keys()].map((id) => state.flights.done.filter(({ letter }) => letter.id === id));
     const twice = byLetter.filter((flights) => flights.length > 1);
@@ -107,7 +107,7 @@ describe('letters', () => {
     expect([...state.flights.open].map(({ start, fate }) => [start, fate])).toEqual([[1000, 'walking']]);
   });
 
-  test('one that lies before a general waits there until it is answered', () => {
+  test('a delivered letter waits on the general’s lane until it is answered', () => {
     const waited = drawn(CROSSING).waits.done.find(({ letter }) => letter.id === 'L2');
     expect([waited?.start, waited?.end]).toEqual([5000, 7000]);
   });
@@ -132,7 +132,7 @@ describe('marks', () => {
     expect(marksOf(state, 'violation')).toEqual([]);
   });
 
-  test('of the sequential scene: the same time is chosen twice, and the third vote is not golden', () => {
+  test('in the sequential scene, one time is chosen twice, and only the quorum’s votes are gold', () => {
     const state = drawn(SEQUENTIAL);
     expect(new Set(state.chosen.map(({ value }) => value)).size).toBe(1);
     const [first] = state.chosen;
@@ -142,17 +142,17 @@ describe('marks', () => {
     expect(first?.quorum).toEqual(golden);
   });
 
-  test('who knows by a letter has an eye where it arrives', () => {
+  test('a letter that gives its recipient proof has an eye symbol where it arrives', () => {
     const eyes = flightsOf(drawn(CROSSING)).filter(({ eye }) => eye);
     expect(eyes.map(({ letter }) => letter.id)).toEqual(['L18', 'L27']);
   });
 
-  test('a broken rule stands with whoever broke it', () => {
+  test('a broken rule is marked on the lane of whoever broke it', () => {
     const broken = drawn(exampleGame('break-o4')).marks.filter((mark) => mark.type === 'violation');
     expect(broken.map(({ seat, rules }) => [seat, rules])).toEqual([['P1', ['O4']]]);
   });
 
-  test('orders stand with whoever gave them', () => {
+  test('an order is marked on the lane of whoever gave it', () => {
     expect(marksOf(drawn(exampleGame('battle-earned')), 'order')).not.toEqual([]);
   });
 
@@ -178,7 +178,7 @@ describe('time', () => {
   const sent = { seq: 1, at: 1000, type: 'sent', letter };
   const folded = drawn(witnessed(SETTINGS, [sent, wait(2, 61_000), wait(3, 62_000)]));
 
-  test('a wait is folded sooner while no messenger walks', () => {
+  test('an idle period is compressed sooner while no messenger is walking', () => {
     const held = { seq: 2, at: 1000, type: 'departed', letter: 'L1', copy: 1, due: null, fate: 'arrive', until: null };
     for (const before of [[wait(1, 1000)], [sent, held]]) {
       expect(timeOf(drawn(witnessed(SETTINGS, before)), 61_000)).toBe(1000 + LONGEST_LULL);
@@ -186,18 +186,18 @@ describe('time', () => {
     }
   });
 
-  test('waits longer than a walk are folded', () => {
+  test('idle periods longer than a messenger’s walk are compressed', () => {
     expect([folded.at, folded.time]).toEqual([62_000, 1000 + LONGEST_WAIT + 1000]);
   });
 
-  test('every moment, past or coming, has its place, and none goes back', () => {
+  test('game time maps to diagram time without ever going backwards', () => {
     const moments = [0, 1000, 5000, 9000, 30_000, 61_000, 61_500, 62_000, 63_000, 99_000];
     expect(moments.map((moment) => timeOf(folded, moment))).toEqual([
       ...[0, 1000, 5000, 9000, 9000, 9000, 9500, 10_000, 11_000, 18_000],
     ]);
   });
 
-  test('every event has its place as well, and none is before the one it follows', () => {
+  test('event numbers map to diagram time without ever going backwards', () => {
     expect([0, 1, 2, 3, 99].map((seq) => timeOfSeq(folded, seq))).toEqual([0, 1000, 9000, 10_000, 10_000]);
   });
 });
@@ -219,7 +219,7 @@ describe('a record in which everything happens at once', () => {
     }
   });
 
-  test('who answers does so after the letter came, and not twice at one point', () => {
+  test('an answer is drawn after its letter arrives, and no two answers share a point', () => {
     for (const { start, end, letter } of state.waits.done) expect((end ?? 0) - start, letter.id).toBeGreaterThan(0);
     const answers = state.marks.filter(({ type }) => type === 'promise' || type === 'vote' || type === 'refusal');
     const places = answers.map(({ seat, time }) => `${seat} ${time}`);
@@ -242,8 +242,8 @@ describe('a record in which everything happens at once', () => {
   });
 });
 
-describe('the fold', () => {
-  test('event by event and all at once are the same, at every prefix', () => {
+describe('building the diagram', () => {
+  test('gives the same result event by event as all at once', () => {
     for (let seed = 1; seed <= 20; seed += 1) {
       const { header, events } = randomGame(seed);
       const game = witnessed(header, events);
@@ -256,7 +256,7 @@ describe('the fold', () => {
     }
   });
 
-  test('what is in view is what a look at everything finds', () => {
+  test('a range query finds the same letters and marks as a full scan', () => {
     for (let seed = 1; seed <= 20; seed += 1) {
       const { header, events } = randomGame(seed);
       const state = drawn(witnessed(header, events));

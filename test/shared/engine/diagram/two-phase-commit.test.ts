@@ -106,7 +106,7 @@ describe('a record from another program', () => {
     expect([...index.drawing.periods.open]).toMatchObject([{ seat: 'A1', kind: 'doubt', start: timeOf(3) }]);
   });
 
-  test('loses the events that this protocol does not have', () => {
+  test('omits the events that this protocol does not have', () => {
     expect(index.seqs).not.toContain(6);
   });
 

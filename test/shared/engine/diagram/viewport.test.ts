@@ -3,7 +3,7 @@ import { wholeOf, within } from '../../../../shared/engine/diagram/viewport.ts';
 
 const WHOLE = wholeOf(300_000);
 
-describe('what is in view', () => {
+describe('the viewport', () => {
   test('never reaches beyond the game', () => {
     expect(within({ start: -5000, length: 60_000 }, WHOLE)).toEqual({ start: 0, length: 60_000 });
     expect(within({ start: 290_000, length: 60_000 }, WHOLE)).toEqual({ start: 240_000, length: 60_000 });

@@ -27,13 +27,13 @@ const letterTo = (play: Play, seat: Seat): string => {
   return id;
 };
 
-test('among announcements alone nobody proposes', () => {
+test('a game of announcements only refuses a prepare', () => {
   const play = newPlay(headerFor('alone', {}, { letters: 'announcements' }));
   expect(act(play, prepare1, player('P1'), 0)).toBe('not-your-act');
   expect(act(play, { type: 'announce', to: ['P2'], value: '06:00' }, player('P1'), 0)).toBeNull();
 });
 
-describe('number-too-high: whatever is written can be outbid', () => {
+describe('the limit on proposal numbers, which keeps every number possible to outbid', () => {
   const write = (play: Play, seat: Seat, command: Command) => act(play, command, player(seat), 0);
   const prepare = (n: number): Command => ({ type: 'prepare', to: ['A1', 'A2', 'A3'], n });
 
@@ -47,7 +47,7 @@ describe('number-too-high: whatever is written can be outbid', () => {
     expect(write(play, 'P1', { type: 'claim', n: 201, value: '06:00', evidence: [] })).toBe('number-too-high');
   });
 
-  test('a general neither notes nor names a higher one; who reads of it can outbid it', () => {
+  test('a general cannot write or reply with a number over the limit, and an officer can outbid the reply', () => {
     const play = newPlay(headerFor('high', { walk: [0, 0] }));
     write(play, 'P1', prepare(100));
     const re = letterTo(play, 'A1');
@@ -67,8 +67,8 @@ describe('number-too-high: whatever is written can be outbid', () => {
   });
 });
 
-describe('letters leave', () => {
-  test('one letter for each addressee; within the camp it is there at once, the others set out', () => {
+describe('sending letters', () => {
+  test('each recipient gets a letter, at once within the camp and by messenger otherwise', () => {
     const play = afterPrepare();
     expect(typesOf(play.events)).toEqual(['sent', 'sent', 'sent', 'delivered', 'departed', 'departed']);
     expect(play.events.map(({ seq }) => seq)).toEqual([1, 2, 3, 4, 5, 6]);
@@ -119,13 +119,13 @@ describe('letters leave', () => {
     expect(JSON.stringify(play.events)).not.toContain('voted');
   });
 
-  test('what breaks the rules is possible: the referee judges it, decide does not stop it', () => {
+  test('a move that breaks a rule is accepted, and left for the referee to judge', () => {
     const play = afterPrepare();
     expect(act(play, { type: 'accept', to: ['A1'], n: 1, value: '06:00' }, player('P1'), 0)).toBeNull();
   });
 });
 
-describe('what is impossible is refused and never logged', () => {
+describe('an impossible move is refused and never logged', () => {
   const held = (command: (re: string) => Command) => (play: Play) => command(letterTo(play, 'A1'));
   test.each<[string, Actor, Command | ((play: Play) => Command)]>([
     ['not-your-act', player('A1'), prepare1],

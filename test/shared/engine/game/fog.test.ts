@@ -77,7 +77,7 @@ describe.each(PROTOCOLS)('fog in %s', (protocol) => {
     },
   );
 
-  test('what becomes of a messenger, by hand or in a raid on its addressee, shows nothing to its writer', () => {
+  test('a sender cannot see that a letter was captured, held or copied, or its recipient raided', () => {
     const logs = ['capture', 'hold', 'copy', 'raid'].map((type) => {
       const game = new AnyGame(headerOf(protocol, 'messenger'));
       game.act(prepare(['A2']), player('P1'), 0);
@@ -116,7 +116,7 @@ describe.each(PROTOCOLS)('fog in %s', (protocol) => {
     for (const secret of [...secrets, 'due', 'fate', 'notebook']) expect(text).not.toContain(secret);
   });
 
-  test('the red army sees that a messenger stands or goes on, and nothing of when and where to', () => {
+  test('the red army sees whether a messenger is held, but not its arrival time or fate', () => {
     const seenAfter = (header, ...commands) => {
       const game = new AnyGame(header);
       game.act(prepare(['A2']), player('P1'), 0);

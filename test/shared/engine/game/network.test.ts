@@ -21,7 +21,7 @@ const arrivalsOf = (play: Play, seat: 'A1' | 'A2' | 'A3') =>
   [...viewOf(play, seat).received.values()].reduce((sum, { arrivals }) => sum + arrivals, 0);
 const idOf = (play: Play): string => [...play.state.messengers.values()][0]?.letter ?? '';
 
-describe('by chance', () => {
+describe('random faults', () => {
   const share = (valley: Partial<NetworkSettings>, what: 'captured' | 'delivered') => {
     const play = newPlay(headerFor('share', { walk: [1000, 1000], ...valley }));
     for (let n = 1; n <= 1000; n += 1) act(play, { ...toA2, n }, p1, 0);
@@ -38,7 +38,7 @@ describe('by chance', () => {
     expect(share({ copy: 1 }, 'delivered')).toBe(2000);
   });
 
-  test('a delayed messenger hides on top of its walk', () => {
+  test('a delay is added to the messenger’s walking time', () => {
     const play = walking({ delay: 1, hiding: [20_000, 20_000] });
     at(play, 24_999);
     expect(arrivalsOf(play, 'A2')).toBe(0);
@@ -53,8 +53,8 @@ describe('by chance', () => {
   });
 });
 
-describe('by script', () => {
-  test('capture: the letter that it names, and no other', () => {
+describe('scripted faults', () => {
+  test('capture takes the matching letter, and no other', () => {
     const play = walking({ script: [{ match: { to: 'A2', n: 2 }, do: 'capture' }] });
     act(play, { ...toA2, n: 2 }, p1, 0);
     at(play, 60_000);
@@ -62,14 +62,14 @@ describe('by script', () => {
     expect(play.events.filter(({ type }) => type === 'captured')).toHaveLength(1);
   });
 
-  test('nth: the second letter that matches, counted within one act too', () => {
+  test('nth selects the second matching letter, even within one move', () => {
     const all: Command = { type: 'prepare', to: ['A2', 'A3'], n: 1 };
     const play = walking({ script: [{ match: { kind: 'prepare', nth: 2 }, do: 'capture' }] }, all);
     at(play, 60_000);
     expect([arrivalsOf(play, 'A2'), arrivalsOf(play, 'A3')]).toEqual([1, 0]);
   });
 
-  test('delay and copy', () => {
+  test('a delayed and copied letter arrives late, and twice', () => {
     const play = walking({
       script: [
         { match: {}, do: 'copy', after: 3000 },
@@ -85,7 +85,7 @@ describe('by script', () => {
 
   const hold = { match: { n: 2 }, do: 'hold', until: { type: 'delivered', to: 'A3', n: 1 } } as const;
 
-  test('hold until: released by the event that it waits for', () => {
+  test('hold until: the letter is released by the event that it waits for', () => {
     const play = walking({ script: [hold] }, { ...toA2, n: 2 });
     at(play, 60_000);
     expect(arrivalsOf(play, 'A2')).toBe(0);
@@ -96,7 +96,7 @@ describe('by script', () => {
     expect(arrivalsOf(play, 'A2')).toBe(1);
   });
 
-  test('hold until: what has already happened holds nobody', () => {
+  test('hold until: the letter is not held if the event has already happened', () => {
     const play = walking({ script: [hold] }, { type: 'prepare', to: ['A3'], n: 1 });
     at(play, 5000);
     act(play, { ...toA2, n: 2 }, p1, 5000);
@@ -105,19 +105,19 @@ describe('by script', () => {
   });
 });
 
-describe('by script, in one decision', () => {
+describe('a scripted hold whose event is part of the same move', () => {
   const all: Command = { type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 };
 
   test.each([
     ['an arrival within the camp', { type: 'delivered', to: 'A1' }],
     ['a letter that leaves together with it', { type: 'sent', to: 'A3' }],
-  ] as const)('hold until: %s is in time', (_, until) => {
+  ] as const)('hold until: %s releases the letter in time', (_, until) => {
     const play = walking({ script: [{ match: { to: 'A2', kind: 'prepare' }, do: 'hold', until }] }, all);
     at(play, 5000);
     expect(arrivalsOf(play, 'A2')).toBe(1);
   });
 
-  test('hold until: the answer that it waits for lets it go', () => {
+  test('hold until: the awaited answer releases the letter', () => {
     const until = { type: 'answered', to: 'A1', n: 1 } as const;
     const play = walking({ script: [{ match: { to: 'A2' }, do: 'hold', until }] }, all);
     at(play, 60_000);
@@ -129,7 +129,7 @@ describe('by script, in one decision', () => {
   });
 });
 
-describe('by hand', () => {
+describe('faults caused by hand', () => {
   const action = (type: 'capture' | 'hold' | 'release' | 'copy', play: Play): Command => ({
     type,
     letter: idOf(play),
@@ -143,7 +143,7 @@ describe('by hand', () => {
     expect(arrivalsOf(play, 'A2')).toBe(0);
   });
 
-  test('held and released', () => {
+  test('a held letter arrives after it is released', () => {
     const play = walking();
     act(play, action('hold', play), red, 1000);
     expect(nextDeadline(play.state)).toBeNull();
@@ -167,7 +167,7 @@ describe('by hand', () => {
     expect(viewOf(again, 'A2').received.size).toBe(1);
   });
 
-  test('delayed, and by nobody but the red army and the host', () => {
+  test('only the red army and the host can delay a letter', () => {
     const play = walking();
     const delay: Command = { type: 'delay', letter: idOf(play), copy: 1, by: 4000 };
     expect(act(play, delay, p1, 0)).toBe('not-your-act');

@@ -59,13 +59,13 @@ describe('a record is read', () => {
     });
   });
 
-  test('with whatever else its header says', () => {
+  test('with the extra fields of its header kept', () => {
     const further = { code: 'K7Q', seed: 's', ok: false, line: 3, params: {} };
     const read = readRecord(JSON.stringify({ format: 'three-armies.record/1', id: 'r', ...further }));
     expect(read).toMatchObject({ ok: true, record: { header: further } });
   });
 
-  test('and what it does not know is passed over: types, fields, a second messenger', () => {
+  test('ignoring unknown event types, unknown fields and a second messenger', () => {
     const record = text(
       { ...prepare('L1'), mood: 'grim' },
       { type: 'predicted', by: 'A1', answer: 42 },
@@ -121,7 +121,7 @@ describe('bytes', () => {
     });
   });
 
-  test('not-utf8: others are refused with their line', () => {
+  test('that are not valid UTF-8 are refused with their line', () => {
     const bytes = Buffer.from(noted);
     bytes[bytes.length - 5] = 0xe9;
     expect(readBytes(bytes)).toEqual({ ok: false, flaw: { line: 3, code: 'not-utf8', params: {} } });
@@ -129,7 +129,7 @@ describe('bytes', () => {
   });
 });
 
-describe('what is not a record is refused with its line', () => {
+describe('an invalid record is refused with its line', () => {
   const sent = prepare('L1');
   const order = { type: 'ordered', army: 1, by: 'P1', value: '06:00' };
   test.each<[RecordErrorCode, number, string]>([
@@ -219,7 +219,7 @@ describe('what is not a record is refused with its line', () => {
   const lines = whole.trimEnd().split('\n');
 
   property.prop([fc.nat(whole.length - 2)], { seed: 1, numRuns: 300 })(
-    'cut short anywhere, it is a shorter record or none',
+    'a truncated record is read as a shorter one, or refused',
     (length) => {
       const read = readRecord(whole.slice(0, length));
       const complete = whole.slice(0, length).split('\n').length;
@@ -229,7 +229,7 @@ describe('what is not a record is refused with its line', () => {
   );
 
   property.prop([fc.nat(lines.length - 1), fc.nat(lines.length - 1)], { seed: 2, numRuns: 300 })(
-    'with two lines in another order, it is none',
+    'a record with two lines swapped is refused',
     (a, b) => {
       fc.pre(a !== b);
       const swapped = [...lines];
@@ -239,7 +239,7 @@ describe('what is not a record is refused with its line', () => {
   );
 
   property.prop([fc.string({ unit: 'binary', maxLength: 300 })], { seed: 3, numRuns: 500 })(
-    'no text at all makes it throw',
+    'the reader never throws on random text',
     (noise) => {
       expect(() => judge(PROTOCOLS, readRecord(noise))).not.toThrow();
       expect(() => judge(PROTOCOLS, readRecord(`${HEADER}\n${noise}`))).not.toThrow();
@@ -254,7 +254,7 @@ describe('what is not a record is refused with its line', () => {
     },
   );
 
-  test('no depth of nesting makes it throw', () => {
+  test('the reader never throws on deep nesting', () => {
     const deep = `${'['.repeat(300_000)}"__proto__"${']'.repeat(300_000)}`;
     expect(judge(PROTOCOLS, readRecord(`${HEADER}\n{"seq":1,"at":0,"type":"x","deep":${deep}}`))).toMatchObject({
       ok: true,
@@ -267,7 +267,7 @@ describe('what is not a record is refused with its line', () => {
     });
   });
 
-  test('no field of the wrong type makes it throw', () => {
+  test('the reader never throws on a field of the wrong type', () => {
     const objects = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
     const shapes = objects.map((object) => [object['type'], ...Object.keys(object)].join());
     for (const [i, object] of objects.entries()) {

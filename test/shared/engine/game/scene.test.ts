@@ -96,7 +96,7 @@ describe('a raid', () => {
 });
 
 describe('rain', () => {
-  test('G10, G4: the verdict marks the loss and its consequence as the world’s, and blames the loss', () => {
+  test('G10, G4: the verdict attributes the lost notebook and its consequence to the world, not the player', () => {
     const { violations, blame } = judgeRecord(new SceneTable(lessonHeader(lostNotebook), 'A2').follow().play);
     expect(violations).toMatchObject([
       { by: 'A2', rule: 'G10', root: true, world: true },

@@ -39,11 +39,14 @@ test('every type of event has an example', () => {
   expect(Object.keys(HAPPENINGS).sort()).toEqual(types);
 });
 
-test.each(Object.values(HAPPENINGS))('record-line: $type is all there, numbered and timed first', (happening) => {
-  expect(JSON.stringify(stamp(happening, 7, 1234))).toBe(JSON.stringify({ seq: 7, at: 1234, ...happening }));
-});
+test.each(Object.values(HAPPENINGS))(
+  'a stamped $type event has seq and at first, followed by all its fields',
+  (happening) => {
+    expect(JSON.stringify(stamp(happening, 7, 1234))).toBe(JSON.stringify({ seq: 7, at: 1234, ...happening }));
+  },
+);
 
-test('fog: what a happening carries beside its own fields does not get into the log', () => {
+test('stamping an event drops unknown fields', () => {
   const event = stamp({ ...HAPPENINGS.wrote, secret: 'x' } as UnstampedEvent, 1, 0);
   expect(event).not.toHaveProperty('secret');
 });

@@ -36,7 +36,7 @@ describe('the smallest subset', () => {
     expect(tries).toBeLessThan(2000);
   });
 
-  test('settles for one of which no half could go, when tries run out', () => {
+  test('falls back on a smaller passing subset when the tries run out', () => {
     const passes = meets(items.slice(0, 40).map((i) => [i, i + 20]));
     const part = smallestSubset(items, passes, 30);
     expect(passes(part)).toBe(true);

@@ -19,7 +19,7 @@ function listing(): { readonly folding: Folding<number[], number>; readonly done
 const EVENTS = Array.from({ length: 1000 }, (_, i) => i + 1);
 
 describe('rewinding', () => {
-  test.each([1, 2, 3])('any place in any order is the fold up to there (seed %i)', (seed) => {
+  test.each([1, 2, 3])('seeking to any positions in any order gives the state at each (seed %i)', (seed) => {
     const chance = prngOf(seed);
     const rewind = new CheckpointedFold(EVENTS, listing().folding);
     for (let i = 0; i < 300; i += 1) {
@@ -40,7 +40,7 @@ describe('rewinding', () => {
     expect(Math.max(...costs)).toBeLessThan(128);
   });
 
-  test('whoever changes what it was given does not change what is kept', () => {
+  test('mutating a returned state does not change the checkpoints', () => {
     const rewind = new CheckpointedFold(EVENTS, listing().folding);
     rewind.after(500).push(0);
     expect(rewind.after(300)).toEqual(EVENTS.slice(0, 300));

@@ -45,29 +45,32 @@ function underWay(events: readonly GameEvent[]): readonly string[] {
   return events.flatMap((event) => letterSentBy(event)?.id ?? []).filter((id) => !landed.has(id));
 }
 
-describe('another try', () => {
-  test.each(EXAMPLES)('%s: forked anywhere it is a record, every letter walks, and bots bring it to an end', (name) => {
-    const record = recordOf(exampleText(name));
-    for (let seq = 0; seq <= record.events.length; seq += Math.max(1, Math.floor(record.events.length / 6))) {
-      const { header, events } = forked(record, seq);
-      const play = newPlay(header);
-      for (const event of events) take(play, event);
-      expect(readRecord(writeRecord({ header, events }))).toMatchObject({ ok: true });
-      const walking = new Set([...play.state.messengers.values()].map(({ letter }) => letter));
-      expect(
-        underWay(events).filter((id) => !walking.has(id)),
-        `event ${seq}`,
-      ).toEqual([]);
-      expect(play.state.paused).toBe(true);
-      expect(act(play, { type: 'resume' }, { role: 'host' }, play.state.at)).toBeNull();
-      playWithBots(play, { until: play.state.at + 900_000 });
-      expect(play.events.at(-1)?.type).toBe('ended');
-      expect(readRecord(writeRecord({ header, events: play.events }))).toMatchObject({ ok: true });
-    }
-  });
+describe('a forked game', () => {
+  test.each(EXAMPLES)(
+    '%s: a fork at any point is a valid record, keeps its letters in transit, and bots can finish it',
+    (name) => {
+      const record = recordOf(exampleText(name));
+      for (let seq = 0; seq <= record.events.length; seq += Math.max(1, Math.floor(record.events.length / 6))) {
+        const { header, events } = forked(record, seq);
+        const play = newPlay(header);
+        for (const event of events) take(play, event);
+        expect(readRecord(writeRecord({ header, events }))).toMatchObject({ ok: true });
+        const walking = new Set([...play.state.messengers.values()].map(({ letter }) => letter));
+        expect(
+          underWay(events).filter((id) => !walking.has(id)),
+          `event ${seq}`,
+        ).toEqual([]);
+        expect(play.state.paused).toBe(true);
+        expect(act(play, { type: 'resume' }, { role: 'host' }, play.state.at)).toBeNull();
+        playWithBots(play, { until: play.state.at + 900_000 });
+        expect(play.events.at(-1)?.type).toBe('ended');
+        expect(readRecord(writeRecord({ header, events: play.events }))).toMatchObject({ ok: true });
+      }
+    },
+  );
 
   test.each(['seed 1', 'seed 2', 'seed 3'])(
-    '%s: what bots had played to the book, they bring to a consensus again',
+    '%s: bots reach consensus again from any point of a correct game',
     (seed) => {
       const parent = playWithBots(newPlay(headerFor(seed, { capture: 0.1, delay: 0.2, copy: 0.1 })));
       for (let seq = 0; seq < parent.events.length; seq += 5) {
@@ -82,7 +85,7 @@ describe('another try', () => {
     },
   );
 
-  test('nobody has ended it, called for dawn or sat down there; time stands still at its end', () => {
+  test('drops the seating, dawn and end events, and begins paused', () => {
     const parent = newPlay(headerFor('whole'));
     act(parent, { type: 'prepare', to: ['A1', 'A2'], n: 1 }, { role: 'player', seat: 'P1' }, 1000);
     act(parent, { type: 'seat', seat: 'A2', player: 'm7', bot: false }, { role: 'room' }, 1000);
@@ -95,7 +98,7 @@ describe('another try', () => {
     expect(events.map(({ seq }) => seq)).toEqual(events.map((_, i) => i + 1));
   });
 
-  test('whoever was held by hand walks on; whoever waits for something still does', () => {
+  test('releases a messenger that was held by hand, but not one that a script holds', () => {
     const script = [{ match: { from: 'P1', to: 'A3' }, do: 'hold', until: { type: 'delivered', to: 'A2' } }] as const;
     const parent = newPlay(headerFor('held', { script }));
     act(parent, { type: 'prepare', to: ['A2', 'A3'], n: 1 }, { role: 'player', seat: 'P1' }, 1000);

@@ -64,7 +64,7 @@ function rewindOf(
 }
 
 describe('a player in replay', () => {
-  test.each(SEEDS)('has the very log that its page was sent, seat by seat (seed %i)', (seed) => {
+  test.each(SEEDS)('has exactly the log that its page was sent, seat by seat (seed %i)', (seed) => {
     const { play } = watched(seed);
     const index = indexed(play);
     for (const seat of seatsOf(play.header.armies)) {
@@ -72,7 +72,7 @@ describe('a player in replay', () => {
     }
   });
 
-  test.each(SEEDS)('sees at every place what its page showed then (seed %i)', (seed) => {
+  test.each(SEEDS)('sees at every position what its page showed then (seed %i)', (seed) => {
     const { play, held } = watched(seed);
     const index = indexed(play);
     for (const [seat, pages] of held) {
@@ -84,7 +84,7 @@ describe('a player in replay', () => {
     }
   });
 
-  test.each(SEEDS)('sees at any place, come to from anywhere, what its page showed then (seed %i)', (seed) => {
+  test.each(SEEDS)('sees what its page showed then, when seeking to positions in random order (seed %i)', (seed) => {
     const { play, held } = watched(seed);
     const index = indexed(play);
     const chance = prngOf(seed);

@@ -98,7 +98,7 @@ describe('a session index', () => {
     }
   });
 
-  test('what surrounds the protocol and is of no known shape is left out, and nothing else', () => {
+  test('drops unknown and malformed non-protocol events, and nothing else', () => {
     const { header, events } = example('story-sequential');
     const at = events.at(-1)?.at ?? 0;
     const strange = [
@@ -128,7 +128,7 @@ describe('a session index', () => {
 });
 
 describe('marks', () => {
-  test('the crossing scene: chosen and known, chosen again and known', () => {
+  test('the crossing scene has two chosen marks, each followed by a knows mark', () => {
     const { marks } = sessionIndexOf(example('story-crossing')).drawing;
     const notable = marks.filter(({ type }) => type === 'chosen' || type === 'knows');
     expect(notable.map(({ seq, type }) => `${seq} ${type}`)).toEqual([
@@ -146,20 +146,20 @@ describe('marks', () => {
 });
 
 describe('steps', () => {
-  test('the letters of one proposal are one act; each letter is a movement', () => {
+  test('the letters of one proposal are one step by moves, and separate steps by letters', () => {
     const { acts, letters } = stepsOf(sessionIndexOf(example('story-sequential')).events);
     expect(acts[0]).toBe(3);
     expect(letters.slice(0, 4)).toEqual([1, 2, 3, 4]);
   });
 
-  test('so they are where each letter has its messenger', () => {
+  test('the letters of one proposal are one step even if each has its own messenger event', () => {
     const { events } = playWithBots(newPlay(headerFor('steps', { ownCampAtOnce: true })));
     const first = stepsOf(events).acts[0] ?? 0;
     const sent = events.filter(({ type, seq }) => type === 'sent' && seq <= first);
     expect(sent.length).toBe(3);
   });
 
-  test('a step goes to the next one and back to the last one, and stays where there is none', () => {
+  test('stepping goes to the next or previous step, and stays put at either end', () => {
     const steps = [3, 7, 9];
     expect([0, 3, 5, 9, 12].map((seq) => stepFrom(steps, seq, 1))).toEqual([3, 7, 7, 9, 12]);
     expect([12, 9, 5, 3, 0].map((seq) => stepFrom(steps, seq, -1))).toEqual([9, 7, 3, 3, 0]);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { valueAt, countUpTo, newTimeline, note } from '../../../../shared/engine/replay/value-timeline.ts';
 
-describe('a history', () => {
-  test('before anything happened, and between two changes, what held then holds', () => {
+describe('a value timeline', () => {
+  test('gives the initial value before the first change, and the latest value after it', () => {
     const history = newTimeline('none');
     note(history, 3, 'one');
     note(history, 7, 'two');
@@ -16,7 +16,7 @@ describe('a history', () => {
     ]);
   });
 
-  test('what does not change takes no room, and an event that says two things means the last', () => {
+  test('stores only changes, and keeps the last of two values for one event', () => {
     const history = newTimeline(0);
     for (const [seq, value] of [
       [1, 0],
@@ -37,7 +37,7 @@ describe('a history', () => {
     expect([valueAt(history, 1), valueAt(history, 2)]).toEqual(['x', null]);
   });
 
-  test('numbers up to one are counted, with gaps and repeats', () => {
+  test('countUpTo counts the numbers up to a limit, with gaps and repeats', () => {
     expect([0, 1, 2, 3, 9].map((limit) => countUpTo([1, 3, 3, 8], limit))).toEqual([0, 1, 1, 3, 4]);
   });
 });

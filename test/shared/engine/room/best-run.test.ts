@@ -26,7 +26,7 @@ test('the most forts win, then the least time, and a tie leaves the record alone
   expect(bestOf(march('A', 5, 10), march('B', 5, 9), march('C', 5, 9)).road).toBe('B');
 });
 
-test('a first march improves on nothing, whatever follows it', () => {
+test('a room’s first march is never flagged as an improvement', () => {
   expect(bestOf(march('A', 5, 10))).not.toHaveProperty('improved');
   expect(bestOf(march('A', 5, 10), march('B', 4, 10))).not.toHaveProperty('improved');
 });
@@ -35,7 +35,7 @@ test('the best march outlasts the nights that the room keeps', () => {
   expect(bestOf(march('A', 9, 10), ...[...'BCDEFGH'].map((id) => march(id, 3, 10))).road).toBe('A');
 });
 
-test('only a whole march counts, and it has a road only if it kept to one', () => {
+test('only a complete march counts, and it names a road only if all its nights used the same one', () => {
   expect(bestOf(march('A', 9, 10, [2, 3, 4, 5]), march('B', 9, 10, [1, 2, 3, 4]))).toBeUndefined();
   expect(bestOf(march('A', 9, 10, [1, 2]), march('B', 9, 10, [3, 4, 5])).road).toBeNull();
 });

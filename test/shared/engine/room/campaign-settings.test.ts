@@ -35,7 +35,7 @@ test('after a change between nights, the march goes on and the seats rotate', ()
   expect([room.nights.map(({ mission }) => mission), seatOf(room, 'm1')]).toEqual([[1, 2, 3], 'P2']);
 });
 
-test('settings that name another night, or a campaign with nothing to choose, set that night up', () => {
+test('new settings start their own night if they name another one, or if the campaign has no options', () => {
   expect(afterNights(march, {}, null, { mission: 1 }).settings.mission).toBe(1);
   expect(afterNights(twoPhaseCommit, {}, {}).settings.mission).toBe(1);
 });

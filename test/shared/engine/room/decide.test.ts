@@ -17,15 +17,15 @@ const HOSTS: readonly RoomCommand[] = [
   { type: 'bot', seat: 'A2', on: true },
 ];
 
-describe('who may', () => {
-  test('unknown-member: nobody who is not in the room', () => {
+describe('permissions', () => {
+  test('every command from a non-member is refused', () => {
     for (const command of [...HOSTS, { type: 'sit', seat: 'A1' }, { type: 'stand' }, { type: 'leave' }] as const) {
       refused(given(...OPEN), 'm9', command, 'unknown-member');
       refused(given(...OPEN, { type: 'left', member: 'm2' }), 'm2', command, 'unknown-member');
     }
   });
 
-  test.each(HOSTS)('not-host: $type is the host’s', (command) => {
+  test.each(HOSTS)('only the host can send $type', (command) => {
     for (const room of [given(...OPEN), given(...PLAYING), given(...OVER)]) refused(room, 'm2', command, 'not-host');
   });
 
@@ -41,23 +41,23 @@ describe('sit', () => {
     done(given(...OPEN, sat('m2', 'P1')), 'm2', { type: 'sit', seat: 'A3' }, sat('m2', 'A3'));
   });
 
-  test('seat-taken: not one where somebody sits, even where a bot acts for them', () => {
+  test('refuses an occupied seat, even if a bot is covering for its player', () => {
     refused(given(...OPEN, sat('m2', 'P1')), 'm3', { type: 'sit', seat: 'P1' }, 'seat-taken');
     refused(given(...OPEN, sat('m2', 'P1'), manned('P1')), 'm1', { type: 'sit', seat: 'P1' }, 'seat-taken');
     refused(given(...PLAYING), 'm4', { type: 'sit', seat: 'P1' }, 'seat-taken');
   });
 
-  test('unknown-seat: not one that the room has not', () => {
+  test('refuses a seat that the room does not have', () => {
     refused(given(...OPEN), 'm2', { type: 'sit', seat: 'A4' }, 'unknown-seat');
     refused(given(...OPEN), 'm1', { type: 'bot', seat: 'P9', on: true }, 'unknown-seat');
   });
 
-  test('to sit where one sits already changes nothing, or takes it back from the bot', () => {
+  test('on one’s own seat changes nothing, or takes it back from the bot', () => {
     done(given(...OPEN, sat('m2', 'P1')), 'm2', { type: 'sit', seat: 'P1' });
     done(given(...OPEN, sat('m2', 'P1'), manned('P1')), 'm2', { type: 'sit', seat: 'P1' }, manned('P1', false));
   });
 
-  test('any: a free seat first, then one that a bot keeps', () => {
+  test('on "any" prefers an empty seat to a bot’s', () => {
     const any = { type: 'sit', seat: 'any' } as const;
     done(given(...OPEN), 'm2', any, sat('m2', 'P1'));
     done(given(...OPEN, manned('P1'), sat('m3', 'P2')), 'm2', any, sat('m2', 'P3'));
@@ -65,7 +65,7 @@ describe('sit', () => {
     done(given(...OPEN, sat('m2', 'A2')), 'm2', any);
   });
 
-  test('no-free-seat: any, where somebody sits on each', () => {
+  test('on "any" is refused if every seat has a person', () => {
     const [p1, p2, ...generals] = seatsOf(2);
     const two = { ...ROOM_DEFAULTS, armies: 2 };
     const [a1, a2] = generals;
@@ -78,12 +78,12 @@ describe('sit', () => {
     refused(room, 'm5', { type: 'sit', seat: 'any' }, 'no-free-seat');
   });
 
-  test('during a game: who has held none takes that of a bot', () => {
+  test('during a game, a member who has had no seat can take a bot’s', () => {
     done(given(...PLAYING), 'm4', { type: 'sit', seat: 'A2' }, sat('m4', 'A2'));
     done(given(...PLAYING), 'm4', { type: 'sit', seat: 'any' }, sat('m4', 'P2'));
   });
 
-  test('seen-too-much: during a game nobody takes a second seat, nor the host who watched', () => {
+  test('during a game, is refused to anyone who had another seat, and to a host who watched', () => {
     refused(given(...PLAYING), 'm2', { type: 'sit', seat: 'A2' }, 'seen-too-much');
     refused(given(...PLAYING, { type: 'stood', member: 'm2' }), 'm2', { type: 'sit', seat: 'A2' }, 'seen-too-much');
     refused(
@@ -96,13 +96,13 @@ describe('sit', () => {
     refused(given(...PLAYING), 'm1', { type: 'sit', seat: 'any' }, 'seen-too-much');
   });
 
-  test('during a game: who stood up may have the same seat back, by name or as any', () => {
+  test('during a game, a player who stood up can have the same seat back, by name or as "any"', () => {
     const room = given(...PLAYING, { type: 'stood', member: 'm2' });
     done(room, 'm2', { type: 'sit', seat: 'P1' }, sat('m2', 'P1'));
     done(room, 'm2', { type: 'sit', seat: 'any' }, sat('m2', 'P1'));
   });
 
-  test('during a game: the own seat may be gone to somebody else', () => {
+  test('during a game, is refused to a player who stood up if somebody else took their seat', () => {
     const room = given(...PLAYING, { type: 'stood', member: 'm2' }, sat('m4', 'P1'));
     refused(room, 'm2', { type: 'sit', seat: 'any' }, 'seat-taken');
   });
@@ -119,7 +119,7 @@ describe('stand, leave, remove', () => {
     done(given(...OPEN), 'm2', { type: 'stand' });
   });
 
-  test('stand: gives the red army up as well; who did in a game may take neither a seat nor it again', () => {
+  test('stand: gives up the red army too, and during a game neither it nor a seat can then be taken', () => {
     const commanded: RoomEvent = { type: 'commanded', member: 'm4' };
     const stood: RoomEvent = { type: 'stood', member: 'm4' };
     done(given(...OPEN, commanded), 'm4', { type: 'stand' }, stood);
@@ -136,7 +136,7 @@ describe('stand, leave, remove', () => {
     refused(after, 'm4', { type: 'command' }, 'game-on');
   });
 
-  test('leave and remove', () => {
+  test('a member can leave or be removed, and removing an unknown member is refused', () => {
     done(given(...PLAYING), 'm2', { type: 'leave' }, { type: 'left', member: 'm2' });
     done(given(...PLAYING), 'm1', { type: 'remove', member: 'm2' }, { type: 'left', member: 'm2', removed: true });
     refused(given(...PLAYING), 'm1', { type: 'remove', member: 'm9' }, 'unknown-member');

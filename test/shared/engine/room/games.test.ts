@@ -21,7 +21,7 @@ describe('bots', () => {
     done(given(...OPEN), 'm1', { type: 'bot', seat: 'A2', on: false });
   });
 
-  test('not-host: a player only takes the own seat back', () => {
+  test('a player can only take their own seat back from a bot', () => {
     const room = given(...PLAYING, manned('P1'));
     done(room, 'm2', { type: 'bot', seat: 'P1', on: false }, manned('P1', false));
     refused(room, 'm2', { type: 'bot', seat: 'P1', on: true }, 'not-host');
@@ -33,7 +33,7 @@ describe('bots', () => {
     refused(given(...PLAYING), 'm1', { type: 'bot', seat: 'A2', on: false }, 'game-on');
   });
 
-  test('fill: one on every seat where nobody sits', () => {
+  test('fill puts a bot on every empty seat', () => {
     const rest = (['P2', 'A1', 'A2', 'A3'] as const).map((seat) => manned(seat));
     done(given(...OPEN, sat('m2', 'P1'), manned('P3')), 'm1', { type: 'fill' }, ...rest);
     done(given(...PLAYING), 'm1', { type: 'fill' });
@@ -51,14 +51,14 @@ describe('games', () => {
     refused(given(...PLAYING), 'm1', { type: 'start' }, 'game-on');
   });
 
-  test('settle: between games', () => {
+  test('settings can be changed only between games', () => {
     const settled: RoomEvent = { type: 'settled', settings: settle.settings };
     done(given(...OPEN), 'm1', settle, settled);
     done(given(...OVER), 'm1', settle, settled);
     refused(given(...PLAYING), 'm1', settle, 'game-on');
   });
 
-  test('no-record: release waits for the end', () => {
+  test('the record can be released only after the game ends', () => {
     done(given(...OVER), 'm1', { type: 'release' }, { type: 'released' });
     refused(given(...OPEN), 'm1', { type: 'release' }, 'no-record');
     refused(given(...PLAYING), 'm1', { type: 'release' }, 'no-record');
@@ -85,14 +85,14 @@ describe('an attempt', () => {
     );
   });
 
-  test('no-question: whoever has no seat, and once the game is over', () => {
+  test('an answer is refused from a member without a seat, and once the game is over', () => {
     refused(given(...ATTEMPT), 'm1', reply, 'no-question');
     refused(given(...ATTEMPT, { type: 'over' }), 'm2', reply, 'no-question');
   });
 });
 
-describe('what the server does by itself', () => {
-  test('join: each gets the next pseudonym, also after somebody left', () => {
+describe('internal commands', () => {
+  test('join gives each member the next pseudonym, also after somebody left', () => {
     const join = { type: 'join', token: 'hash' } as const;
     const left = given(...OPEN, { type: 'left', member: 'm4' });
     expect(decideRoomInternal(left, join, 80)).toEqual({
@@ -102,7 +102,7 @@ describe('what the server does by itself', () => {
     expect(decideRoomInternal(left, join, 3)).toEqual({ ok: false, code: 'room-full' });
   });
 
-  test('open, and close: a game that is on is over', () => {
+  test('open creates the room, and close ends a running game', () => {
     const settings = ROOM_DEFAULTS;
     const opened = { type: 'opened', code: 'K7Q4MX', settings } as const;
     expect(
@@ -119,18 +119,18 @@ describe('what the server does by itself', () => {
   });
 });
 
-describe('a question of the class', () => {
+describe('a class’s pause question', () => {
   const internal = (room: readonly RoomEvent[], one: InternalRoomCommand) =>
     decideRoomInternal(given(...room), one, 80);
   const frozen = (still: boolean): RoomEvent => ({ type: 'frozen', still });
 
-  test.each([true, false])('is noted once, with whether time stood still before: %s', (still) => {
+  test.each([true, false])('is logged once, with whether the game was already paused: %s', (still) => {
     expect(internal(PLAYING, { type: 'freeze', still })).toEqual({ ok: true, events: [frozen(still)] });
     expect(internal([...PLAYING, frozen(still)], { type: 'freeze', still: true })).toEqual({ ok: true, events: [] });
     expect(given(...PLAYING, frozen(still)).frozen).toEqual({ still });
   });
 
-  test('is over once', () => {
+  test('logs its end only once', () => {
     const room = [...PLAYING, frozen(true)];
     expect(internal(room, { type: 'thaw' })).toEqual({ ok: true, events: [{ type: 'thawed' }] });
     expect(given(...room, { type: 'thawed' }).frozen).toBeNull();

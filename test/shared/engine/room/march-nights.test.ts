@@ -26,7 +26,7 @@ beforeEach(() => {
   send({ type: 'sit', seat: 'P1' });
 });
 
-test.each([1, 4])('from night %i on, each role is new exactly once', (first) => {
+test.each([1, 4])('in a march that begins at night %i, a player counts as new to each role only once', (first) => {
   send({ type: 'settle', settings: campaignSettings(outline, 3, first) });
   for (let played = 0; played < 40; played += 1) {
     send({ type: 'start' });
@@ -89,7 +89,7 @@ test('only the host can repeat a night, only after a split, and not in a class',
   expect(send(AGAIN)).toBe('no-record');
 });
 
-test('a host who takes the choice back marches on', () => {
+test('the march goes on if the host cancels repeating a night', () => {
   night(1, true);
   send(AGAIN);
   send({ type: 'ready', on: false });

@@ -18,8 +18,8 @@ const memberOf = ({ members }: RoomState, token: string): string =>
   [...members].find(([, other]) => other === token)?.[0] ?? 'nobody';
 const begun: RoomEvent = { type: 'begun', session: 'a game' };
 
-describe('enrol', () => {
-  test('whoever is wanted joins and sits; whoever is not leaves; the host stays', () => {
+describe('reconciling a room’s members', () => {
+  test('adds and seats the listed members, removes the others, and keeps the host', () => {
     const room = after(given(...HOST), [at('a', 'P1'), at('b', 'A1'), beside('c', 'P1'), watching('d'), red('e')]);
     expect([...room.members.values()]).toEqual(['host', 'a', 'b', 'c', 'd', 'e']);
     expect(['a', 'b', 'c', 'd', 'e'].map((token) => sightOf(room, memberOf(room, token)))).toEqual([
@@ -40,7 +40,7 @@ describe('enrol', () => {
     expect([...changed.partners]).toEqual([]);
   });
 
-  test('seen-too-much: during a game nobody is put on a second seat; back on the first they are', () => {
+  test('during a game, nobody is moved to a second seat, but they can return to their first', () => {
     const playing = evolveRoom(PROTOCOLS, after(given(...HOST), [at('a', 'P1'), red('r'), watching('w')]), begun);
     const moved = after(playing, [at('a', 'A1'), at('r', 'P2'), at('w', 'A3')]);
     expect(['a', 'r', 'w'].map((token) => sightOf(moved, memberOf(moved, token)))).toEqual([null, null, 'A3']);

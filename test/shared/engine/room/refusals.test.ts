@@ -45,7 +45,7 @@ test('nobody takes a class’s room over from the instructor', () => {
   expect(decideRoom(paxos.outline, room, { type: 'take-over' }, 'm2', 'next', 0, true)).toMatchObject({ ok: false });
 });
 
-test('room-full', () => {
+test('a join is refused with room-full at the member limit', () => {
   const join = { type: 'join', token: 'hash' } as const;
   expect(decideRoomInternal(given(...OPEN), join, 4)).toEqual({ ok: false, code: 'room-full' });
   expect(decideRoomInternal(given(...OPEN), join, 5)).toMatchObject({ ok: true });

@@ -24,7 +24,7 @@ describe('a room', () => {
     expect([...room.members]).toEqual(['m1', 'm3', 'm4'].map((member) => [member, `hash of ${member}`]));
   });
 
-  test('does not change the rooms that it was folded from', () => {
+  test('does not mutate earlier states when events are applied', () => {
     const before = given(...PLAYING);
     const text = JSON.stringify([...before.chairs, ...before.members, ...before.held]);
     given(...PLAYING, { type: 'left', member: 'm2' }, sat('m4', 'A2'), manned('A3', false));
@@ -34,7 +34,7 @@ describe('a room', () => {
 });
 
 describe('seats', () => {
-  test('who sits elsewhere frees the seat before; who sits takes it from the bot', () => {
+  test('moving frees the previous seat, and takes the new one from its bot', () => {
     const room = given(...OPEN, manned('A2'), sat('m2', 'P1'), sat('m2', 'A2'));
     expect(room.chairs.get('P1')).toEqual(FREE);
     expect(room.chairs.get('A2')).toEqual({ member: 'm2', bot: false });
@@ -55,7 +55,7 @@ describe('seats', () => {
     },
   );
 
-  test('with fewer armies those of the others are gone, with more there are more', () => {
+  test('changing the number of armies removes or adds their seats', () => {
     const two = { ...ROOM_DEFAULTS, armies: 2 };
     const few = given(...OPEN, sat('m2', 'P1'), sat('m3', 'A3'), { type: 'settled', settings: two });
     expect([...few.chairs.keys()]).toEqual(seatsOf(2));
@@ -83,7 +83,7 @@ describe('games', () => {
     ]);
   });
 
-  test('go from the lobby to the end and on, and a new one closes the record of the last', () => {
+  test('go from lobby to playing to over, and a new game resets the record’s release', () => {
     expect(given(...PLAYING)).toMatchObject({ phase: 'playing', session: 'first' });
     const released = given(...OVER, { type: 'released' });
     expect(released).toMatchObject({ phase: 'over', session: 'first', released: true });

@@ -42,8 +42,8 @@ describe('the course', () => {
   });
 });
 
-describe('the minutes', () => {
-  test('of every core item of Paxos and Raft come from its counts', () => {
+describe('the estimated minutes', () => {
+  test('of every core item of Paxos and Raft match the estimate from its content', () => {
     const computed = Object.entries(CORE_COUNTS).map(([id, counts]) => [id, counts && minutesFor(counts)]);
     const walked = ITEMS.filter((item) => item.core && !TRACKS.at(-1).items.includes(item));
     expect(walked.map(({ id, minutes }) => [id, minutes])).toEqual(computed);

@@ -32,13 +32,16 @@ function faultsOf(value: unknown): readonly LessonFault[] {
 /** Places and codes, in order. */
 const placed = (value: unknown) => faultsOf(value).map(({ path, code }) => `${path}: ${code}`);
 
-describe('a lesson is read', () => {
-  test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s, and again from its own text', (_, lesson) => {
-    expect(checkLesson(plain(lesson))).toEqual({ ok: true, lesson });
-    expect(parseLesson(JSON.stringify(lesson, null, 2))).toEqual({ ok: true, lesson });
-  });
+describe('reading a lesson', () => {
+  test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(
+    'accepts %s, as an object and as JSON text',
+    (_, lesson) => {
+      expect(checkLesson(plain(lesson))).toEqual({ ok: true, lesson });
+      expect(parseLesson(JSON.stringify(lesson, null, 2))).toEqual({ ok: true, lesson });
+    },
+  );
 
-  test('a version-1 lesson, unchanged', () => {
+  test('accepts a version-1 lesson unchanged', () => {
     expect(checkLesson(plain(scripted))).toEqual({ ok: true, lesson: scripted });
   });
 
@@ -52,7 +55,7 @@ describe('a lesson is read', () => {
     },
   );
 
-  test('five faults are five faults, each with its place', () => {
+  test('reports all five faults of a lesson, each with its path', () => {
     const value = plain(scripted);
     const given = {
       ...value,
@@ -76,7 +79,7 @@ describe('a lesson is read', () => {
     expect(placed(value)).toEqual(['valley.fog: unknown-field', 'mood: unknown-field', 'colour: unknown-field']);
   });
 
-  test('keys of objects themselves are fields like any other', () => {
+  test('reports __proto__, constructor and toString as unknown fields', () => {
     const text = JSON.stringify(plain()).replace('{', '{"__proto__":{"id":"x"},"constructor":1,"toString":2,');
     const checked = parseLesson(text);
     expect(checked.ok ? [] : checked.faults.map(({ path, code }) => `${path}: ${code}`)).toEqual([
@@ -88,7 +91,7 @@ describe('a lesson is read', () => {
   });
 });
 
-describe('the shape', () => {
+describe('a lesson’s schema', () => {
   const cases: readonly (readonly [string, Loose, readonly string[]])[] = [
     ['a format of another time', { format: 'three-armies.lesson/9' }, ['format: unknown-format']],
     ['an id with spaces', { id: 'My lesson' }, ['id: bad-field']],
@@ -118,17 +121,17 @@ describe('the shape', () => {
   });
 
   const needed = Object.keys(oneOfficer).filter((field) => field !== 'decisions' && field !== 'headline');
-  test.each(needed)('it cannot do without %s', (field) => {
+  test.each(needed)('requires %s', (field) => {
     const rest = Object.fromEntries(Object.entries(plain()).filter(([key]) => key !== field));
     expect(placed(rest)).toEqual([`${field}: missing`]);
   });
 
-  test('a script of more than sixty lines', () => {
+  test('refuses a script of more than sixty lines', () => {
     const script = Array.from({ length: 61 }, () => ({ match: {}, do: 'capture' }));
     expect(placed({ ...plain(), valley: { ...oneOfficer.valley, script } })).toEqual(['valley.script: too-many']);
   });
 
-  test('a lesson that is too big as a whole', () => {
+  test('refuses a lesson that is too big as a whole', () => {
     const text = { en: 'x'.repeat(600), zh: '字'.repeat(600) };
     const big = { ...plain(crossing), before: [text, text, text, text], after: [text, text] };
     const [fault] = faultsOf(big);
@@ -136,7 +139,7 @@ describe('the shape', () => {
   });
 });
 
-describe('beyond the shape, in version 1', () => {
+describe('checks beyond the schema, in version 1', () => {
   const cue = (action: unknown, when: unknown = null) => ({ cues: [{ when, do: action }] });
   const script = (...lines: readonly unknown[]) => ({ valley: { ...oneOfficer.valley, script: lines } });
   const cases: readonly (readonly [string, Loose, readonly string[]])[] = [
@@ -446,7 +449,7 @@ describe('a scene', () => {
   });
 });
 
-describe('a text that is no lesson', () => {
+describe('a text that is not a lesson', () => {
   const cases: readonly (readonly [string, string, number, number])[] = [
     ['nothing', '', 1, 1],
     ['a list cut short', '[1, 2', 1, 6],
@@ -469,12 +472,15 @@ describe('a text that is no lesson', () => {
     expect(checked.ok ? [] : checked.faults.map(({ code }) => code)).toEqual(['too-big']);
   });
 
-  property.prop([fc.string()], { seed: 11 })('JSON ends where JSON.parse says so', (text) => {
-    expect(parseable(parseLesson(text))).toBe(parses(text));
-  });
+  property.prop([fc.string()], { seed: 11 })(
+    'a random text is reported as not JSON exactly when JSON.parse throws',
+    (text) => {
+      expect(parseable(parseLesson(text))).toBe(parses(text));
+    },
+  );
 
   property.prop([fc.json(), fc.nat(), fc.string({ maxLength: 2 })], { seed: 12 })(
-    'nor does a slip in the middle go unseen',
+    'corrupted JSON is reported as not JSON exactly when JSON.parse throws',
     (text, at, slip) => {
       const place = at % (text.length + 1);
       const spoilt = text.slice(0, place) + slip + text.slice(place + 1);
@@ -496,15 +502,15 @@ function parseable(checked: ReturnType<typeof parseLesson>): boolean {
   return checked.ok || checked.faults.every(({ code }) => code !== 'not-json');
 }
 
-describe('whatever it is given, it answers', () => {
-  property.prop([fc.jsonValue({ maxDepth: 6 })], { seed: 1 })('with faults for what is no lesson', (value) => {
+describe('the checker never throws', () => {
+  property.prop([fc.jsonValue({ maxDepth: 6 })], { seed: 1 })('and reports faults for random JSON', (value) => {
     const checked = checkLesson(value);
     expect(checked.ok ? [] : checked.faults).not.toEqual([]);
   });
 
   const paths = Object.keys(crossing);
   property.prop([fc.constantFrom(...paths), fc.jsonValue({ maxDepth: 3 })], { seed: 2, numRuns: 400 })(
-    'for a lesson of which one field is anything',
+    'for a lesson with a random value in one field',
     (field, value) => {
       const checked = checkLesson({ ...plain(crossing), [field]: value });
       if (checked.ok) expect(checkLesson(JSON.parse(JSON.stringify(checked.lesson)))).toEqual(checked);
@@ -512,7 +518,7 @@ describe('whatever it is given, it answers', () => {
     },
   );
 
-  test('for a nest of ten thousand lists', () => {
+  test('for ten thousand nested lists', () => {
     let nest: unknown = [];
     for (let i = 0; i < 10_000; i += 1) nest = [nest];
     expect(placed({ ...plain(scripted), stage: nest })).toEqual(['stage.0: bad-field']);
@@ -521,7 +527,7 @@ describe('whatever it is given, it answers', () => {
   property.prop([fc.constantFrom(...LESSONS, scripted), fc.nat(), fc.jsonValue({ maxDepth: 2 })], {
     seed: 3,
     numRuns: 600,
-  })('for a lesson of which one value in any depth is anything', (lesson, at, value) => {
+  })('for a lesson with a random value at any depth', (lesson, at, value) => {
     const whole = plain(lesson);
     const leaves = leavesOf(whole);
     const leaf = leaves[at % leaves.length];

@@ -72,7 +72,7 @@ describe('the ghost letter', () => {
     return table.follow(() => promisesIn(table).some(([from]) => from === 'A2'));
   };
 
-  test('when it arrives, two generals have said ok, and only one of them to number 3', () => {
+  test('when it arrives, two generals have promised, and only one of them for number 3', () => {
     expect(promisesIn(haunted())).toEqual([
       ['A1', 1],
       ['A1', 3],
@@ -88,7 +88,7 @@ describe('the ghost letter', () => {
   });
 });
 
-describe('what the debriefings tell', () => {
+describe('the claims in the lessons’ debriefings', () => {
   const each = (lesson: Lesson, check: (played: PlayedLesson) => void): void => {
     for (const seed of SEEDS) check(playLesson(lesson, seed));
   };
@@ -102,7 +102,7 @@ describe('what the debriefings tell', () => {
     });
   });
 
-  test('an officer vanishes: one report, and the time of the vanished is chosen while it says nothing', () => {
+  test('an officer vanishes: one promise reports their vote, and they never learn the outcome', () => {
     each(vanished, (played) => {
       const reports = promisesTo(played, 'P2', 2);
       expect([reports.length, reports.filter((report) => report === null).length]).toEqual([2, 1]);
@@ -153,7 +153,7 @@ describe('what the debriefings tell', () => {
 });
 
 describe('who is to blame', () => {
-  test('the stubborn officer: its one commit', () => {
+  test('the stubborn officer is blamed for exactly one move, which breaks O4', () => {
     for (const seed of SEEDS) {
       const { blame, violations } = playLesson(stubbornOfficer, seed).verdict;
       expect(blame.map(({ by, rule }) => [by, rule])).toEqual([['P1', 'O4']]);

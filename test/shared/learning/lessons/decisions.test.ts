@@ -13,14 +13,14 @@ import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 const THIRD: readonly Decision[] = [{ by: 'P1', act: 'accept', n: 3 }];
 
 describe('hasDecided', () => {
-  test('O4: the stubborn officer erred where the crossing’s officer did not', () => {
+  test('is false for the stubborn officer, who breaks O4, and true for the crossing’s officer', () => {
     const stubborn = playLesson(stubbornOfficer, 1);
     expect(hasDecided(paxos, THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);
     const honest = playLesson(crossing, 1);
     expect(hasDecided(paxos, THIRD, 'P1', honest.verdict, honest.play)).toBe(true);
   });
 
-  test('whoever had nothing to decide, or never did, decided nothing', () => {
+  test('is false for a seat that had no decision to make, or never made it', () => {
     const { play, verdict } = playLesson(crossing, 1);
     expect(hasDecided(paxos, THIRD, 'P2', verdict, play)).toBe(false);
     expect(hasDecided(paxos, [{ by: 'P1', act: 'accept', n: 9 }], 'P1', verdict, play)).toBe(false);

@@ -14,7 +14,7 @@ test.each([
   ['stubborn-officer', 'story-stubborn', true],
   ['duel', 'duel', true],
   ['duel', 'story-crossing', false],
-])('what the lesson %s tells of its end is true of the game %s: %s', (id, name, told) => {
+])('the expected outcome of the lesson %s matches the game %s: %s', (id, name, told) => {
   const lesson = lessonWith(PROTOCOLS, id);
   const judged = judge(PROTOCOLS, readRecord(exampleText(name)));
   if (lesson === null || !judged.ok) throw new Error('nothing to compare');

@@ -27,7 +27,7 @@ function reached(name: string, goal: Goal, role: Role = 'P1', own = ACTED): bool
 }
 
 describe('goalsReached', () => {
-  test('an outcome is what the judge says', () => {
+  test('an outcome goal is reached if it matches the judge’s outcome', () => {
     const outcomes = ['consensus', 'undecided', 'broken'] as const;
     const said = (name: string) => outcomes.filter((kind) => reached(name, { kind }) === true);
     expect(said('story-sequential')).toEqual(['consensus']);
@@ -42,7 +42,7 @@ describe('goalsReached', () => {
     ).toEqual([true, true, false, false]);
   });
 
-  test('O3: clean is whoever did not do it, and the red army always is', () => {
+  test('"clean" fails for the player who broke O3, "break" holds for them, and the red army is always clean', () => {
     const { verdict } = game('break-o3');
     const guilty = verdict.violations.filter(({ severity }) => severity === 'unsafe').map(({ by }) => by);
     const [culprit] = guilty as Role[];
@@ -53,7 +53,7 @@ describe('goalsReached', () => {
     expect(reached('break-o3', { kind: 'break', rule: 'O3' }, 'red')).toBe(false);
   });
 
-  test('X1: an order is both players’ of the army', () => {
+  test('X1: an unproven order counts against both players of the army', () => {
     const { verdict } = game('order-unproven');
     const army = verdict.violations.find(({ rule }) => rule === 'X1')?.by.slice(-1);
     const rules = (role: Role) => ownViolations(role, verdict).map(({ rule }) => rule);
@@ -61,7 +61,7 @@ describe('goalsReached', () => {
     expect(rules(`P${Number(army)}`)).toContain('X1');
   });
 
-  test('to know is to know by one’s own evidence', () => {
+  test('"know" is reached only by a seat that has its own proof', () => {
     const { verdict } = game('story-sequential');
     for (const seat of ['P1', 'P2', 'A1', 'A2', 'A3'] as const) {
       expect(reached('story-sequential', { kind: 'know' }, seat), seat).toBe(verdict.knows[seat] !== null);
@@ -70,7 +70,7 @@ describe('goalsReached', () => {
     expect(reached('story-sequential', { kind: 'know' }, 'red')).toBe(false);
   });
 
-  test('a certain time is chosen, or another one', () => {
+  test('"chosen" is reached only if its time is the chosen one', () => {
     const value = game('story-sequential').verdict.chosen[0]?.value ?? '';
     expect(reached('story-sequential', { kind: 'chosen', value })).toBe(true);
     expect(reached('story-sequential', { kind: 'chosen', value: '23:59' })).toBe(false);
@@ -94,23 +94,23 @@ describe('goalsReached', () => {
     expect([within(20_001, 3), within(20_001, 2), within(20_000, 2)]).toEqual([true, false, true]);
   });
 
-  test('without the record nobody can tell how long it took', () => {
+  test('a delay goal cannot be judged without the record', () => {
     const { verdict } = game('duel');
     expect(goalsReached(paxos, [{ kind: 'delay', for: 1 }], 'red', verdict, null, ACTED)[0]?.reached).toBeNull();
   });
 
-  test('whoever did nothing has reached nothing, whatever the others did', () => {
+  test('a player who made no move reaches no goal, whatever the others did', () => {
     const idle = { acted: false, decided: false, answered: null };
     expect(reached('story-sequential', { kind: 'consensus' }, 'P3', idle)).toBe(false);
     expect(reached('story-sequential', { kind: 'clean' }, 'P3', idle)).toBe(false);
   });
 
-  test('to decide is to have chosen rightly oneself', () => {
+  test('"decide" is reached only if the player made the right decision', () => {
     expect(reached('duel', { kind: 'decide' })).toBe(false);
     expect(reached('duel', { kind: 'decide' }, 'P1', { acted: true, decided: true, answered: null })).toBe(true);
   });
 
-  test('to answer is to have been right at last; where nobody is asked, nobody can tell', () => {
+  test('"answer" is reached if the player answered correctly, and is unknown if nobody was asked', () => {
     const answered = (right: boolean | null) =>
       reached('duel', { kind: 'answer' }, 'P1', { acted: true, decided: false, answered: right });
     expect([answered(true), answered(false), answered(null)]).toEqual([true, false, null]);

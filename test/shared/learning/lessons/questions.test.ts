@@ -80,12 +80,12 @@ describe('can a new time still be chosen?', () => {
   });
 });
 
-test('everybody can tell what they know', () => {
+test('“do you know?” is answered with yes only by a player who has proof', () => {
   expect(right(seen('P1', ONE_VOTE), 'you-know')).toEqual([false, null]);
   expect(right(seen('P1', PROOF), 'you-know')).toEqual([true]);
 });
 
-test('who knows it: nobody is blamed for what others have read', () => {
+test('“who knows it?” is graded only on the player’s own knowledge', () => {
   const view = seen('P1', PROOF);
   expect(isRight(view, 'known', ['P1', 'P2'])).toBe(true);
   expect(isRight(view, 'known', ['P2'])).toBe(false);

@@ -27,7 +27,7 @@ const placed = (lesson: SceneLesson) => rehearse(lesson).map(({ path, code }) =>
 const NINE = { armies: 9, wishes: ROOM_DEFAULTS.wishes };
 const hopeless: Step = { ...claim('P1'), letters: [{ match: { kind: 'accepted' }, do: 'capture' }] };
 
-test.each(LESSONS.filter((lesson) => 'scene' in lesson))('$id plays as it says', (lesson) => {
+test.each(LESSONS.filter((lesson) => 'scene' in lesson))('$id rehearses without warnings', (lesson) => {
   expect(rehearse(lesson)).toEqual([]);
 });
 
@@ -50,7 +50,7 @@ test('an expectation that the game contradicts says what happened instead', () =
   ]);
 });
 
-test('goals that the steps never lead to', () => {
+test('warns about goals that the steps never reach', () => {
   const lesson = lessonOf([prepare('P1')], {
     decisions: [{ by: 'P1', act: 'claim' }],
     goals: [{ kind: 'clean' }, { kind: 'consensus' }, { kind: 'decide' }],
@@ -62,7 +62,7 @@ test('bad luck in the valley is no fault of the scene', () => {
   expect(placed(lessonOf([announce('P1')], { valley: { ...oneOfficer.valley, capture: 0.9 } }))).toEqual([]);
 });
 
-test('a scene that uses up its messengers', () => {
+test('warns about a scene that uses up its messengers', () => {
   const steps = Array.from({ length: 24 }, () => prepare('P1'));
   expect(placed(lessonOf(steps, NINE))).toEqual(['scene.steps.23: scene-too-long']);
 });

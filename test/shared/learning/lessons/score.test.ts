@@ -24,7 +24,7 @@ describe('scoreOf', () => {
     expect([18_000, 18_001, 20_000, 20_001].map((least) => scoreOf(VANISHED, least)?.stopped)).toEqual([0, 1, 2, 3]);
   });
 
-  test('says of what the blue armies had too little: promises first, then votes under one number', () => {
+  test('reports what the blue armies lacked: promises first, then votes under one number', () => {
     expect(scoreOf(VANISHED, 10_001)?.lack).toEqual({ of: 'promises', most: 1, quorum: 2 });
     expect(scoreOf(VANISHED, 11_001)?.lack).toEqual({ of: 'votes', most: 0, quorum: 2 });
     expect(scoreOf(VANISHED, 17_001)?.lack).toEqual({ of: 'votes', most: 1, quorum: 2 });
@@ -53,7 +53,7 @@ describe('scoreOf', () => {
     expect(scoreOf({ header, events }, 50)?.lack).toEqual({ of: 'promises', most: 1, quorum: 2 });
   });
 
-  test('there is none where a time was chosen before, or the game was over before', () => {
+  test('is null if a time was chosen, or the game ended, before the deadline', () => {
     const [chosen] = VANISHED.seen.filter((one) => one.chosen).map(({ event }) => event.at);
     const end = VANISHED.events.at(-1)?.at ?? 0;
     expect(chosen).toBeGreaterThan(20_000);
@@ -64,7 +64,7 @@ describe('scoreOf', () => {
     expect(end).toBeGreaterThan(chosen ?? Infinity);
   });
 
-  test('who holds a messenger or slows it down stops it, once; who lets it go or copies its letter does not', () => {
+  test('counts a held or delayed messenger once, and does not count a release or a copy', () => {
     const way = { letter: 'L1', copy: 1, fate: 'arrive', until: null } as const;
     const events: readonly GameEvent[] = [
       { seq: 1, at: 0, type: 'sent', letter: { id: 'L1', from: 'P1', to: 'A2', kind: 'prepare', n: 1 } },
@@ -80,7 +80,7 @@ describe('scoreOf', () => {
     expect([1000, 1001, 2000, 2001].map(after)).toEqual([0, 1, 1, 2]);
   });
 
-  test('in the lesson, a red army that sleeps has no score', () => {
+  test('is null in the red-army lesson if the red army does nothing', () => {
     const lesson = lessonWith(PROTOCOLS, 'red-army');
     if (lesson === null) throw new Error('no lesson');
     const { play } = playLesson(lesson, 1);

@@ -70,7 +70,7 @@ const SURE: readonly (readonly [Lesson, readonly Step[], readonly string[]])[] =
 
 describe.each(SURE)('$id', (lesson, steps, claims) => {
   const people = [undefined, ...lesson.seats.flatMap((seat) => (seat === 'red' ? [] : [seat]))];
-  test.each(people)('as told, with a person at %s who does what the cues say', (person) => {
+  test.each(people)('plays out as the story tells it, with a person at %s who follows the cues', (person) => {
     for (let seed = 1; seed <= 10; seed += 1) {
       const { play, verdict } = playLesson(lesson, seed, person === undefined ? {} : { person });
       const acts = actsOf(play.events);

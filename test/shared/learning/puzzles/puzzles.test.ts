@@ -126,12 +126,12 @@ describe('Paxos', () => {
     expect({ ...paxos.plan, refused: 'retry', storage: 'both' }).toEqual(PAXOS);
   });
 
-  test('has no break', () => {
+  test('cannot be broken by any attack', () => {
     expect(solve(paxos).kind).toBe('none');
   });
 
   if (isLong)
-    test('has no break for a search without shortcuts either', () => {
+    test('cannot be broken by a search without shortcuts either', () => {
       expect(plainSearch(paxos)).toBeNull();
     });
 
@@ -144,7 +144,7 @@ describe('Paxos', () => {
     expect(solve({ plan, cast: { ...cast, powers: { cut: 1 } }, goal: { kind: 'deadlock' } }).kind).toBe('none');
   });
 
-  test('the rules at work are named', () => {
+  test('obstaclesIn names the rules that block an attack', () => {
     const after = (moves: string) => endOf(paxos, movesIn(paxos, moves));
     const chosen = 's10 d11 d12 d11 d12';
     expect(obstaclesIn(paxos, after(chosen))).toEqual([

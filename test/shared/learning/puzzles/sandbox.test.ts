@@ -25,7 +25,7 @@ function sandboxOf(seed: number) {
   return { design, generals: seed % 3 === 0 ? 5 : 3, officers: seed % 5 === 0 ? 2 : 3 };
 }
 
-test('with every rule on, there is no break', () => {
+test('with every rule on, no attack succeeds', () => {
   expect(solve(challengeOf(DEFAULT_SANDBOX)).kind).toBe('none');
 });
 
@@ -40,7 +40,7 @@ test.each([
   ['raise', 'G9'],
   ['refuse', 'G3'],
   ['store', 'G8'],
-] as const)('without the rule "%s" there is a break, in which the referee sees %s', (rule, broken) => {
+] as const)('without the rule "%s" an attack succeeds, in which the referee sees %s', (rule, broken) => {
   const challenge = challengeOf(read(`off=${rule}`).sandbox);
   const { outcome, violations } = judgeRecord(recordAfter(challenge, shortestWin(challenge), rule));
   expect(outcome).toBe('broken');
@@ -76,7 +76,7 @@ test('bots that follow Paxos break no rule, whatever the red army does', () => {
 });
 
 describe('a link', () => {
-  test('gives back its position', () => {
+  test('restores the position that it was made from', () => {
     for (const seed of seedsFrom(1, 500)) {
       const sandbox = sandboxOf(seed);
       const moves = randomMoves(challengeOf(sandbox), seed, seed % 20);

@@ -74,7 +74,7 @@ describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconception
     expect([...offered].sort()).toEqual(Object.keys(misconceptions).sort());
   });
 
-  test('its rules and topics lead back to it', () => {
+  test('every rule and topic of a protocol maps back to that protocol', () => {
     const owners = [...rules.map(({ id }) => conceptOfRule(PROTOCOLS, id)), ...topics].map((topic) =>
       protocolOfTopic(PROTOCOLS, topic),
     );

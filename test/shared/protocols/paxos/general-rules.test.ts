@@ -171,7 +171,7 @@ describe('a general', () => {
     expect(says(acceptor, before, letter, after, reply)).toBe(said);
   });
 
-  test('L1: the seed also allows an accept above the promise to be refused, and nothing else', () => {
+  test('L1: the "seed" accept rule also allows refusing an accept above the promise, and nothing else', () => {
     expect(says(P, b2, accept(3), b2, rejects(accept(3), 2), 'seed')).toBe('');
     expect(says(P, b2, accept(2), b2, rejects(accept(2), 2), 'seed')).toBe('L1');
     expect(says(P, b2, prepare(3), b2, rejects(prepare(3), 2), 'seed')).toBe('L1');
@@ -194,7 +194,7 @@ describe('a general', () => {
     expect(says(acceptor, v2, accept(2, X), v2, rejects(accept(2, X), 2))).toBe('');
   });
 
-  test('G3: hides also what the G8 that it hides would hide', () => {
+  test('G3 suppresses G8, and also the findings that G8 would suppress', () => {
     expect(says(P, b2, accept(1), book(2, pair(7)), accepts(accept(1)))).toBe('G3');
   });
 
@@ -205,7 +205,7 @@ describe('a general', () => {
     expect(says(newAcceptorState(), book(0), accept(1), entered, null)).toBe('G9, D2');
   });
 
-  test('the answer that a duty asks for is never wrong', () => {
+  test('the answer from dutifulAnswer never breaks a rule', () => {
     for (const acceptor of [newAcceptorState(), promised2(), voted2()]) {
       const before = book(acceptor.promised, acceptor.accepted);
       for (const letter of [1, 2, 3].flatMap((n) => [prepare(n), prepare(n, 'P2'), accept(n), accept(n, Y, 'P2')])) {

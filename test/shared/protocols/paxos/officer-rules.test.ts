@@ -86,7 +86,7 @@ describe('an officer', () => {
     expect(says(proposer, n, value)).toBe(said);
   });
 
-  test('O6: a foreign number, by prepare or accept, and once for each number', () => {
+  test('O6: using another officer’s number in a prepare or accept is reported once per number', () => {
     expect(says(newProposerState(), 1, null, { foreign: true })).toBe('O6');
     expect(says(newProposerState(), 1, X, { foreign: true })).toBe('O1, O6');
     expect(says(prepared(1, none(1), none(2)), 1, X, { foreign: true })).toBe('');
@@ -103,8 +103,8 @@ describe('an officer', () => {
   });
 });
 
-describe('what reports allow', () => {
-  test('is what some quorum of them allows: the count agrees with the search through all quorums', () => {
+describe('the times that reports allow', () => {
+  test('match an exhaustive search through all quorums', () => {
     const values = [null, { n: 1, value: X }, { n: 1, value: Y }, { n: 2, value: Y }, { n: 3, value: Z }];
     for (let code = 0; code < 5 ** 5; code += 1) {
       const list = [0, 1, 2, 3, 4].map((i) => values[Math.floor(code / 5 ** i) % 5] ?? null);

@@ -26,7 +26,7 @@ test.each([
   ['bad-field', { armies: 1 }],
   ['bad-field', { armies: 6 }],
   ['bad-field', { id: '' }],
-])('%s: a header with %o', (code, header) => {
+])('reports %s for a header with %o', (code, header) => {
   expect(reading([], header).flaw).toMatchObject({ line: 1, code });
 });
 
@@ -72,7 +72,7 @@ test.each([
   ['reply-misaddressed', 'to another seat', replying({ to: 'A2' })],
   ['reply-misaddressed', 'from another seat', replying({ from: 'A2' })],
   ['reply-misaddressed', 'to another letter', replying({ re: 'L9' })],
-])('%s: %s', (code, _, events) => {
+])('reports %s for an invalid event: %s', (code, _, events) => {
   expect(reading(events).flaw).toMatchObject({ line: events.length + 1, code });
 });
 
@@ -98,7 +98,7 @@ test.each([
     'unknown types and fields',
     [{ type: 'ordered', by: 'P9' }, { type: 'constructor' }, { ...PREPARE, by: 'A2', notebook: 1 }],
   ],
-])('valid: %s', (_, events) => {
+])('accepts a record: %s', (_, events) => {
   expect(judgeRecord(reading(events).record)).toMatchObject({ outcome: 'undecided', violations: [] });
 });
 

@@ -101,7 +101,7 @@ describe('safety', () => {
     expect(verdict).toMatchObject({ outcome: 'broken', broken: { atomicity: null, validity: 1 } });
   });
 
-  test('the officer’s decisions break nothing', () => {
+  test('an officer’s decision that differs from the generals’ does not break atomicity', () => {
     const { verdict } = judged('armies 2; P1 writes [committed]; A1 writes [aborted]; A2 writes [aborted]');
     expect(verdict).toMatchObject({ outcome: 'aborted', quadrant: 'lucky' });
   });

@@ -106,24 +106,24 @@ describe('the tempting move', () => {
     expect(move).toMatchObject({ kind: 'unproven', sideLine: { army: 1, value: '06:00' } });
   });
 
-  test('is no wait that the next letter ended at once', () => {
+  test('is not to propose too soon if the next promise came almost at once', () => {
     const record = scene(`${asked('P2', 2, 'A1 A2')}P2 accept 2 07:00 -> A1`, 3, 100);
     record.events.at(-1).at += 10_000;
     expect(moveOf(record, 'P2')).toBeNull();
   });
 
-  test('gets no claim if it could have done no harm', () => {
+  test('gets no what-if line if it could have done no harm', () => {
     expect(moveOf(CROSSING, 'A1')).toMatchObject({ kind: 'reported', sideLine: null });
   });
 
-  test('is no refusal of the time that won anyway', () => {
+  test('is never about a refusal of the time that was chosen anyway', () => {
     const verdict = judgeRecord(CROSSING);
     const { kind, value } = ownMoveIn(CROSSING, verdict, 'A2', () => true);
     const won = { ...verdict, chosen: verdict.chosen.map((one) => ({ ...one, value })) };
     expect([kind, ownMoveIn(CROSSING, won, 'A2', () => true).kind]).toEqual(['refused', 'reported']);
   });
 
-  test('is never a stand-in’s', () => {
+  test('is never about a move that somebody else made in the player’s seat', () => {
     const { seq: refusal } = moveOf(CROSSING, 'A2');
     expect(moveOf(CROSSING, 'A2', (seq) => seq > refusal).kind).toBe('reported');
     expect(moveOf(CROSSING, 'A2', () => false)).toBeNull();

@@ -28,7 +28,7 @@ function mended({ header, events }: RandomGame, set: readonly Violation[]) {
 }
 
 describe('blame', () => {
-  test('there are broken games to look at', () => {
+  test('the sample has 60 games with broken agreement', () => {
     expect(GAMES).toHaveLength(60);
   });
 
@@ -38,7 +38,7 @@ describe('blame', () => {
     }
   });
 
-  test('it is minimal: no single other root would do where it names two, and none can be left out', () => {
+  test('is minimal: no violation can be left out, and no single root cause would do in place of several', () => {
     for (const { seed, game, blame } of GAMES) {
       for (const spared of blame) {
         const rest = blame.filter((violation) => violation !== spared);
@@ -67,7 +67,7 @@ describe('blame', () => {
     for (const { seed, game } of GAMES) expect(mended(game, []).events, `seed ${seed}`).toEqual(game.events);
   });
 
-  test('what was mended could have happened: every event of it is possible', () => {
+  test('every event of a repaired game is possible', () => {
     for (const { seed, game, blame } of GAMES) {
       const table = newMessageLog(game.header.armies);
       for (const event of mended(game, blame).events) {
@@ -77,7 +77,7 @@ describe('blame', () => {
     }
   });
 
-  test('a game with very many broken rules is answered too, by a set that is needed as a whole', () => {
+  test('is found even in a game with very many broken rules', () => {
     const events = manyBroken();
     const { outcome, blame } = judgeRecord({
       header: { format: RECORD_FORMAT, id: 'many', armies: 3, acceptRule: 'textbook', tent: 'separate' },

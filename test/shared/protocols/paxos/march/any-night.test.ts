@@ -52,7 +52,7 @@ describe.each([
     expect(verdict.violations.filter(isMistake)).toEqual([]);
   });
 
-  test('these nights have every kind of ending and letter', () => {
+  test('the random nights cover every kind of ending and letter', () => {
     expect([...met]).toEqual(expect.arrayContaining(expected));
   });
 });

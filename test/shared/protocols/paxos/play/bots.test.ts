@@ -36,7 +36,7 @@ describe('honest bots', () => {
     expect([...outcomes]).toContain('consensus');
   });
 
-  test('two armies need both, and nobody attacks on a captured word', () => {
+  test('two armies that lose messengers never attack without justification', () => {
     const { header, events } = playWithBots(newPlay(headerFor('two', { capture: 0.4 }, { armies: 2 })), {
       until: 120_000,
     });

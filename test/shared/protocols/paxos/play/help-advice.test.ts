@@ -20,7 +20,7 @@ function expectNone(found: readonly unknown[], where: string): void {
 }
 
 describe('advice', () => {
-  test('for a general it never draws a finding, whatever was done before', () => {
+  test('for a general never breaks a rule, whatever happened before', () => {
     let given = 0;
     for (const game of GAMES.slice(0, 120)) {
       const watched = new WatchedGame(game);
@@ -47,7 +47,7 @@ describe('advice', () => {
     expect(given).toBeGreaterThan(10_000);
   });
 
-  test('for an officer it never draws a finding, but for a number that nobody could know to be taken', () => {
+  test('for an officer never breaks a rule, except O6 for a number not known to be taken', () => {
     const types = new Set<string>();
     for (const game of GAMES) {
       const watched = new WatchedGame(game);
@@ -114,14 +114,14 @@ describe('advice', () => {
       expect(adviceForOfficer(view, view.lastSentAt, company)).toEqual(HIGHER);
     });
 
-    test('is told to after the other one had the time to finish: guided, among people', () => {
+    test('at the guided level among people, is advised to retry only after the rival has had time to finish', () => {
       const view = refused('guided');
       expect(adviceForOfficer(view, view.lastSentAt + 100_000, true)).toBeNull();
       expect(adviceForOfficer(view, view.lastSentAt + 200_000, true)).toEqual(HIGHER);
     });
   });
 
-  test('who claimed and announced too early is told to do both again, with proof', () => {
+  test('who claimed and announced too early is advised to do both again, with proof', () => {
     const play = newPlay(headerFor('early'));
     const by = (seat: Seat, command: PlayerCommand) => act(play, command, { role: 'player', seat }, play.state.at);
     const wait = () => act(play, { type: 'arrive' }, { role: 'clock' }, play.state.at + 60_000);
@@ -147,7 +147,7 @@ describe('advice', () => {
     expect(adviceForOfficer(view, 0)).toMatchObject({ type: 'announce', value: '06:00' });
   });
 
-  test('bots never draw a remark', () => {
+  test('bots’ moves never trigger a hint', () => {
     for (const seed of ['a', 'b', 'c', 'd']) {
       const { header, commands } = playWithBots(newPlay(headerFor(seed, { capture: 0.2, copy: 0.2, delay: 0.2 })));
       const play = newPlay(header);

@@ -15,7 +15,7 @@ const HIDDEN = new Set(['O6', 'X1']);
 const plain = ({ rule, severity }: Pick<Hint, 'rule' | 'severity'>) => `${rule} ${severity}`;
 
 describe('hintsOn', () => {
-  test('on every act says what the referee then finds, but for O6 and X1', () => {
+  test('predicts the referee’s findings for every move, except O6 and X1', () => {
     const said = new Set<string>();
     for (const { event, view, command, referee, where } of acts(GAMES)) {
       const remarks = hintsOn(view, command);
@@ -38,7 +38,7 @@ describe('hintsOn', () => {
     expect([on(2), on(3)]).toMatchObject([[{ rule: 'O6', sentence: 'O6_foreign', certain: false }], []]);
   });
 
-  test('O6: it is said of a number that a letter named and the officer never used; the referee mostly agrees', () => {
+  test('O6: warns only of a number that a received letter named, and the referee mostly agrees', () => {
     const agrees = { said: 0, found: 0, unseen: 0 };
     for (const { event, view, command, referee } of acts(GAMES)) {
       const remark = hintsOn(view, command).find(({ rule }) => rule === 'O6');
@@ -64,7 +64,7 @@ describe('hintsOn', () => {
     expect(agrees.unseen).toBeGreaterThan(20);
   });
 
-  test('X1: an attack on what this player neither knows nor was told; the army may yet know it', () => {
+  test('X1: warns of an attack that the player has no proof or announcement for, even if their army has', () => {
     let more = 0;
     for (const { event, view, command, referee, where } of acts(GAMES)) {
       if (event.type !== 'ordered' || event.value === null) continue;
@@ -76,7 +76,7 @@ describe('hintsOn', () => {
     expect(more).toBeGreaterThan(0);
   });
 
-  test('each sentence speaks only of facts that the remark tells, and that are there', () => {
+  test('supplies every fact that a hint’s sentence uses', () => {
     const messages = readMessages('en');
     // 0 is a number that these may truly be: nothing promised, nothing written, no promise held.
     const mayBeNone = new Set(['written', 'named', 'promised', 'have']);
@@ -90,7 +90,7 @@ describe('hintsOn', () => {
     }
   });
 
-  test('O4: of the reports held for the number it names the highest', () => {
+  test('O4: names the highest of the reports held for the number', () => {
     for (const { view, command } of acts(GAMES)) {
       const remark = hintsOn(view, command).find(({ rule }) => rule === 'O4');
       if (remark === undefined || command.type !== 'accept') continue;
@@ -101,7 +101,7 @@ describe('hintsOn', () => {
     }
   });
 
-  test('O8: it is judged once, whoever the further letters go to', () => {
+  test('O8: warns only once, however many more seats the announcement goes to', () => {
     const play = newPlay(headerFor('once'));
     const said: PlayerCommand = { type: 'announce', to: ['A2'], value: '06:00' };
     expect(hintsOn(viewOf(play, 'P1'), said)).toMatchObject([{ rule: 'O8', certain: true, facts: { time: '06:00' } }]);
@@ -109,12 +109,12 @@ describe('hintsOn', () => {
     expect(hintsOn(viewOf(play, 'P1'), { ...said, to: ['A3'] })).toEqual([]);
   });
 
-  test('O8: among announcements alone, anybody may name a time', () => {
+  test('O8: in a game of announcements only, anybody may name a time', () => {
     const view = viewOf(newPlay(headerFor('alone', {}, { letters: 'announcements' })), 'P1');
     expect(hintsOn(view, { type: 'announce', to: ['P2'], value: '06:00' })).toEqual([]);
   });
 
-  test('an act that is impossible draws no remark', () => {
+  test('gives no hint for an impossible move', () => {
     const play = newPlay(headerFor('impossible'));
     act(play, { type: 'prepare', to: ['A1'], n: 1 }, { role: 'player', seat: 'P1' }, 0);
     act(play, { type: 'arrive' }, { role: 'clock' }, 60_000);

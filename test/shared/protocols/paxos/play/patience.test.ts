@@ -20,7 +20,7 @@ const reply = (kind: string, from: string, n: number, id = `${kind} ${from} ${n}
 describe.each([
   ['the cunning red army', { cunning: true }],
   ['another person', {}],
-])('against %s', (_, more) => {
+])('an officer’s retry timer against %s', (_, more) => {
   function retryAfter(...timed: readonly (readonly [number, object])[]): number {
     const view = newView({ armies: 3, battle: true, ...more }, 'P2');
     for (const [seconds, event] of timed) viewEvent(view, { ...event, at: 1000 * seconds });
@@ -44,7 +44,7 @@ describe.each([
       ['a late copy', replies[0]],
       ['the answer to a copy', reply(letter.kind, 'A1', 5, 'again')],
       ['a letter of an old round', reply('promise', 'A3', 2)],
-    ])('%s costs no time', (_what, late) => {
+    ])('%s does not restart the wait', (_what, late) => {
       expect(retryAfter(...before, [60, late])).toBe(retryAfter(...before));
     });
   });

@@ -17,12 +17,12 @@ function insight(name: string, seat: Seat) {
   return insightOf(sessionIndexOf(record), judgeRecord(record), seat);
 }
 
-test('without a record it is what the verdict says', () => {
+test('without a record, the insight comes from the verdict alone', () => {
   const verdict = judgeRecord(example('story-crossing'));
   expect(insightOf(null, verdict, 'P2')).toEqual({ type: 'knew', by: [] });
 });
 
-test('an officer could know by answers, a general could not', () => {
+test('the insight names the generals whose replies gave an officer proof, and gives a general none', () => {
   expect(insight('story-crossing', 'P2')).toEqual({ type: 'knew', by: ['A2', 'A3'] });
   expect(insight('story-sequential', 'P2')).toEqual({ type: 'knew', by: ['A1', 'A2'] });
   expect(insight('story-crossing', 'A1')).toEqual({ type: 'general' });

@@ -105,7 +105,7 @@ describe('mistakesIn', () => {
     expect(count).toBeGreaterThan(10);
   });
 
-  test('who plays by the rules has none, but for orders on what only the other of the army knows', () => {
+  test('finds none in correct play, except X1 for an order that only the army’s other player could justify', () => {
     for (const seed of SEEDS.slice(0, 40)) {
       for (const log of played(seed, 0).logs) {
         const rules = mistakesIn(log).flatMap(({ remarks }) => remarks.map(({ rule }) => rule));
@@ -117,7 +117,7 @@ describe('mistakesIn', () => {
     }
   });
 
-  test('letters of one content to several at one time are one act', () => {
+  test('treats one letter to several recipients as one move', () => {
     const { header, seat } = GAMES[0]?.logs.find((log) => log.seat === 'P1') ?? { header: null, seat: null };
     if (header === null) throw new Error('there is an officer 1');
     const sent = (id: string, to: 'A1' | 'A2', at: number) =>
@@ -132,7 +132,7 @@ describe('mistakesIn', () => {
 });
 
 describe('tryAgain', () => {
-  test('what was done is wrong again, and the solution is right', () => {
+  test('rejects the original mistake, and accepts the solution', () => {
     const kinds = new Set<string>();
     for (const { log, mistake, where } of mistakes()) {
       expect(tryAgain(log, mistake, mistake.command), where).toBe(false);
@@ -143,7 +143,7 @@ describe('tryAgain', () => {
     expect(kinds.size).toBeGreaterThan(6);
   });
 
-  test('to do nothing is no way out where a letter asks for an answer', () => {
+  test('rejects doing nothing when a letter needs an answer', () => {
     let count = 0;
     for (const { log, mistake, where } of mistakes()) {
       const { command } = mistake;
@@ -154,7 +154,7 @@ describe('tryAgain', () => {
     expect(count).toBeGreaterThan(50);
   });
 
-  test('an answer is asked for about the same letter', () => {
+  test('rejects anything but an answer to the same letter', () => {
     let count = 0;
     for (const { log, mistake, where } of mistakes()) {
       if (mistake.command.type !== 'answer') continue;
@@ -167,7 +167,7 @@ describe('tryAgain', () => {
     expect(count).toBeGreaterThan(20);
   });
 
-  test('what nobody could do is no way out', () => {
+  test('rejects an impossible move', () => {
     const { log, mistake } = first(({ command }) => command.type === 'accept');
     expect(tryAgain(log, mistake, { type: 'prepare', to: [], n: 999 })).toBe(false);
     expect(tryAgain(log, mistake, { type: 'prepare', to: ['A1'], n: 0 })).toBe(false);
@@ -176,7 +176,7 @@ describe('tryAgain', () => {
     expect(tryAgain(log, mistake, { type: 'prepare', to: ['A1'], n: 999 })).toBe(true);
   });
 
-  test('what comes later changes nothing: only what was known counts', () => {
+  test('depends only on what the player knew before the mistake', () => {
     for (const { log, mistake, where } of mistakes()) {
       const short = { ...log, events: log.events.slice(0, mistake.count) };
       const solution = solutionFor(log, mistake);

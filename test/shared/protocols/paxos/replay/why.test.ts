@@ -22,7 +22,7 @@ function random(seed: number): SessionRecord {
 const SEEDS = seedsFrom(1, 260);
 const BROKEN = SEEDS.map(random).filter((record) => judgeRecord(record).outcome === 'broken');
 
-describe('the game mended', () => {
+describe('the corrected game', () => {
   test('the stubborn officer commits the reported time, and both generals vote for that', () => {
     const { index, changes } = corrected(example('story-stubborn'), new Set([48]));
     const told = changes.map(({ seq, was, now }) => `${seq} ${was.type}${now === null ? ' gone' : ''}`);
@@ -30,7 +30,7 @@ describe('the game mended', () => {
     expect(index.chosen.values.at(-1)).toEqual(['07:00']);
   });
 
-  test('by chance: with what is to blame mended agreement holds, and what does not change is not said to', () => {
+  test('in random games, correcting the blamed moves restores agreement and keeps the unchanged events', () => {
     for (const record of BROKEN) {
       const seqs = new Set(judgeRecord(record).blame.map(({ seq }) => seq));
       const { index, changes } = corrected(record, seqs);
@@ -72,12 +72,12 @@ describe('the turning points', () => {
     ['story-crossing', '23 minority, 24 outbid, 27 proposed, 32 chosen, 34 proved, 48 proposed'],
     ['story-stubborn', '23 minority, 24 outbid, 27 proposed, 32 chosen, 48 mistake, 53 chosen'],
     ['break-o3', '9 proposed, 14 chosen, 23 mistake, 28 chosen'],
-  ])('of %s', (name, expected) => {
+  ])('of %s are the expected events', (name, expected) => {
     const [, { points }] = accounted(example(name));
     expect(points.map(({ seq, type }) => `${seq} ${type}`).join(', ')).toBe(expected);
   });
 
-  test('of random games are few, are in order as a success’s cause is, and agree with the verdict', () => {
+  test('of random games are at most six, in order, and consistent with the verdict', () => {
     for (const seed of SEEDS) {
       const record = random(seed);
       const verdict = judgeRecord(record);
