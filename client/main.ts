@@ -24,10 +24,10 @@ import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
 import { rootContext } from './protocol.ts';
 import { OFFERED } from './protocols/registry.ts';
 
-/** Milliseconds. A page in the background is never painted. */
+/** The longest wait for the first paint, in milliseconds. A page in the background is never painted. */
 const PAINTED_WITHIN = 300;
 
-/** What the server sent of the first page is seen before the processor is busy with the rest. */
+/** Waits until the prerendered page has been painted, so that it is visible before the app keeps the processor busy. */
 async function firstPaint(): Promise<void> {
   await nextTask();
   if (document.hidden || document.getElementById('first') === null) return;
@@ -68,7 +68,7 @@ async function begin(): Promise<void> {
   if (notedDetour() !== null) (await import('./pages/resume-detour.ts')).resumeDetour(OFFERED);
 }
 
-// Such a browser would fail later, in ways that look like a lost connection. index.html tells it why.
+// A browser that is too old would fail later, in ways that look like a lost connection. index.html explains this to the user.
 if (!('tooOld' in document.documentElement.dataset)) {
   repairLocation();
   if (!IS_EMBEDDED) {

@@ -1,6 +1,6 @@
 /**
  * The build passes every `import()` through here, so no code runs before its styles and messages have arrived, and an
- * import outlasts a cut in the line. This replaces Vite's own helper, which knows no messages and never retries.
+ * import survives a network outage. This replaces Vite's own helper, which doesn't load messages and never retries.
  */
 import { hasFailedEarly, loadScript, loadStyles, withFiles } from './platform/browser/assets.ts';
 import { loadMessages } from './platform/i18n/catalogues.ts';

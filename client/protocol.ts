@@ -44,7 +44,7 @@ interface TableParts<View extends PlayerView = PlayerView, Command extends Move 
 
 export interface WorkshopProps {
   readonly id: WorkshopId;
-  /** Makes it part of a worksheet's page, apart from this browser's progress in the course. */
+  /** Embeds the workshop in a worksheet's page, separate from this browser's progress in the course. */
   readonly homework?:
     | {
         /** Says whose draft to restore. */
@@ -92,18 +92,18 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
   readonly dashboard?: DashboardPart;
 }
 
-/** Enough to sit down and play. */
+/** The bundle that is needed to play a game. */
 export type TableProtocol = Protocol & TableParts;
 
 type ViewerParts = Pick<TableParts & PageParts, 'words' | 'diagram' | 'replay' | 'road'>;
 
-/** Enough to show a finished game. */
+/** The bundle that is needed to show a finished game. */
 export type ViewerProtocol = Protocol & ViewerParts;
 
-/** Enough to play its puzzles. */
+/** The bundle that is needed to play a protocol's puzzles. */
 export type PuzzleParts = Pick<BaseParts, 'puzzleKit'>;
 
-/** Everything else too: what comes after a game, the course, and teaching. */
+/** The full bundle, which adds the screens after a game, the course and teaching. */
 export type PageProtocol = FullProtocol & TableParts & PageParts;
 
 /** Any protocol on the page, whether or not rooms can play it. */
@@ -145,7 +145,7 @@ export function defineBasePage(protocol: BaseProtocol, parts: Erased<BaseParts, 
   return { ...protocol, ...(parts as BaseParts) };
 }
 
-/** A protocol on offer. Its names are at hand, and its code loads when a page needs it. */
+/** A protocol that the page offers. Its names are always available, and its code loads when a page needs it. */
 export interface Offered {
   readonly outline: Outline;
   readonly cast: Cast;
@@ -154,11 +154,11 @@ export interface Offered {
   readonly full: Lazy<BasePage>;
 }
 
-/** One that rooms can play. */
+/** A protocol that rooms can play. */
 export interface Playable extends Offered {
   /** A separate download, so that a first game doesn't wait for the rest. */
   readonly table: Lazy<TableProtocol>;
-  /** The same for a link to a replay. A small protocol needs none. */
+  /** A separate download for replay links. A small protocol needs none. */
   readonly viewer?: Lazy<ViewerProtocol>;
   readonly full: Lazy<PageProtocol>;
 }

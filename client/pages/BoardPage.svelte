@@ -6,7 +6,7 @@
   import LinkedGame from './LinkedGame.svelte';
   import { armiesIn, openGame, refusalText } from './board/open-link.ts';
 
-  /** The game that the address's fragment carries, or else an empty board. */
+  /** Shows the game in the URL fragment, or else an empty board. */
   const protocols = playableProtocols();
 
   let armies = armiesIn(location.search);

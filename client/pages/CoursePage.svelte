@@ -48,7 +48,7 @@
 {:else}
   <Page title={itemTitle(item)} footer={false}>
     {#snippet bar()}<CourseBar {item} />{/snippet}
-    <!-- The opening comes with this page, so that the course starts without another round trip. -->
+    <!-- `Opening` is bundled with this page, so that the course starts without another round trip. -->
     {#if item.id === 'replicas' || item.id === 'last-seat'}{#key item}<Opening id={item.id} />{/key}
     {:else}
       {#key item}<Later part={BODIES[item.id]}>{#snippet children(Body)}<Body />{/snippet}</Later>{/key}

@@ -9,7 +9,7 @@
   import EmbeddedGame from './board/EmbeddedGame.svelte';
   import { openSelected, refusalText } from './board/open-link.ts';
 
-  /** A lasting link's game, read-only. It is all that a server ever shows in a frame, whatever the address. */
+  /** Shows the game of a permanent link, read-only. Inside a frame, a server shows only this page, whatever the address. */
   const protocols = playableProtocols();
   const path = location.pathname.slice(BASE.length);
 
@@ -25,7 +25,7 @@
     return path.replace(/^\/embed/i, '/board') + search + location.hash;
   }
 
-  /** A sandbox would block the link without a word. */
+  /** Opens the link by script to detect failure, because a sandboxed frame would block a plain link silently. */
   function openTab(event: MouseEvent & { currentTarget: HTMLAnchorElement }): void {
     event.preventDefault();
     isBlocked = window.open(event.currentTarget.href) === null;

@@ -68,7 +68,7 @@
 {/snippet}
 
 {#snippet chapter(heading: string, entries: Entries, definitions: readonly Definition[] = [], opening?: string)}
-  <!-- The handout has the referee's definitions alone. -->
+  <!-- The printed handout includes only the referee's definitions. -->
   <section class="card stack-4 pad-4-5" class:screen-only={entries.length > 0} aria-label={heading}>
     <h2 class="heading-5">{heading}</h2>
     {#if opening}<p>{opening}</p>{/if}

@@ -38,7 +38,7 @@
   const offered = playableProtocols();
   const account = HAS_SIGN_IN ? recallAccount() : null;
 
-  /** The road of a friend's link. Null without one. The page is prerendered without a router. */
+  /** The march's seed (its road) from a friend's link, or null. It is read directly, because prerendering has no router. */
   const linked = new URLSearchParams(location.search).get('road');
   const road = plainCode(linked ?? '');
   const isRoad = $derived(

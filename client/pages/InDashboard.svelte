@@ -133,7 +133,7 @@
   const tab = $derived(address.tab);
   $effect(() => {
     model.refusal = null;
-    // A filter would later hide students for no visible reason.
+    // Resets the filter, which would otherwise hide students later for no visible reason.
     if (tab !== 'students') filter = 'all';
   });
 

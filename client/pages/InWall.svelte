@@ -29,7 +29,7 @@
   import { splitId } from '../../shared/engine/judge/instances.ts';
   import { withFortName } from '../replay/viewer/forts.ts';
 
-  /** The projector view for the class. It shows no controls, but obeys a clicker. */
+  /** The projector view for the class. It shows no controls, but responds to a presentation clicker. */
   let { place }: { place: Credential } = $props();
 
   const protocols = classProtocols();

@@ -4,7 +4,7 @@
   import Later from '../ui/parts/Later.svelte';
   import Page from '../ui/parts/Page.svelte';
 
-  /** The screen of somebody who has joined a room or a class, or a waiting page until its code has arrived. */
+  /** The screen of somebody who has joined a room or a class, or a waiting page until that screen's script has loaded. */
   interface Props {
     title: string;
     screen: Lazy<Screen>;

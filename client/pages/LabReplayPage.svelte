@@ -15,7 +15,7 @@
     const { recordedGame } = await import('../../shared/protocols/raft/programs/saved-game.ts');
     const trial = await recordedGame(text);
     if (trial !== null) {
-      // The terminal tells this game in the paper's terms.
+      // Switches to the textbook's terms, which the terminal also uses for this game.
       terms.choose(true);
       const { default: LabStory } = await import('../protocols/raft/lab/LabStory.svelte');
       return { trial, LabStory };

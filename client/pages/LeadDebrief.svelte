@@ -12,7 +12,6 @@
   /** The presenter's page of a debrief. Leaving the page ends the debrief. Reloading it does not. */
   interface Props {
     debrief: DebriefFollow;
-    /** The game's id. */
     session: string;
     name: string;
     isNameless?: boolean;
@@ -23,11 +22,11 @@
   /** A reloaded page resumes presenting. If another page has taken over, this page follows it. */
   let resumed = $state(false);
   const { game } = $derived(splitId(session));
-  /** The game itself, or one of its forts. */
+  /** The id of the game that is being presented, or of one of its forts. */
   const shown = $derived(debrief.cursor?.session ?? '');
   const isShown = $derived(splitId(shown).game === game);
   const leads = $derived(resumed && isShown);
-  /** Differs from `shown` until the server confirms a change of fort. Meanwhile, the last fort must not move the cursor. */
+  /** Differs from `shown` until the server confirms a change of fort. Meanwhile, the previous fort must not move the cursor. */
   let wanted = $derived(shown);
   $effect(() => {
     if (resumed || !isShown || debrief.cursor === null) return;

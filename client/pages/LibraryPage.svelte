@@ -26,9 +26,9 @@
 
   const protocols = playableProtocols();
 
-  /** An occasion shows this many games at first: a set of battles, or a campaign. */
+  /** How many games each group shows at first: enough for a set of battles or a campaign. */
   const FIRST = 5;
-  /** And this many more at each press. Thousands of cards at once would freeze the page. */
+  /** How many more games each press adds. Thousands of cards at once would freeze the page. */
   const MORE = 200;
   /** A list this short needs no search. */
   const FEW = 8;
@@ -39,13 +39,13 @@
   let trouble = $state.raw(library.trouble());
   /** The page's history entry keeps the search, so that Back returns to it. */
   let text = $state((history.state as { readonly search?: string } | null)?.search ?? '');
-  /** A class describes only its latest games, until the reader searches. */
+  /** Which of a class's games to fetch details for: only the latest, until the reader searches. */
   let describe: 'latest' | 'all' = 'latest';
   let isSearching = $state(false);
   let said = $state.raw<() => string>(() => '');
   let heading = $state<HTMLElement>();
   let importer = $state<{ take: (files: readonly File[]) => Promise<void> }>();
-  /** How many games each occasion shows, if more than at first. */
+  /** How many games each group shows, if more than `FIRST`. */
   const shown = $state<Record<string, number>>({});
   const empty = new SvelteSet<string>();
 
@@ -87,7 +87,7 @@
     (document.getElementById(`game-${id}`) ?? heading)?.focus();
   }
 
-  /** An imported game may be one that the list has already, anywhere. */
+  /** Expands the groups until the imported games are visible. A game that was already stored may be anywhere in the list. */
   async function reveal(ids: readonly string[]): Promise<void> {
     text = '';
     await load();

@@ -13,7 +13,7 @@
   const { record } = $derived(session);
   const isEmpty = $derived(record.events.length === 0);
 
-  // For a night's road, which has no desk to provide it.
+  // `SessionDesk` normally provides this context, but a night's row of forts is shown without one.
   provideOnScreen(() => ({ played: record, record, lines: [], line: null, seq: 0, as: 'all' }));
 </script>
 

@@ -3,7 +3,7 @@
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
 
-  /** An address that leads nowhere. A page with a malformed code says so in its own words. */
+  /** The page for an unknown address. A page with a malformed code passes in its own texts. */
   let { title, heading, words }: Partial<Record<'title' | 'heading' | 'words', string>> = $props();
 </script>
 

@@ -30,7 +30,7 @@
     /** Shown above the game. */
     note?: string | undefined;
     share?: Snippet<[fort: number | null]>;
-    /** Shown among the things to do with the game. */
+    /** Shown among the game's actions. */
     beside?: Snippet<[fort: number | null]>;
   }
   /** One session on its own page. The URL stores which of a night's forts is open. */
@@ -47,7 +47,7 @@
     beside,
   }: Props = $props();
 
-  /** The reader came from the game's ending, and the desk has the way back there. */
+  /** True if the reader came from the game's ending. `SessionDesk` then shows the button that leads back. */
   const isTour = $derived(session.protocol.road === undefined && new URLSearchParams(location.search).has('tour'));
 
   let fort = $state<number | null>(null);

@@ -17,11 +17,11 @@
 
   const beside = $derived(view.you.role === 'partner');
 
-  /** A phone that sleeps while its player waits for letters loses its connection, and holds up the others. */
+  /** Keeps the screen awake. A phone that sleeps while its player waits for letters disconnects, and holds up the others. */
   const live = $derived(!isAlone(view) && view.game?.running === true);
   $effect(() => (live ? keepAwake() : undefined));
 
-  /** Missions and battles end by themselves. */
+  /** Whether a solo player may end the game. Missions and battles end by themselves. */
   const ends = $derived(isAlone(view) && view.you.role === 'player' && view.mission === null && !view.battle);
   provideCast(
     () => view.game?.header ?? view,

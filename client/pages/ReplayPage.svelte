@@ -48,12 +48,12 @@
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);
     ownSeat = seatOn(card);
     const game = { card, body: kept.body, opened, id: kept.isFetched ? null : card.id };
-    // The dashboard may be hiding names, so those that a player left in this browser don't stand in for the class's.
+    // The dashboard may be hiding names, so don't fall back on the names that a player left in this browser.
     if (team === 'unreachable') return { ...game, team: null, names: namesOn({}), note: m.library_lack_names };
     return { ...game, team, names: team?.names ?? namesOn(card), note: kept.lack && LACK_WORDS[kept.lack] };
   }
 
-  /** Replaces an own log's address with the record's. There, `at` counts everybody's events instead of one seat's. */
+  /** Changes the URL from one seat's log to the full record, and converts `at` to count everybody's events. */
   function readdress(own: string, whole: string, session: Session, seat: Seat): void {
     // The reader may have left while the record was fetched.
     if (session.kind !== 'record' || !location.pathname.endsWith(`/${own}`)) return;

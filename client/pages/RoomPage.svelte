@@ -25,7 +25,7 @@
   const code = $derived(codeFrom(route.params.code ?? ''));
   let place = $derived<Credential | null>(code === null ? null : recallPlace(code));
 
-  // With `?player=new`, this tab joins as somebody else. The query then goes, so that a reload keeps the new player.
+  // With `?player=new`, this tab joins as somebody else. The query is then removed, so that a reload keeps the new player.
   $effect.pre(() => {
     if (code === null || isAlone(code) || searchOf('player') !== 'new') return;
     untrack(() => {

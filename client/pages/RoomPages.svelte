@@ -28,7 +28,7 @@
   }
   let { model, notices, number = null, more = true }: Props = $props();
 
-  /** After this delay the table has loaded all that it needs. */
+  /** By this time the game screen has loaded all that it needs. */
   const SETTLED_MS = 3000;
 
   /** A question of the scene is on screen. If the game ends meanwhile, the verdict waits for it. */
@@ -43,7 +43,7 @@
   /** The headline of the last game, once its dawn is over. */
   let result = $state.raw<{ session: string | undefined; words: string } | null>(null);
   const header = $derived(model.view?.game?.header);
-  /** A class's room is about to begin a step's nights, so its last game belongs to an earlier step. */
+  /** True if a class's room is waiting for a step's first night, so that its last game belongs to an earlier step. */
   const isStarting = $derived(model.view !== null && model.view.class !== null && awaitsFirstNight(model.view));
   /** A lesson's closing questions follow its result, although the game ends only with the last answer. */
   const current = $derived.by(() => {

@@ -28,7 +28,7 @@
     share: Snippet;
     beside: Snippet;
   }
-  /** The replay of one game or fort, and the things to do with it. The URL stores the current position. */
+  /** The replay of one game or fort, with its actions. The URL stores the current position. */
   let { id, session, name, names, blocked, inClass, share, beside }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)

@@ -9,7 +9,7 @@
   import SignInButton from '../ui/parts/SignInButton.svelte';
   import { refusalWords } from '../ui/words/refusals.ts';
 
-  /** The provider sends people back here. A student whom the roster doesn't match stays until the instructor has. */
+  /** The identity provider redirects here. A student who isn't matched to the roster waits until the instructor matches them. */
   const ASK_AGAIN_MS = 4000;
   const WRONG_ACCOUNT: ReadonlySet<string> = new Set(['other-tenant', 'account-declined']);
 
@@ -19,7 +19,7 @@
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isClosed = false;
 
-  /** The next person at this computer must not find the sign-in. */
+  /** Deletes the sign-in state, so that the next person at this computer can't use it. */
   function leave(): void {
     endVisit();
     if (visit !== null) location.replace(visit.to);

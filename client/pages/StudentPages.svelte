@@ -37,7 +37,7 @@
   const acts = $derived(room?.pending.some(({ kind }) => kind === 'act') === true);
   const ticket = $derived(view.quiz?.purpose === 'ticket' ? view.quiz : null);
   const puzzle = $derived(view.warmUp?.puzzle ?? null);
-  /** A question or a puzzle shows by itself why an answer was refused. */
+  /** Null during a question or a puzzle, which displays its own refusals. */
   const refusal = $derived(ticket !== null || puzzle !== null ? null : model.refusal);
 
   /** Undefined until there is something to report. */
@@ -120,11 +120,11 @@
   const newSeat = $derived.by(() => {
     const play = room?.play ?? null;
     if (play === null || acts || seatNotice === `known ${seatIn}` || room?.view?.phase !== 'playing') return null;
-    // The room itself announces the seats of a mission.
+    // In a mission, the room's own page announces the seats.
     if (play.header.mission !== undefined) return null;
     const { seat, sent, received } = play.view;
     const taken = sent.length > 0 || [...received.values()].some(({ answered }) => answered);
-    // A battle's desk opens by saying the player's job.
+    // In a battle, the desk already begins by explaining the player's role.
     if (play.header.battle && !taken) return null;
     const isNewHere = seatNotice === `taken ${seatIn}` || placeIn(view) !== firstPlace;
     const isNew = taken ? view.place?.role === 'player' && isNewHere : isNewHere || hasMoved;
@@ -148,14 +148,14 @@
 
   /** The kind of step at which the notice below was closed. The exit ticket brings it back. */
   let closedAt = $state<string | null>(null);
-  /** Which sitting's marks count, for a student who comes twice or sits in. A game has no room for it. */
+  /** A notice of which sitting's marks count, for a student who attends twice or as a guest. It is hidden during a game. */
   const visit = $derived.by(() => {
     if (ticket === null ? playing !== false || closedAt !== null : closedAt === view.activity.kind) return null;
     if (view.earlierTicket) return m.sitting_earlier_ticket();
     return view.guestOf === undefined ? null : m.sitting_as_guest({ section: view.guestOf });
   });
 
-  // A student who has sat through a step under this name isn't asked about it again.
+  // Once a student has stayed through a step under this name, stop asking them to confirm it.
   const firstKind = untrack(() => view.activity.kind);
   $effect.pre(() => {
     if (view.activity.kind !== firstKind) classCredentials.confirm(view.code);

@@ -60,18 +60,18 @@
   const solo = $derived(isAlone(view.code));
 
   const isBattle = $derived(view.game?.header.battle === true);
-  /** The header of the battle that friends have just played, until they choose a campaign. */
+  /** The header of the battle that friends have just played. Null once they choose a campaign. */
   const battle = $derived(
     view.game?.header.battle && view.class === null && view.campaign === null ? view.game.header : null,
   );
 
-  /** Everyone may replay a battle among friends or in a series, so its details are there. */
+  /** Whether to leave the details to the replay, which everyone may open after a battle among friends or in a series. */
   const isBrief = $derived(isBattle && (view.class === null || view.series !== null));
 
   const changeWords = $derived(view.class === null && view.you.host ? m.verdict_change() : m.lobby_seats());
   let isChanging = $state(false);
 
-  /** The set that this battle has ended, and the last battle whose reader has gone on to that. */
+  /** `endedSet`: the set that this battle completed. `totalled`: the last battle after which the reader opened the set's result. */
   const endedSet = $derived(view.set?.battles.length === TRICKS.length && view.campaign === null ? view.set : null);
   let totalled = $state<string>();
   const showsSet = $derived(totalled === view.game?.session);
@@ -92,7 +92,7 @@
   );
   hideRuleIds();
 
-  /** The host opens the record to everyone, so that all phones get the dawn. A class decides that for itself. */
+  /** Whether the host releases the record to everyone, so that all phones can show dawn. A class decides that for itself. */
   const isShared = $derived(view.class === null && view.campaign === null && !solo);
   const releases = $derived(isOver && isShared && view.you.host ? view.game?.session : undefined);
   $effect(() => {
@@ -157,7 +157,7 @@
   </div>
 {/snippet}
 
-<!-- A battle's dawn fills the screen, so these stay on it. -->
+<!-- The buttons that lead on. A battle's dawn fills the screen, so they are shown inside it. -->
 {#snippet onward()}
   {@render next()}
   {#if isBattle && isOver}
@@ -173,7 +173,7 @@
     <div class="screen-only"><RecordButtons {model} {view} /></div>
     {#if !isBrief && story !== null && (view.game === null || words.cast.isPlain?.(view.game.header) !== true)}
       {#if seat !== null}<OwnVerdict {story} {seat} stopped={view.you.stopped} />{/if}
-      <!-- A player's own replay has no verdict. -->
+      <!-- Without the full record, the player's replay has no verdict, so it is shown here. -->
       {#if !view.record}
         <Fold heading={m.verdict_all()} kept>
           <div class="stack-3"><FactList facts={story.facts} /><ChargeList charges={story.charges} /></div>

@@ -13,7 +13,7 @@
 
   let place = $state.raw<Credential | null>(null);
 
-  /** A dashboard that was closed can't announce it, so the projector also looks by itself. */
+  /** The projector also polls, because a dashboard that was closed can't announce it. */
   const LOOK_MS = 1000;
 
   function find(): Credential | null {

@@ -1,4 +1,4 @@
-/** The code that follows a join form. The form doesn't wait for it: it loads while the visitor types. */
+/** Prefetches the code that is needed after a join form. It loads while the visitor types, and the form doesn't wait for it. */
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import type { Playable } from '../protocol.ts';
 import { Lazy } from '../platform/browser/lazy.svelte.ts';

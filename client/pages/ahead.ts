@@ -3,7 +3,7 @@ import { HAS_SERVER } from '../platform/browser/base.ts';
 import { readyPuzzle, readyRoom } from '../platform/browser/navigation.ts';
 import { readyAlone } from '../platform/net/alone-worker-socket.ts';
 
-/** Many visitors have left by this time, and need no prefetch. */
+/** The delay before prefetching. Many visitors have left by then, and need none. */
 const STAYS_MS = 3000;
 /** Lets a slow phone finish showing the page first. */
 const SETTLES_MS = 1000;
@@ -19,7 +19,7 @@ async function fetchAll(): Promise<void> {
 
 export function fetchAhead(pathname: string): void {
   clearTimeout(waiting);
-  // A puzzle follows the opening.
+  // The course's opening page leads to a puzzle.
   if (pathname === '/course/replicas') waiting = setTimeout(readyPuzzle, SETTLES_MS);
   else if (/^\/($|lessons|course|puzzles)/.test(pathname)) waiting = setTimeout(() => void fetchAll(), STAYS_MS);
 }

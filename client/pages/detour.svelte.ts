@@ -63,7 +63,7 @@ export function beginDetour(place: Credential, model: Model): void {
     const step = $derived(stepOf(model));
     const playing = $derived(isPlaying(model));
     $effect(() => {
-      // The page there is about to take the model back.
+      // The room's or class's own page is about to take the model back.
       if (route.pathname === `/${kind}/${code}`) return;
       firstStep ??= step;
       if (model.trouble !== null || !isDetour(route.pathname)) endDetour()?.close();
@@ -88,7 +88,7 @@ export function modelOfPage<Own extends Model>(place: Credential, create: () => 
 
   function leave(): void {
     const leadsAway = isAlone(place.code) || !isDetour(location.pathname.slice(BASE.length));
-    // Somebody who walks out of a running game means to, and a bot should cover for them.
+    // Leaving a running game is deliberate, so disconnect and let a bot take the seat.
     if (leadsAway || performance.now() - waitedUntil > OPENING_MS) model.close();
     else beginDetour(place, model);
   }

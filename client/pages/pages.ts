@@ -22,7 +22,10 @@ function pageExpecting(bundle: 'table' | 'viewer' | 'puzzleParts' | 'full', code
   return page(code);
 }
 
-/** Somebody who opens a link gets the join form first. Somebody who comes from another page has usually joined there. */
+/**
+ * Loads the `joined` screen too only on navigation from another page, where the user has usually joined. A link opens the
+ * join form.
+ */
 function pageToJoin(of: 'room' | 'class', joined: Lazy<unknown>, code: Code): ReturnType<Code> {
   if (location.pathname.startsWith(`${BASE}/${of}/`)) return page(code);
   prefetchAfterJoining(of, PLAYABLE);
@@ -69,7 +72,7 @@ export const PAGES: Pages = {
 
 const NEEDS_SERVER = () => page(() => import('./NeedsServerPage.svelte'));
 
-/** Those of a site of plain files. */
+/** The pages of the static site. */
 export const PAGES_WITHOUT_SERVER: Pages = {
   ...PAGES,
   '/replay/shared': NEEDS_SERVER,

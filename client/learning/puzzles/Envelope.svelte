@@ -11,14 +11,14 @@
     from: Seat;
     label: string | undefined;
     hinted: boolean;
-    /** It has just set out. If it is `late`, it waits for the letter that caused it to arrive. */
+    /** `sent`: the letter has just been sent. `late`: its animation waits until the letter that caused it has arrived. */
     sent: boolean;
     late: boolean;
     onpress: (() => unknown) | undefined;
   }
   let { letter, from, label, hinted, sent, late, onpress }: Props = $props();
 
-  // A letter sets out once, however many moves it then waits through.
+  // Read only once, so that the departure animation doesn't repeat while the letter waits through later moves.
   const departure = untrack(() => ({ sent, late }));
 </script>
 
@@ -61,7 +61,7 @@
   .envelope :global(small) {
     font-weight: 700;
   }
-  /* It fits between this letter's words and those of the letter above. */
+  /* The sender's badge fits between this letter's text and that of the letter above. */
   .envelope > :global(.badge) {
     position: absolute;
     top: -0.75em;

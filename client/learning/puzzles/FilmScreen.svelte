@@ -29,8 +29,8 @@
     /** After this position, the red army no longer interferes. */
     attackEnds?: number;
     /**
-     * Whether the film ends with dawn, as it does by default if the attack wins. Ask for it after a plan has held: with
-     * one time chosen, the armies charge together.
+     * Whether the film ends with dawn. By default it does only if the attack wins. Set it after a plan has held, to show
+     * the armies charging together.
      */
     dawn?: boolean;
     /**
@@ -42,9 +42,9 @@
     guess?: Guess | undefined;
     /** The text before the first move. */
     intro?: string;
-    /** For an attack that the student has never seen: ordinary moves get a caption now and then. */
+    /** Adds occasional captions to ordinary moves, for an attack that the student has never seen. */
     isNarrated?: boolean;
-    /** The board keeps its size and its letters to the end, so no dawn follows. */
+    /** Keeps the board's size and its letters to the end, and skips dawn. */
     isSteady?: boolean;
     /** The text and the controls after the last move. */
     verdict: Snippet;
@@ -75,7 +75,7 @@
 
   /** A stop at the last position is the film's end, so that dawn follows. */
   const stop = $derived(stopAt === positions.length - 1 ? positions.length : stopAt);
-  /** A prediction is answered from the position in which it was asked. */
+  /** The first frame. After a prediction, the film starts from the position in which the question was asked. */
   const first = $derived(Math.max(from, (guess?.at ?? 0) - 1));
   /** The index of the position shown. One past the last shows the verdict. */
   let frame = $derived(stop !== undefined && (opensAtStop || prefersReducedMotion.current) ? stop : first);
@@ -92,7 +92,7 @@
   const highlights = $derived(
     positions.map((_, index) => {
       if (index <= from || index < (stopAt ?? 0)) return index === from ? intro : null;
-      // The verdict replaces the introduction here, so its reading time must be over.
+      // The verdict replaces the introduction here. An empty caption makes `paceOf` allow time to read the introduction first.
       if (index === stop) return '';
       return index === attackEnds + 1 ? m.puzzle_film_open() : kit.highlight(setup, positions.slice(0, index + 1));
     }),
@@ -100,7 +100,7 @@
   const captions = $derived(
     isNarrated ? narrated(highlights, (index) => kit.turnWords(setup, positions.slice(0, index + 1))) : highlights,
   );
-  /** The frame whose caption is shown. Nobody could read it if it changed with every move. */
+  /** The frame whose caption is shown. During playback a caption stays up until the next one, so that it can be read. */
   const told = $derived(isPlaying ? captions.slice(0, frame + 1).findLastIndex((caption) => caption !== null) : frame);
   const duration = $derived(paceOf(captions)[frame]);
 
@@ -128,7 +128,7 @@
   });
 
   const mark = $derived((stop === undefined ? isOver : isStopped) ? guess : undefined);
-  /** What leads up to the verdict. A student who has just predicted this very move needn't be told it. */
+  /** The sentences before the verdict. They leave out the last move if the student has just predicted it. */
   const upshot = $derived.by(() => {
     const isUntold = isStopped && guess?.at !== stopAt;
     const move = isUntold ? (kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)) : '';

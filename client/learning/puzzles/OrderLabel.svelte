@@ -3,7 +3,7 @@
   import type { Order } from '../../ui/board/battle.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
-  /** An army's order at dawn. It stands at the gate of the seat that gave it, or that was told to. */
+  /** The label for an army's order at dawn. It is placed at the gate of the seat that gave the order, or was told to give it. */
   let { order, isTold = false }: { order: Order; isTold?: boolean | undefined } = $props();
 </script>
 

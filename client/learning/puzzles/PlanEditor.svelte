@@ -11,7 +11,7 @@
   /** A plan whose lines can be rewritten in place. */
   interface Props {
     plan: readonly PlanSection[];
-    /** What each unlocked line can say, or its gap if it has one. The choice that it says already is the current one. */
+    /** The choices for each unlocked line, or for its gap if it has one. The choice that matches the present text is selected. */
     choices: Partial<Record<string, readonly { id: string; text: string; note?: string | undefined }[]>>;
     onpick: (line: string, choice: string) => void;
     faulty?: readonly string[];
@@ -21,7 +21,7 @@
   const uid = $props.id();
   const wide = new MediaQuery('min-width: 62rem');
   const unlocked = $derived(plan.flatMap(({ lines }) => lines.flatMap(({ id }) => (choices[id]?.length ? [id] : []))));
-  /** A single unlocked line is always open. On a phone, the locked lines would push its choices off the screen. */
+  /** A single unlocked line is always open. A phone folds the locked lines, which would push its choices off the screen. */
   const isSingle = $derived(unlocked.length === 1);
   const canFold = $derived(isSingle && !wide.current);
   let isWhole = $state(false);
@@ -47,13 +47,13 @@
     elementOf(line)?.parentElement?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** The choices go, so the focus returns to their line. */
+  /** Closes the list of choices, and returns the focus to their line. */
   function close(): void {
     if (open !== null) elementOf(open)?.focus();
     open = null;
   }
 
-  /** The second half of a double tap would land on a choice of the next line, which may have just opened. */
+  /** Ignores the second half of a double tap, which would land on a choice of the next line if that has just opened. */
   function pick({ detail }: MouseEvent, line: string, choice: string): void {
     if (detail > 1) return;
     close();

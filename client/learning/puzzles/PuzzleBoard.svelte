@@ -20,7 +20,7 @@
   /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
   let { scene, onmove, hinted, compact = false, ending, stars, tripMs = 950 }: Play & { scene: Scene } = $props();
 
-  /** The letter's share of a trip. */
+  /** The fraction of a trip's animation that the letter takes. The reply takes the rest. */
   const OUTWARD = 0.2;
 
   const cast = castHere();
@@ -30,7 +30,7 @@
   let height = $state(0);
   const least = $derived(leastHeight(scene));
   const rows = $derived(rowsIn(scene, Math.max(height, least)));
-  /** Between two camps' roads, so that no letter waits on top of it. */
+  /** The red camp's position. It is between two camps' roads, so that no waiting letter covers it. */
   const redAt = $derived(Math.ceil(scene.far.length / 2) / scene.far.length);
 
   const turn = $derived(scene.turn);
@@ -207,7 +207,7 @@
     display: flex;
     min-height: calc(var(--room) * var(--line-height) + 2px);
   }
-  /* It covers the whole camp, with its name. */
+  /* The toggle covers the whole camp, including its name. */
   .pick {
     position: absolute;
     inset: 0 1px;
@@ -230,7 +230,7 @@
     paint-order: stroke;
     text-anchor: middle;
   }
-  /* It stands beside the newer letter, which moves over. Five generals leave no room, so there it covers a corner. */
+  /* An older letter sits beside the newer one, which moves over. Five generals leave no room, so there it covers a corner. */
   .straggler {
     position: absolute;
     z-index: 1;
@@ -264,7 +264,7 @@
   .narrow span {
     display: none;
   }
-  /* It passes over the letters that wait at the gates. */
+  /* A moving letter passes over the letters that wait at the gates. */
   .puzzle :global(.letter:has(.travelling)) {
     z-index: 1;
     pointer-events: none;

@@ -7,7 +7,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import Page from '../../ui/parts/Page.svelte';
 
-  /** The page around a puzzle. Its header is low, so that the board fits on a phone. `id` is the course item's. */
+  /** The page around a puzzle. Its header is compact, so that the board fits on a phone. `id` identifies the course item. */
   let { id, title, score, children }: { id: string; title: string; score: string; children: Snippet } = $props();
 
   const item = $derived(itemWith(id));
@@ -45,7 +45,7 @@
     line-height: 1.3;
     white-space: nowrap;
   }
-  /* The longest title still takes one line. */
+  /* Keeps even the longest title on one line. */
   @media (max-width: 36rem) {
     h1 {
       font-size: var(--text-2);

@@ -18,7 +18,7 @@
   import ReplayLink from './ReplayLink.svelte';
   import type { Search } from './search.svelte.ts';
 
-  /** `search` runs from the puzzle's first position. It gives the par. */
+  /** `search` runs from the puzzle's first position. It finds the shortest win, which sets the par. */
   let { run, search }: { run: PuzzleRun; search: Search } = $props();
 
   const { kit, id, puzzle, attempt, stage, rule } = $derived(run);

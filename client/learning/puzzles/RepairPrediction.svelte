@@ -20,7 +20,7 @@
     return 'Board' in now || 'Board' in next ? now : { ...now, active: next.active, used: next.used };
   });
 
-  /** The option that names the camps tapped so far. */
+  /** The index of the selected option, which is a bit mask of the camps tapped so far. */
   let tapped = $state(0);
   const picking = {
     isPicked: (camp: number): boolean => (tapped & (1 << camp)) !== 0,
@@ -28,8 +28,8 @@
   };
 
   /**
-   * Practice counts each miss, and a right answer if it was the student's first. Exploring a finished puzzle's other
-   * repairs is no mistake.
+   * The practice history counts each miss, and a right answer only on the first try. Nothing counts in a finished puzzle,
+   * where the student may explore the other repairs.
    */
   function predict(option: number): void {
     const concept = conceptOfPuzzle(protocols, id);

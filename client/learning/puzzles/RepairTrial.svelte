@@ -8,7 +8,7 @@
   import { Search } from './search.svelte.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
 
-  /** Shows by play that a repair is wrong: with the student's own attack or, if it stops that, with a new one. */
+  /** Demonstrates that a repair is wrong, with the student's own attack or, if the repair stops that, with a new one. */
   let { run, repair }: { run: PuzzleRun; repair: string } = $props();
 
   const { kit, rule } = $derived(run);

@@ -2,7 +2,7 @@
   import PuzzleBoard from './PuzzleBoard.svelte';
   import type { OwnScene, Play, Scene } from './scene.ts';
 
-  /** Draws any protocol's scene: in the shared valley, or on the board that comes with it. */
+  /** Draws any protocol's scene, on the shared `PuzzleBoard` or on the scene's own board component. */
   let { scene, ...play }: Play & { scene: Scene | OwnScene } = $props();
 </script>
 

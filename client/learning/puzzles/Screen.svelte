@@ -14,22 +14,22 @@
    */
   interface Props {
     heading: string;
-    /** `lead` begins the line instead of standing above it, and `page` is the page's own heading. */
+    /** `lead` puts the heading at the start of the text instead of above it. `page` makes it the page's `<h1>`. */
     headingAs?: 'title' | 'lead' | 'page' | 'hidden';
-    /** Its active line is the rule. Left out for a picture that needs the room. */
+    /** The plan, whose active line is the rule under attack. Omit it if a picture needs the space. */
     code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
     /** For content with two columns. */
     isWide?: boolean;
     /** The board shrinks to the room that the text and the controls leave. Not for a board with moves on it. */
     isFitted?: boolean;
-    /** Its change may remove the control that has the focus, which then starts again at the heading. */
+    /** Change this value when the focused control may have been removed. A lost focus then moves to the heading. */
     moment?: unknown;
-    /** At such a moment, the text is brought out from under the buttons. */
+    /** When `moment` changes, brings the text into view if the buttons cover it. */
     reveals?: boolean;
-    /** The board doesn't give way to that text. */
+    /** Stops the board from shrinking to make room for that text. */
     isSteady?: boolean;
     board?: ComponentProps<typeof SceneBoard>;
-    /** Takes the board's place. */
+    /** Shown instead of the board. */
     picture?: Snippet;
     children?: Snippet;
     actions: Snippet;
@@ -49,7 +49,7 @@
     actions,
   }: Props = $props();
 
-  /** The pixels that three compact camps need. */
+  /** The width in pixels that three compact camps need. */
   const THREE_CAMPS = 360;
 
   const laptop = new MediaQuery('min-width: 62rem');
@@ -61,7 +61,7 @@
   let text = $state<HTMLElement>();
   let bar = $state<HTMLElement>();
 
-  /** On a short phone, the camps' names have given way to a verdict. */
+  /** True once the camps' names have been hidden to make room for a verdict on a short phone. */
   let isSqueezed = $state(false);
   const maySqueeze = $derived.by(() => {
     if (board === undefined || board.onmove !== undefined || 'Board' in board.scene) return false;
@@ -87,7 +87,7 @@
     if (document.activeElement === document.body) title?.focus({ preventScroll: true });
   }
 
-  /** Scrolling is the last resort, because it cuts off the rule. */
+  /** Uncovers text that the buttons hide by shrinking the board. Scrolling is the last resort, because it cuts off the rule. */
   async function reveal(): Promise<void> {
     const covered = (text?.getBoundingClientRect().bottom ?? 0) - (bar?.getBoundingClientRect().top ?? Infinity);
     if (covered <= 0) return;
@@ -106,7 +106,7 @@
 
   $effect(() => {
     void moment;
-    // A board first tries to keep the focus among its own moves.
+    // Waits an extra tick, because a board first tries to move the focus to one of its own controls.
     void tick().then(tick).then(focus);
     if (reveals) void tick().then(reveal);
   });

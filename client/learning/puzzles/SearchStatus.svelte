@@ -5,7 +5,7 @@
   import Note from './Note.svelte';
   import type { Search } from './search.svelte.ts';
 
-  /** A search for a break while it runs, or once it has found none. */
+  /** Shows the progress of a search for a winning attack, and its result if it finds none. */
   interface Props {
     search: Search<T>;
     unbroken?: (positions: { count: number }) => string;

@@ -6,7 +6,7 @@
   /** A puzzle's stars. A win shows only those that it has earned, and the course's list shows all three. */
   interface Props {
     earned: Earned;
-    /** For a challenge whose stars mean something else. */
+    /** Replacement labels, for a challenge whose stars mean something else. */
     labels?: Partial<Record<keyof Earned, string>>;
     /** For a list: small and still, without labels. */
     small?: boolean;

@@ -9,11 +9,11 @@ export class Attempt<T extends Types = Types> {
   readonly kit: Kit<T>;
   readonly challenge: T['challenge'];
   moves = $state.raw<readonly T['move'][]>([]);
-  /** The student has had help. Starting again doesn't make them forget it, unless they have won. */
+  /** True if the student has had help. Restarting resets it only after a win. */
   isAided = $state(false);
   /** The latest search to finish found no win from its position. */
   isLost = $state(false);
-  /** The prologue's positions come first, so that the board knows their history too. */
+  /** Includes the prologue's positions, so that the board has the whole history. */
   readonly positions: readonly T['position'][];
   readonly position: T['position'];
   readonly isWon: boolean;
@@ -30,7 +30,7 @@ export class Attempt<T extends Types = Types> {
     this.isWon = $derived(model.isWon(challenge, this.position));
   }
 
-  /** Continues from the parts of `saved`, as far as its moves are legal. */
+  /** Restores an attempt from `saved`, split at its dots. It replays the moves for as long as they are legal. */
   static after(kit: Kit, challenge: object, ids: readonly string[], headStart: readonly string[] = []): Attempt {
     const named = (some: readonly string[]) => kit.model.movesNamed(challenge, some, startIn(kit.model, challenge));
     const attempt = new Attempt(kit, challenge, named(ids));
@@ -40,7 +40,7 @@ export class Attempt<T extends Types = Types> {
     return attempt;
   }
 
-  /** The ids of the moves, and then what the stars depend on, joined by dots. */
+  /** The stored form: the move ids, then a marker if the student has had help, joined by dots. */
   get saved(): string {
     return [...this.moveIds, ...(this.isAided ? [AIDED] : [])].join('.');
   }
@@ -57,12 +57,12 @@ export class Attempt<T extends Types = Types> {
     return this.moves.length === this.#fixed;
   }
 
-  /** The student's own moves. Those that were undone don't count. */
+  /** The number of moves that the student has made, excluding those that were undone. */
   get spent(): number {
     return this.moves.length - this.#fixed;
   }
 
-  /** The student's share of the shortest win, which has `shortest` moves and begins with the head start. */
+  /** The fewest moves that the student needs: `shortest`, the length of the shortest win, minus the head start. */
   par(shortest: number | undefined): number | undefined {
     return shortest === undefined ? undefined : shortest - this.#fixed;
   }

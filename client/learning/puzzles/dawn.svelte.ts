@@ -17,7 +17,7 @@ export function fromCommanders(ending: Ending, { officersOrder, near }: Scene): 
   return { ...ending, orders };
 }
 
-/** Create it during component initialisation. With reduced motion, it shows only its last frame. */
+/** The state of the dawn animation. Create it during component initialisation. Reduced motion shows only the last frame. */
 export class Dawn {
   /** Undefined while it is still night. */
   readonly ending: Ending | undefined;

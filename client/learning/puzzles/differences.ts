@@ -1,6 +1,6 @@
 import type { Gap } from '../../ui/parts/plan-sections.ts';
 
-/** Choices that share less of their length than this are easy to tell apart as they are. */
+/** Choices that have less than this fraction of their text in common are easy to tell apart as they are. */
 const ALIKE = 0.25;
 
 /** Chinese has no spaces, so each of its characters stands alone. */
@@ -11,7 +11,7 @@ function sharedStart([first = [], ...others]: readonly (readonly string[])[]): n
   return at < 0 ? first.length : at;
 }
 
-/** Cuts each text into the start and the end that all share, and its own words. Empty unless the texts are alike. */
+/** Splits each text into the common prefix, its own words and the common suffix. Empty unless the texts are similar. */
 export function differencesOf(texts: readonly string[]): readonly Gap[] {
   const all = texts.map(wordsIn);
   const start = sharedStart(all);

@@ -1,4 +1,4 @@
-/** How a puzzle's game ends. Its record is judged and told as in the replay, so that the two can't disagree. */
+/** Works out how a puzzle's game ends. It uses the replay's judge and wording, so that the two can't disagree. */
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import type { Playable } from '../../protocol.ts';
@@ -23,7 +23,7 @@ export function endingOf<T extends Types>(
 
   const replay = replayOf(protocol);
   const account = replay.account(protocol.judge(record), replay.index(record));
-  // The story's cause would call a sound early plan lucky, because the referee expects the whole protocol.
+  // The story's `cause` is left out: the referee expects the whole protocol, so it would call a sound early plan lucky.
   const { outcome, charge, battle } = replay.story(account, {
     cast: namedCast(protocol.words.cast),
   });

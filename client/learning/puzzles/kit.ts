@@ -21,7 +21,7 @@ export interface PuzzleWords {
   readonly why: string;
   /** Asks how to rewrite the faulty line, and explains any idea that the choices need. */
   readonly question: string;
-  /** The heading and the text of the summary. */
+  /** The summary's heading (`earned`) and text (`takeaway`). */
   readonly earned: string;
   readonly takeaway: string;
 }
@@ -49,12 +49,12 @@ export interface Prediction {
   readonly options: readonly string[];
   /** The student answers by tapping camps on the board. An option's index then has a bit for each camp that it names. */
   readonly isTapped?: boolean;
-  /** The option that comes true, and the same as a sentence. */
+  /** `answer` is the correct option, and `outcome` states it as a sentence. */
   readonly answer: string;
   readonly outcome: string;
 }
 
-/** For a screen on which the student works out a repair from their own attack. */
+/** The props of a screen on which the student works out a repair from their own attack. */
 export interface RepairProps {
   readonly attack: readonly object[];
   /** Called for each wrong answer, and once the repair is found. */
@@ -79,7 +79,7 @@ export interface Kit<T extends Types = Types> {
     positions: readonly T['position'][],
     isTurningPoint: boolean,
   ) => Prediction | null;
-  /** Each gives away more of the solution than the one before. */
+  /** The hints, each of which gives away more of the solution than the one before. */
   readonly hints: (
     challenge: T['challenge'],
     position: T['position'],
@@ -93,11 +93,11 @@ export interface Kit<T extends Types = Types> {
   readonly failureWords: (repair: string) => string;
   /** How to make a move. */
   readonly howWords: () => string;
-  /** Stands in for the task in any other challenge, such as an attack on a repair. */
+  /** The goal, shown instead of `taskWords` in any other challenge, such as an attack on a repair. */
   readonly goalWords: (challenge: T['challenge'], position?: T['position']) => string;
   /** The goal and the powers of an attack on a repair, which may differ from the puzzle's. */
   readonly powerWords: (challenge: T['challenge']) => string;
-  /** Tells the last move. */
+  /** Describes the last move. */
   readonly turnWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
   /** Why a game can't be won. Its last position is the first lost one. */
   readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
@@ -106,26 +106,26 @@ export interface Kit<T extends Types = Types> {
   readonly testedLine?: string;
   /** The ids of the opening moves that the course makes for the student. */
   readonly headStart?: (id: string) => readonly string[] | undefined;
-  /** Takes the place of the words on the last move. `unaided`: the student gets no hints. */
+  /** A remark that replaces the description of the last move. `unaided`: the student gets no hints. */
   readonly remark?: (challenge: T['challenge'], position: T['position'], unaided: boolean) => string | null;
   /** Whether the goal is to stop the armies from deciding, where by default it is to split them. */
   readonly isAboutProgress?: (challenge: T['challenge']) => boolean;
-  /** How a game ends, if the model has no record to tell it from. */
+  /** Computes a game's outcome, for a model that produces no record. */
   readonly outcomeOf?: (
     challenge: T['challenge'],
     positions: readonly T['position'][],
   ) => { won: boolean; words: string };
   /** Who told the armies when to attack, which no position shows. */
   readonly newsOf?: (record: SessionRecord, end: T['position']) => News | null;
-  /** Whether the plan has its own idea of what is chosen, so that the referee's would contradict the board. */
+  /** Whether the plan defines "chosen" in its own way, so that the referee's verdict would contradict the board. */
   readonly redefinesChosen?: (challenge: T['challenge']) => boolean;
-  /** Whether the replay's board would show numbers or promises that the plan doesn't have yet. */
+  /** Whether to hide the replay, because its board would show numbers or promises that the plan doesn't have yet. */
   readonly hidesReplay?: (challenge: T['challenge']) => boolean;
-  /** A screen that follows the right repair. It is given the control that leads on. */
+  /** An extra screen after the right repair. Its child is the control for continuing. */
   readonly interludeAfter?: (repair: string) => Component<{ children: Snippet }> | undefined;
-  /** Takes the place of the choice of repairs and of the prediction. */
+  /** A screen on which the student works out the repair. It replaces the choice of repairs and the prediction. */
   readonly discoveryOf?: (repair: string) => Component<RepairProps> | undefined;
-  /** Takes the place of all the stages of a puzzle that can't be won. */
+  /** The screen for a puzzle that can't be won. It replaces all the stages. */
   readonly Impossible?: Component<{ kit: Kit<T> }>;
 }
 

@@ -1,4 +1,4 @@
-/** The pace of a film. The board does most of the telling, and no caption is replaced before it can be read. */
+/** The timing of a film's frames. Most moves have no caption, and no caption is replaced before it can be read. */
 
 /** Milliseconds for a move without a caption, and for one with. */
 export const QUICK = 550;

@@ -14,7 +14,7 @@ import { changedLines } from '../../ui/parts/plan-sections.ts';
 import { Attempt } from './attempt.svelte.ts';
 import { ruleOf, type Kit, type Prediction } from './kit.ts';
 
-/** A repair that awaits the student's prediction, or a wrong one on trial. */
+/** The stage in which a repair awaits the student's prediction, or a wrong repair is shown to fail. */
 interface Repairing {
   readonly step: 'predict' | 'trial';
   readonly repair: string;
@@ -49,7 +49,7 @@ export class PuzzleRun {
   /** The student is only reading the summary of an unfinished puzzle, so nothing is stored. */
   readonly isPreview: boolean;
   stage = $state.raw<Stage>('attack');
-  /** Moves are counted against the fewest only for a student who comes back to a finished puzzle. */
+  /** Whether the move count is compared with the par. It is only for a student who returns to a finished puzzle. */
   isScored = $state(false);
   tried = $state.raw<readonly string[]>([]);
   /** The index of the option that the student has just predicted. Without one, the summary opens at its verdict. */
@@ -67,7 +67,7 @@ export class PuzzleRun {
     this.isScored = isDone;
     this.attempt = Attempt.after(kit, this.puzzle, moves.split('.'), kit.headStart?.(id));
     this.tried = this.puzzle.flaw?.repairs.filter((repair) => tried.split('.').includes(repair)) ?? [];
-    // The student has cleared their progress since.
+    // The puzzle was finished, but the student has since cleared their progress.
     if (isOver && !isDone) this.begin();
 
     const mayRepair = this.attempt.isWon || isDone || this.puzzle.repeats !== undefined;
@@ -106,13 +106,13 @@ export class PuzzleRun {
     return new Attempt(kit, puzzle, found.kind === 'win' ? found.moves : []).allMoves;
   }
 
-  /** How the attack goes after this repair. */
+  /** Replays the attack against this repair. */
   trial(repair: string): Trial {
     const { kit, puzzle } = this;
     const challenge = kit.model.repaired(puzzle, repair);
     const added = changedLines(kit.planOf(puzzle), kit.planOf(challenge));
     const rematch = kit.model.rematch(puzzle, this.attack, challenge);
-    // A wrong plan might fail if other letters arrived, so its film must not pick some and then look safe.
+    // A wrong repair's film ends with the attack. Playing on would pick one order of delivery, which might make it look safe.
     const playsOn = repair === puzzle.flaw?.right || kit.isAboutProgress?.(puzzle) === true;
     const positions = playsOn ? rematch.positions : rematch.positions.slice(0, rematch.attackEnds + 1);
     const stopAt = rematch.isBroken ? undefined : Math.min(rematch.turnsAt, positions.length - 1);
@@ -163,7 +163,7 @@ export class PuzzleRun {
     this.#picked = option;
   }
 
-  /** Goes to the summary. */
+  /** Marks the puzzle as done, and goes to the summary. */
   finish(): void {
     this.markDone();
     this.#picked = null;

@@ -1,11 +1,11 @@
-/** Spaces the rows of waiting letters, in pixels, so that they overlap neither each other nor the powers. */
+/** Spaces the rows of waiting letters, in pixels, so that they overlap neither each other nor the red army's power buttons. */
 import { fanOf, ridgeOf } from '../../ui/board/layout.ts';
 import type { Scene } from './scene.ts';
 
 type Rows = Pick<Scene, 'rows' | 'targets' | 'near'>;
 
 const ROW = 46;
-/** The height of a camp's powers, and of the part of each hill that a letter may not cover. */
+/** The heights of a camp's power buttons, and of the part of each hill that a letter may not cover. */
 const POWERS = 35;
 const FAR_HILL = 17;
 const NEAR_HILL = 33;
@@ -14,7 +14,7 @@ export function leastHeight({ rows, targets }: Rows): number {
   return (targets === undefined ? FAR_HILL : POWERS) + rows * ROW + (targets === 'all' ? POWERS : NEAR_HILL);
 }
 
-/** `inset`: how far the powers stand into the valley. `progress`: a row's place on a road from the near edge. */
+/** `inset`: how far the power buttons extend into the valley. `progress`: each row's place on a road from the near edge. */
 export function rowsIn({ rows, targets, near }: Rows, height: number): { inset: number; progress: number[] } {
   const ridge = ridgeOf({ height });
   const road = height - 2 * ridge;

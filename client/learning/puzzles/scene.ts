@@ -14,13 +14,13 @@ export interface Action extends Face {
 
 /** A line under a seat's name. */
 export interface Line {
-  /** Introduces the line to screen readers only. */
+  /** A prefix that only screen readers get. */
   readonly spoken?: string;
-  /** Stands before the entry, where there is room for it. */
+  /** Shown before the entry, if there is room. */
   readonly label?: string;
   readonly badges?: readonly Seat[];
   readonly entry?: string;
-  /** A `note` is printed, whereas other entries are handwritten. */
+  /** A `note` is set in print type, and other entries in handwriting. */
   readonly look?: 'note' | 'alarm' | 'known' | Mark | 'struck' | `${Mark} struck` | undefined;
 }
 
@@ -29,11 +29,11 @@ export type Mark = 'chosen' | 'unmatched';
 
 export interface Camp {
   readonly lines: readonly Line[];
-  /** The most lines that it will need. Room is kept for them, so that a letter never moves away from a finger. */
+  /** The most lines that the camp will need. Their space is reserved, so that letters don't shift under the user's finger. */
   readonly room: number;
   /** Whether the lines are written down or only remembered. */
   readonly kept?: 'notebook' | 'memory';
-  /** Takes the place of the lines. */
+  /** A start button, shown instead of the lines. */
   readonly start?: Action | undefined;
   readonly powers?: readonly Action[];
   /** Makes the lines a toggle, for a question about seats. Its move is named after the seat. */
@@ -48,13 +48,13 @@ export interface Road {
 export interface Letter extends Action {
   /** `ask` and `tell` are the two phases. */
   readonly look: 'ask' | 'tell' | 'lost';
-  /** Written below it. */
+  /** A note below the letter. */
   readonly note?: string | undefined;
-  /** It can't be let through yet. */
+  /** True if the letter can't be let through yet. */
   readonly isHeld?: boolean;
 }
 
-/** A place on a road. Rows count from the far edge, and each holds one thing for each camp there. */
+/** A place on a road. Rows count from the far edge, and each row has one place for each camp on that edge. */
 export interface Stop extends Road {
   readonly row: number;
   readonly letter?: Letter | undefined;
@@ -75,7 +75,7 @@ export interface Scene {
   readonly down?: readonly Seat[];
   /** The camp in which the last move happened. */
   readonly active?: Seat | undefined;
-  /** The camps that need room for powers at some time in this game. */
+  /** The camps that need space for the red army's power buttons at some point in this game. */
   readonly targets?: 'far' | 'all' | undefined;
   /** At dawn, armies follow their officers, whatever their generals have written down. */
   readonly officersOrder?: boolean;
@@ -106,13 +106,13 @@ export interface News {
 
 /** What a screen gives any board, besides the position. */
 export interface Play {
-  /** Left out while the student only watches. Moves go by their ids. */
+  /** Called with the move's id. Omit it while the student only watches. */
   onmove?: ((id: string) => void) | undefined;
   hinted?: string | undefined;
   /** Makes each camp a toggle, on a board whose protocol asks for tapped predictions. */
   picking?: { readonly isPicked: (camp: number) => boolean; readonly toggle: (camp: number) => void } | undefined;
   compact?: boolean;
-  /** Once it is given, dawn comes and the armies set out. The stars follow. */
+  /** Setting this starts the dawn animation, in which the armies charge. The stars appear afterwards. */
   ending?: Ending | undefined;
   stars?: Earned | undefined;
   /** The milliseconds in which a letter arrives and its reply returns. */

@@ -27,7 +27,7 @@ export function serveSearches<T extends Types>(model: Model<T>): void {
           return step.value;
         }
         void page.progress.asEvent(id, step.value);
-        // Lets a request to stop come in.
+        // Yields to the event loop, so that a stop request can arrive.
         await new Promise((resolve) => setTimeout(resolve));
       }
       return null;

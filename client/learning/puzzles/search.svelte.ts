@@ -26,7 +26,7 @@ function connect(script: string): Calls {
 }
 
 export class Search<T extends Types = Types> {
-  /** Null unless it is running. */
+  /** Null unless the search is running. */
   progress = $state.raw<Progress | null>(null);
   result = $state.raw<Analysis<T['move']> | null>(null);
   /** True if the worker couldn't be loaded, or died. */

@@ -5,7 +5,7 @@
   let { isAnswered, children }: { isAnswered: boolean; children: Snippet } = $props();
 
   let whole = $state<HTMLElement>();
-  /** It changes when the question's position has loaded. */
+  /** The height changes when the question's position has loaded. */
   let height = $state(0);
 
   /** Notices that are pinned to the top of the page would cover the question. */
@@ -16,7 +16,7 @@
 
   $effect(() => {
     if (height === 0 || isAnswered) return undefined;
-    // A new screen scrolls to its top first.
+    // Waits for a frame, because a new screen first scrolls to its top.
     const frame = requestAnimationFrame(() => {
       whole?.style.setProperty('scroll-margin-top', `${noticesHeight()}px`);
       whole?.scrollIntoView({ block: 'nearest' });

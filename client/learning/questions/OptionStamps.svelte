@@ -17,7 +17,10 @@
     key?: string | undefined;
     /** Other options that count as right. */
     alsoRight?: readonly string[] | undefined;
-    /** Options have letters where a class talks about them. An instructor's always do, since they may refer to each other. */
+    /**
+     * Labels the options with letters, for discussion in class. An instructor's options always have them, since they may
+     * refer to each other.
+     */
     lettered?: boolean;
     /** Without it, the stamps can't be pressed. */
     onpick?: ((id: string) => void) | undefined;

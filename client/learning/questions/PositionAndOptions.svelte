@@ -21,7 +21,7 @@
 <style>
   @media (max-height: 500px) and (orientation: landscape) {
     .fills {
-      /* Five camps need this much, and the page's margins too. */
+      /* Five camps need this width, and also extend into the page's margins. */
       grid-template-columns: minmax(21.5rem, 3fr) minmax(0, 2fr);
       align-items: start;
       gap: var(--s-2);

@@ -81,7 +81,7 @@
     font-size: var(--text-2);
     break-inside: avoid;
   }
-  /* Five camps need the page's margins too. */
+  /* Five camps need more width, so the board extends into the page's margins. */
   @media (max-width: 36rem) {
     .position {
       margin-inline: -0.5rem;

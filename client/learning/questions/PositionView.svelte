@@ -9,8 +9,9 @@
   import { splitText } from './words.ts';
 
   /**
-   * What the seat of a question sees, or the rest of an instructor's text. `own`: the position is from the game on screen,
-   * and so keeps the players' names. `onRoad`: it was played on a board, although its protocol has a table.
+   * Shows what the question's seat sees, or the body of an instructor's question. `own`: the position is from the game on
+   * screen, and so keeps the players' names. `onRoad`: draws it on the board, where it was played, instead of the
+   * protocol's table.
    */
   let {
     question,

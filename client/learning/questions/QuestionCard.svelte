@@ -17,9 +17,9 @@
     answer: string | null;
     /** The position is from the game on screen. */
     own?: boolean;
-    /** It has the page's whole width. */
+    /** True if the card has the page's whole width. */
     fillsPage?: boolean;
-    /** The answer is marked and final, so a tap only chooses it, and a button confirms it. */
+    /** For graded, final answers: a tap only selects an option, and a button confirms it. */
     confirms?: boolean;
     onanswer: (id: string) => void;
     /** With `confirms`, this offers to leave the question unanswered. */
@@ -56,15 +56,15 @@
     confirmer?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** The button may move under the finger that chose, so the second half of a double tap is ignored. */
+  /** Ignores the second half of a double tap, because the confirm button may have moved under the finger. */
   function confirm({ detail }: MouseEvent): void {
     if (chosen !== null && detail < 2) pick(chosen);
   }
 
-  /** A card that opens with its answer doesn't move the page. */
+  /** True once the user has answered here. A card that opens already answered doesn't scroll the page. */
   let isPicked = false;
 
-  // The caller may have to store the answer before it passes it back.
+  // Scrolls only when `answer` arrives, because the caller may have to store it first.
   $effect(() => {
     if (answer !== null && isPicked) result?.scrollIntoView({ block: 'nearest' });
   });

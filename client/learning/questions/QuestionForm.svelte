@@ -17,12 +17,12 @@
   import RichFields from './RichFields.svelte';
   import AnswerText from './AnswerText.svelte';
 
-  /** Edits an instructor's question beside a preview. `onchange` gets every draft, with or without faults. */
+  /** Edits an instructor's question beside a preview. `onchange` gets every draft, valid or not. */
   interface Props {
     question: OwnQuestion;
     /** The meeting's protocol. */
     of: Named;
-    /** Shows every fault at once. */
+    /** Shows all validation errors at once. */
     checked?: boolean;
     onchange: (question: OwnQuestion) => void;
   }
@@ -34,7 +34,7 @@
   const uid = $props.id();
 
   let form = $state<HTMLElement>();
-  /** A new question isn't faulted for what is still missing until the instructor turns to something else. */
+  /** A new question shows no errors for missing fields until the instructor leaves it. */
   let isLeft = $state(untrack(() => question.text !== ''));
   const isChecked = $derived(checked || isLeft);
 

@@ -12,7 +12,7 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { asTable, isPicture } from './pasted.ts';
 
-  /** Lets the text fields within take pasted cells, and a picture that is pasted, dropped or chosen, at the cursor. */
+  /** Lets the text fields inside it accept pasted spreadsheet cells, and pasted, dropped or chosen pictures, at the cursor. */
   interface Props {
     rich: boolean | undefined;
     /** Turns on pictures and formulas for material from an earlier release. */
@@ -27,7 +27,7 @@
 
   const upload = uploadHere();
   let fields = $state<HTMLElement>();
-  /** The last one that was clicked or typed in. Focus won't do, because Tab passes through the others on its way. */
+  /** The field that was last clicked or typed in. Focus can't tell this, because Tab passes through the other fields. */
   let lastField: Field | null = null;
   let isSending = $state(false);
   let fault = $state<string | null>(null);
@@ -136,7 +136,10 @@
     currentField()?.focus();
   }
 
-  /** Any other button may save or close these fields, so the picture goes in first. Without a description, the press is stopped. */
+  /**
+   * Inserts waiting pictures before any other button can save or close these fields. Cancels the press if a description
+   * is missing.
+   */
   function beforePress(event: MouseEvent): void {
     const id = waiting[0]?.id;
     const button = event.target instanceof Element ? event.target.closest('button') : null;

@@ -1,7 +1,7 @@
-/** A clipboard holds the same thing in several forms. This decides which one a field of Markdown takes. */
+/** The clipboard holds the same content in several formats. These functions choose the one that a Markdown field takes. */
 import Papa from 'papaparse';
 
-/** The HTML is only searched. Parsing it would report each of its styles to the content security policy. */
+/** The HTML is searched but never parsed, because each of its styles would cause a Content Security Policy report. */
 export interface Pasted {
   readonly text: string;
   readonly html: string;
@@ -29,11 +29,11 @@ function rowsOf(text: string): readonly (readonly string[])[] {
   return errors.length === 0 && data.length < lines.length ? data : lines.map((line) => line.split('\t'));
 }
 
-/** Writes a cell so that it shows its own characters. */
+/** Escapes a cell's text, so that Markdown shows it literally. */
 function cellText(cell: string): string {
   const text = cell.replaceAll(/\s+/g, ' ').trim().replaceAll('|', '\\|');
   if (/^https?:\/\/\S+$/.test(text)) return text;
-  // A doubled backslash stays doubled, for the sake of formulas, so only code can show one before punctuation.
+  // Our Markdown keeps `\\` doubled for formulas, so only a code span can show a backslash before punctuation.
   if (/\\(?:[^a-z\d\s]|begin)/i.test(cell)) return `\`\` ${text} \`\``;
   const escaped = text.replaceAll(/[*`]|\b_+|_+\b|\](?=\()|<(?=http)/g, (marks) => marks.replaceAll(/./g, '\\$&'));
   // A single price needs no escape.

@@ -17,7 +17,7 @@ export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = 
   readonly Position?: Component<{ question: Posed }>;
   /** What a player held when they made a move in a game, with that move. */
   readonly pictureOfMove?: (move: MoveSource, held: Held) => Picture;
-  /** The letters that name things in its positions. No option is labelled with one of them. */
+  /** The letters of the alphabet that the protocol's positions use as names. No option is labelled with one of them. */
   readonly names?: readonly string[];
   readonly optionFace: (question: Posed, option: Posed['options'][number]) => OptionFace;
   /** Shown only for a question that has witnesses. */
@@ -38,21 +38,21 @@ export interface Picture {
   readonly setting: readonly string[];
   /** What has happened at the seat, oldest first. */
   readonly story: readonly Entry[];
-  /** The story leaves letters out, so a seat without any may still have written. */
+  /** True if `story` omits letters, so a seat with none in it may still have sent some. */
   readonly partial?: boolean;
-  /** Cards that have no place in the story. */
+  /** Extra cards that aren't part of `story`. */
   readonly aside?: readonly (Face & { readonly caption: string })[];
-  /** The letter that lies open to be answered. It is the story's last. */
+  /** The letter that is waiting for an answer. It is the last one in `story`. */
   readonly open: { readonly from: Seat; readonly kind: string; readonly words: string } | null;
   readonly notebook: readonly Line[] | null;
 }
 
-/** A letter that came `from` a seat or went `to` some. With neither, it is something that befell the camp. */
+/** A letter that came `from` a seat or went `to` some. With neither, it is an event at the camp itself. */
 export interface Entry extends Face {
   readonly from?: Seat;
   readonly to?: readonly Seat[];
   readonly burnt?: boolean;
-  /** A table has no cell for it. */
+  /** True if the protocol's table has no cell for this entry, as for an announcement. */
   readonly isLoose?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** An instructor's question while it is being written. The plan's schema refuses it until it has no faults. */
+/** The draft of an instructor's question. The plan's schema refuses it until it has no validation errors. */
 import * as v from 'valibot';
 import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
 import { StoredDraft } from '../../platform/browser/stored-draft.svelte.ts';
@@ -24,7 +24,7 @@ export function withoutOption(question: OwnQuestion, index: number): OwnQuestion
   };
 }
 
-/** A sentence for each field that has a fault, and null for the others. */
+/** An error message for each invalid field, and null for the others. */
 export function faultsOf({ text, options, answer }: OwnQuestion) {
   const trimmed = options.map((option) => option.trim());
   return {

@@ -68,7 +68,7 @@ export function optionFaces(
   return question.options.map((option) => ({ id: option.id, title: '', ...presenter?.optionFace(question, option) }));
 }
 
-/** An option's letter, clear of the names that the question's protocol uses. */
+/** The letter that labels an option. It skips any letters that the question's protocol uses as names. */
 export function optionLabel(protocols: Presenters, question: PosedClassQuestion, option: string): string {
   return optionLetter(question, option, isOwn(question) ? [] : presenterOf(protocols, question.concept)?.names);
 }
@@ -86,13 +86,13 @@ export function answerWords(protocols: Presenters, question: ClassQuestion): str
   return words === '' ? m.question_answer_letter({ letter }) : m.question_answer_words({ letter, words });
 }
 
-/** One line by which an option can be told from the others. One that is only a picture goes by its place among them. */
+/** A one-line summary of an option. An option that is only a picture is named by its position in the list. */
 export function optionSummary(protocols: Presenters, question: PosedClassQuestion, option: string): string {
   const number = question.options.findIndex(({ id }) => id === option) + 1;
   return optionLine(protocols, question, option) || m.question_option_number({ number });
 }
 
-/** A card, a stamp or a notebook, read aloud. */
+/** The spoken text of a card, a stamp or a notebook. */
 export function faceWords({ title, detail = '', notebook }: OptionFace): string {
   const face = `${title} ${detail}`.trim();
   if (notebook === undefined) return face;
@@ -112,7 +112,7 @@ export function misconceptionWords(protocols: Presenters, misconception: Misconc
   );
 }
 
-/** Why the key is right, after what a wrong answer suggests that the student believes. */
+/** Feedback on an answer: the misconception that a wrong one suggests, and then why the key is right. */
 export function feedbackWords(protocols: Presenters, question: Question, answer: string): string {
   const misconception = question.explanation.misconceptions[answer];
   const belief = misconception && m.question_belief({ belief: misconceptionWords(protocols, misconception) });

@@ -20,7 +20,7 @@
     kit: WorkshopKit<T, D>;
     design: D;
     attack: T['challenge'];
-    /** Moves that the student has made. The search goes on from them, and the second test is left out. */
+    /** Moves that the student has made. The search continues from them, and the liveness test is skipped. */
     played?: readonly T['move'][];
     down: 0 | 1;
     /** The controls after a defeat. `split` is the attack, if it made the armies disagree. */
@@ -42,7 +42,7 @@
   const search = $derived(test === 'safety' ? safety : liveness);
   const win = $derived(stored ?? safety.win);
   const isSafe = $derived(safety.result?.found.kind === 'none' && played.length === 0);
-  /** An undecided design can't win a task, but the second test may still show what is wrong with it. */
+  /** The safety search reached its limit. Such a design can't win a task, but the liveness test may still show its flaw. */
   const isUndecided = $derived(safety.result?.found.kind === 'limit' && onwon !== undefined);
   const isLive = $derived(liveness.result?.found.kind === 'none');
 
@@ -68,7 +68,7 @@
     const last = probe.at(-1) ?? model.opening(attack);
     const moves = probe.length < start.length + PROBE_MOVES ? model.legalMoves(attack, last) : [];
     if (prefersReducedMotion.current || (moves.length === 0 && !isSearching)) return undefined;
-    // Following up the last move gets further than starting one election or round after another.
+    // Prefers moves that the last move made legal. That gets further than starting one election or round after another.
     const before = probe.at(-2) ?? last;
     const fresh = moves.filter((move) => model.legalMove(attack, before, model.moveId(move)) === undefined);
     const pick = () => dice.pick(fresh.length > 0 ? fresh : moves);

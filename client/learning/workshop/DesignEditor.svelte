@@ -28,7 +28,7 @@
   export const openLine = (): string | undefined => lineWith(editor?.openLine());
   export const show = (line: string, isOpen: boolean): void => void editor?.show(kit.lineIds[line] ?? line, isOpen);
 
-  /** One choice can make another line read the same whatever is chosen. */
+  /** A line's shuffled choices. Empty if they all read the same, which a choice on another line can cause. */
   function choicesFor(line: string): { id: string; text: string }[] {
     const all = new Dice(`${seed} ${line}`)
       .shuffled<string>(choices[line] ?? [])
@@ -36,7 +36,7 @@
     return new Set(all.map(({ text }) => text)).size > 1 ? all : [];
   }
 
-  /** Drops the textbook's terms, because "quorum" or "stable storage" beside a gap would fill it. */
+  /** Drops the textbook's terms, because "quorum" or "stable storage" beside a gap would give the answer away. */
   function edited(shown: PlanLine): PlanLine {
     const line = lineWith(shown.id);
     if (line === undefined || shown.gap === undefined) return { ...shown, term: '' };

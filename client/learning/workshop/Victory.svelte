@@ -10,7 +10,7 @@
   import { Dawn } from '../puzzles/dawn.svelte.ts';
   import type { Ending } from '../puzzles/scene.ts';
 
-  /** The end of a track: the armies take the red camp together, and the seat with which the track began is sold once. */
+  /** The end of a track: the armies take the red camp together, and the seat that its opening sold twice is sold only once. */
   interface Props {
     heading: string;
     /** The real systems that run this protocol, and what for. */

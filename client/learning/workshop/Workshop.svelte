@@ -89,7 +89,7 @@
     stage = 'edit';
   }
 
-  // This also hands in a design that had won before a reload.
+  // This also submits a design that had won before a reload.
   $effect(() => {
     if (!bench.work.isWon) return;
     untrack(() => {
@@ -138,7 +138,7 @@
     </Screen>
   {:else}
     {@const { seed, draft, battles } = bench.work}
-    <!-- Starting over removes the button that had the focus, and a new screen takes it. -->
+    <!-- Starting over removes the focused button, so the screen is recreated and takes the focus. -->
     {#key seed}
       <Screen heading={m.workshop_goal()} isWide>
         <p>{sentences([task.goal(), battles === 0 || isChallenge ? task.brief() : ''])}</p>

@@ -13,7 +13,7 @@ export class Bench<T extends Types, D extends Design> {
   #work: Work;
   /** Derived on its own, so that other changes keep `design` the same object. A new one would restart a battle. */
   readonly #draft = $derived.by(() => this.#work.draft);
-  /** The textbook stands in for the blank lines, so those must never be shown or sent into battle. */
+  /** Blank lines are filled with the textbook's choices, so they must never be shown or sent into battle. */
   readonly design: D = $derived.by(() => ({ ...this.#kit.textbook, ...this.#draft, ...this.#task.locked }));
 
   constructor(kit: WorkshopKit<T, D>, id: string, task: Task, isDone: boolean) {
@@ -59,9 +59,9 @@ export class Bench<T extends Types, D extends Design> {
   }
 
   /**
-   * Writes one line and returns it. Straight after a defeat, that is its cause or, if that is locked, a line that makes
-   * up for it. Otherwise the line is chosen without regard to what is right, because the design is untested: the one that
-   * the student has `open`, the first blank, or the cause of the last defeat.
+   * Fills in one line and returns it. Straight after a defeat, it picks the line that caused it or, if that is locked, a
+   * line that makes up for it. Otherwise the design is untested, so the pick must not reveal what is wrong: it is the
+   * line that the student has `open`, the first blank, or the cause of the last defeat.
    */
   hint(open?: string): string | undefined {
     const { draft, hinted, defeat } = this.#work;
@@ -77,7 +77,7 @@ export class Bench<T extends Types, D extends Design> {
     return line;
   }
 
-  /** Watching the same battle again is free. */
+  /** Counts a battle, unless the design is unchanged since the last one. */
   face(): void {
     if (!this.isUnchanged)
       this.#change({ battles: this.#work.battles + 1, faced: writeDesign(this.#kit, this.design), defeat: null });

@@ -12,7 +12,7 @@ export interface Task extends Demands {
   readonly answers: readonly [Design, ...Design[]];
   /** The most battles that earn the second star. */
   readonly par: number;
-  /** It stays on screen until the task is won. */
+  /** The task's goal, which stays on screen until the task is won. */
   readonly goal: () => string;
   readonly brief: () => string;
   /** For the task that ends a track: names what the student has built. */
@@ -24,22 +24,22 @@ export interface Task extends Demands {
 }
 
 export interface WorkshopKit<T extends Types, D extends Design> extends Workshop<T, D> {
-  /** Plays the attacks. In its plan of a design, every line that can be chosen has a gap. */
+  /** The puzzle kit that plays the attacks. In its plan for a design, every editable line has a gap. */
   readonly board: Kit<T>;
-  /** Where each line stands in that plan, in reading order. */
+  /** Each line's id in that plan, in reading order. */
   readonly lineIds: Readonly<Record<string, string>>;
-  /** What the red army made of this choice. */
+  /** Explains how the red army exploited this choice. */
   readonly reasonOf: (line: string, choice: string, goal: Fault['goal']) => string | undefined;
   /** The index of the position in which an attack exploits this line. By default, its film runs to the end. */
   readonly decisiveIn?: (positions: readonly T['position'][], line: string | undefined) => number;
   readonly words: {
-    /** The first test: its bound, its three results, and why a second test follows. */
+    /** Texts for the safety test: its bound, its three results, and why a second test follows. */
     readonly searched: (attack: T['challenge']) => string;
     readonly split: () => string;
     readonly unbroken: (positions: { count: number }) => string;
     readonly undecided: (positions: { count: number }) => string;
     readonly safe: () => string;
-    /** The second test: its question, and its two results. */
+    /** Texts for the liveness test: its question and its two results. */
     readonly outage: () => string;
     readonly stuck: () => string;
     readonly survives: (down: Demands['down']) => string;

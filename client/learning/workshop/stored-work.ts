@@ -9,7 +9,7 @@ const WORK = v.object({
   /** Shuffles the choices. */
   seed: v.string(),
   draft: v.record(v.string(), v.string()),
-  /** The lines that still say what a hint wrote. */
+  /** The lines that a hint filled in and the student hasn't changed since. */
   hinted: v.array(v.string()),
   isAided: v.boolean(),
   battles: v.pipe(v.number(), v.integer(), v.minValue(0)),

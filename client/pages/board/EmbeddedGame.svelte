@@ -17,9 +17,9 @@
     /** The line that is shown at first, and all of its game's side lines. */
     first: ReplayedGame;
     lines: readonly ReplayedGame[];
-    /** Says at which moment to start. */
+    /** A query string that selects the starting moment. */
     search: string;
-    /** Is given the query of the moment on screen. */
+    /** The link that leaves the embed. It receives the query string of the moment on screen. */
     exit: Snippet<[string]>;
   }
   let { first, lines, search, exit }: Props = $props();

@@ -1,4 +1,4 @@
-/** Opens what the address of /board or /embed holds. */
+/** Opens the game that is encoded in a /board or /embed URL. */
 import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { isSideLine, type SideLine } from '../../../shared/engine/replay/side-line.ts';
@@ -32,14 +32,14 @@ function sideLinesIn(hash: string): readonly SideLine[] {
   return lines.ok && Array.isArray(lines.value) ? lines.value.filter(isSideLine) : [];
 }
 
-/** The game as played. An address without one has the empty board. */
+/** Opens the game as it was played. A URL without a game opens an empty board. */
 export async function openGame(protocols: ReplayProtocols, { search, hash }: Address): Promise<OpenedLink> {
   const lines = unpack(linesIn(hash));
   if (!lines.ok && lines.reason === 'too-large') return lines;
   if (areTooLong(sideLinesIn(hash))) return { ok: false, reason: 'too-large' };
   const packed = hashWith(hash, '').slice(1);
   if (packed === '') {
-    // Without lines, an empty board has only its start, so this address has lost its fragment.
+    // An empty board without side lines has only its start, so a URL that names another moment has lost its fragment.
     const query = new URLSearchParams(search);
     const namesMoment = Number(query.get('at')) > 0 || query.has('line') || query.has('fort');
     if (!lines.ok && (namesMoment || linesIn(hash) !== '')) return DAMAGED;
@@ -65,7 +65,7 @@ export async function openSelected(
   const whole = await openGame(protocols, { search, hash });
   if (!whole.ok) return whole;
   const query = new URLSearchParams(search);
-  // Unlike the board's own address, an embed's never names the start of an empty board.
+  // Unlike /board, an embed's URL never has `at` for an empty board, so this one has lost its fragment.
   if (hash === '' && query.has('at')) return DAMAGED;
   const session = query.has('fort')
     ? await fortSession(protocols, whole.session, Number(query.get('fort')))

@@ -22,7 +22,7 @@
       .filter((place) => (isAlone(place.code) ? place === solo : HAS_SERVER && place.kind !== 'desk'))
       .slice(0, MOST_ROOMS),
   );
-  /** One link stands for all classes that are led from here, however long ago. */
+  /** A single link covers all classes that this browser leads, however old they are. */
   const desks = $derived(
     led.slice(0, 1).map((code): RecentPlace => {
       return { kind: 'desk', code, at: recent.find(({ kind }) => kind === 'desk')?.at ?? 0 };

@@ -34,10 +34,10 @@
   let refusal = $state.raw<Refusal | null>(null);
   let form = $state<HTMLFormElement>();
   const questions = new JoinQuestions(() => name);
-  /** The room or class that asked the question. */
+  /** The room or class that asked the current follow-up question. */
   let target = $state.raw<{ readonly of: 'class' | 'room'; readonly code: string } | null>(null);
   const isQuestioned = $derived(questions.current !== null && codeFrom(code) === target?.code);
-  /** Its card, if it is a class. */
+  /** The target's public details, if it is a class. */
   let card = $state.raw<ClassCard | null>(null);
   const homework = $derived(codeFrom(code) === card?.code ? card.homework : undefined);
   const leadsWithHomework = $derived(

@@ -16,7 +16,7 @@ export const hasFailedEarly = (url: string): boolean => linksTo(url).some(({ dat
 
 const isRequested = (url: string): boolean => linksTo(url).length > 0 && !hasFailedEarly(url);
 
-/** Only a build's files are cached. */
+/** Downloads a file into the browser's cache. It does nothing in development. */
 const cache = async (url: string): Promise<unknown> => import.meta.env.PROD && download(url);
 
 /** Readies a module for `import()`, without running it. */
@@ -26,7 +26,7 @@ export const loadScript = onceEach(async (url) => {
   document.head.append(Object.assign(newLink('modulepreload'), { href: url }));
 });
 
-/** With no cache, the line may fail again between a download and its use. */
+/** If the browser's cache is off, the connection may fail again between a download and its use. */
 const ATTEMPTS = 3;
 
 /** Runs `use`, which makes the browser request these files. If it fails, it runs again once they can be downloaded. */
@@ -43,7 +43,7 @@ export async function withFiles<Result>(urls: readonly string[], use: () => Prom
 
 export const loadStyles = onceEach(async (url) => {
   if (linksTo(url).some(({ rel }) => rel === 'stylesheet')) return;
-  // Taking its place at once keeps the order of the rules, whichever sheet arrives first.
+  // A placeholder reserves the stylesheet's position, so that the rules keep their order whichever sheet arrives first.
   const place = document.head.appendChild(document.createComment(''));
   const apply = (): Promise<unknown> =>
     new Promise((onload, reject) => {

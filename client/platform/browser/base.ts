@@ -13,5 +13,5 @@ export const HAS_SIGN_IN = 'signIn' in document.documentElement.dataset;
 /** True at /embed, and in any frame of a server's page. Such a page has no router and uses no storage. public/early.js decides it. */
 export const IS_EMBEDDED = 'embedded' in document.documentElement.dataset;
 
-/** True inside another page, which could trick the reader into any press. Nothing that is stored can be deleted there. */
+/** True inside a frame. The outer page could trick the user into any click, so stored data can't be deleted there. */
 export const isFramed = (): boolean => window.top !== window.self;

@@ -1,11 +1,11 @@
 /** Copies a text. If the browser refuses, the text is selected for manual copying. */
 import { tick } from 'svelte';
 
-/** A phone has a share sheet. Browsers have none on plain http. */
+/** Whether to offer a phone's share sheet. Browsers have none on plain HTTP. */
 export const canShare = (): boolean => 'share' in navigator && matchMedia('(pointer: coarse)').matches;
 
 export class Copying {
-  /** Null until it is tried. */
+  /** Whether copying succeeded. Null until it is tried. */
   done = $state<'yes' | 'no' | null>(null);
 
   /** Opens the share sheet, or else copies the link. */

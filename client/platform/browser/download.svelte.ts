@@ -1,20 +1,20 @@
-/** Downloads the app's own files over a line that may be cut or stall at any time. */
+/** Downloads the app's own files over a connection that may drop or stall at any time. */
 import { pause, untilReachable } from './reachable.ts';
 
 /** A silence this long may mean a dead connection. */
 const SUSPECT_MS = 1500;
 /** Dead connections may fill the browser's pool, so that no probe gets out. After this silence, they are closed anyway. */
 const GIVE_UP_MS = 6000;
-/** Once the line is back, a connection that was only held up gets this long to resume. */
+/** Once the server is reachable again, a stalled request gets this long to resume. */
 const RESUME_MS = 500;
 const RETRY_MS = 1000;
 
 let interrupted = $state(0);
-/** Told whenever any download receives something. A request that is queued behind others is silent, but not stalled. */
+/** Fires whenever any download receives data. A request that is queued behind others is silent, but not stalled. */
 const progress = new EventTarget();
 
 export const downloads = {
-  /** Reactive. True while a file is waiting for the line to return. */
+  /** Reactive. True while a download is waiting for the network to return. */
   get areInterrupted(): boolean {
     return interrupted > 0;
   },
@@ -37,7 +37,7 @@ function abortIfStalled(request: AbortController, patience: number): void {
   request.signal.addEventListener('abort', () => clearTimeout(silence));
 }
 
-/** Null if another attempt may do better. */
+/** Null if the download should be retried. */
 async function attempt(url: string, request: AbortController): Promise<Response | null> {
   try {
     const response = await fetch(url, { signal: request.signal });
@@ -55,8 +55,8 @@ async function attempt(url: string, request: AbortController): Promise<Response 
 }
 
 /**
- * Resolves once the whole file is here, however long the line is away. That also puts it in the browser's cache. Rejects
- * only if the server refuses it, as it does after an upgrade.
+ * Downloads a file into the browser's cache, retrying for as long as the network is down. Rejects only if the server
+ * refuses the file, as it does after an upgrade.
  */
 export async function download(url: string): Promise<Response> {
   let patience = 1;
@@ -64,7 +64,7 @@ export async function download(url: string): Promise<Response> {
     const request = new AbortController();
     abortIfStalled(request, patience);
     return attempt(url, request).finally(() => {
-      // A very slow line looks like a stall, and must get through in the end.
+      // Doubles the timeouts, because a very slow connection looks like a stall and must succeed eventually.
       if (request.signal.aborted) patience *= 2;
       request.abort();
     });

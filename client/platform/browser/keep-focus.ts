@@ -16,7 +16,7 @@ export function rememberPlace(element: Element | null): () => void {
     if (document.activeElement !== document.body || element === document.body) return;
     // An element that has moved to another list is a new one with the same id.
     if ([element, document.getElementById(element?.id ?? '')].some(focus)) return;
-    // Never another control, because a repeated Enter would press it.
+    // Never focus another control, because a repeated Enter would press it.
     for (const { parent, neighbours } of path) {
       if (parent === document.body) break;
       if (parent.textContent.trim() === '') continue;
@@ -48,7 +48,7 @@ export function focusContent(): void {
   document.getElementById('content')?.focus({ preventScroll: true });
 }
 
-/** An attachment for the heading of a new screen, at which both the eye and a screen reader start. */
+/** An attachment for a new screen's heading, so that both sighted users and screen readers start there. */
 export function beginsScreen(heading: HTMLElement): void {
   heading.focus({ preventScroll: true });
   scrollTo(0, 0);

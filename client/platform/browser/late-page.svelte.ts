@@ -18,7 +18,7 @@ export const latePage = {
   },
 };
 
-/** True if the server no longer has this script. It has a new version then, and old files will never come. */
+/** True if the server no longer has this script. It has then been upgraded, and retrying the old files is useless. */
 const isOutdated = (): Promise<boolean> =>
   fetch(import.meta.url, { method: 'HEAD', cache: 'no-store' }).then(
     ({ status }) => status === 404,

@@ -22,7 +22,7 @@ export class Lazy<Value> {
   }
 }
 
-/** Of a protocol's full bundle and a part of it, the one with less left to download. */
+/** Returns a protocol's full bundle if it has loaded already, and otherwise the smaller part. */
 export function lighterOf<P>(full: Lazy<P>, part: Lazy<P> = full): Lazy<P> {
   return untrack(() => full.value) === undefined ? part : full;
 }

@@ -22,7 +22,7 @@ let shown: string | null = null;
 export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
   const beforeLoad = async (to: HooksContext): Promise<void> => {
     latePage.want(() => loadWhole(to));
-    // The first page is made in a task of its own, after the frame around it.
+    // Renders the first page in a separate task, after the layout around it.
     if (shown === null) await nextTask();
   };
   const afterLoad = async (at: { readonly pathname: string }): Promise<void> => {
@@ -33,7 +33,7 @@ export function startRouter(pages: Pages, onshown: (pathname: string) => void = 
   router = createRouter({ ...pages, hooks: { beforeLoad, afterLoad } });
 }
 
-/** A server redirects most altered links, but it never sees a fragment, and a static site has no server. */
+/** Repairs a mangled URL. A server redirects most of these, but it never sees a fragment, and a static site has no server. */
 export function repairLocation(): void {
   const address = location.pathname + location.search + location.hash;
   const repaired = repairAddress(address, BASE);
@@ -106,7 +106,7 @@ export function goToDesk(code: string): Promise<unknown> {
   return router.navigate('/desk/:code', { params: { code } });
 }
 
-/** Changes only the query. The scroll position and the focus stay. */
+/** Changes only the query of the dashboard's URL. The scroll position and the focus stay. */
 export function showAtDesk(code: string, search: Readonly<Record<string, string>>, replace: boolean): Promise<unknown> {
   return router.navigate('/desk/:code', { params: { code }, search, replace, scrollToTop: false });
 }
@@ -139,7 +139,7 @@ export function searchOf(name: string): string | null {
   return new URLSearchParams(location.search).get(name);
 }
 
-/** At an event, or at the beginning. With `fort`, `seq` counts that fort's events. */
+/** Opens a replay at event `seq`, or at the beginning. With `fort`, `seq` counts that fort's events. */
 export function goToReplay(id: string, seq = 0, fort?: number): Promise<unknown> {
   const search = { ...(fort !== undefined && { fort }), ...(seq > 0 && { at: seq }) };
   return router.navigate('/replay/:id', { params: { id }, ...(Object.keys(search).length > 0 && { search }) });
@@ -150,7 +150,7 @@ export function goToTour(id: string): Promise<unknown> {
   return router.navigate('/replay/:id', { params: { id }, search: { tour: 1 } });
 }
 
-/** `secret`: that of a personal link. */
+/** `secret` comes from a student's personal link. */
 export function goToClass(code: string, secret?: string): Promise<unknown> {
   return router.navigate('/class/:code', { params: { code }, ...(secret !== undefined && { hash: secret }) });
 }
@@ -159,7 +159,7 @@ export function goToAssignment(code: string, number: string): Promise<unknown> {
   return router.navigate('/class/:code/assignment/:number', { params: { code, number } });
 }
 
-/** The router takes every click on a link; one that asks for a new tab or window is the browser's. */
+/** The router intercepts every click on a link. Leave clicks that ask for a new tab or window to the browser. */
 addEventListener(
   'click',
   (event) => {

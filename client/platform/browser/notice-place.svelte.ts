@@ -1,8 +1,8 @@
-/** A seat's screen takes in the page's notices, because at the top of the page they would push its controls down. */
+/** Moves the page's notices into a seat's screen, because at the top of the page they would push its controls down. */
 
 /** Stands in for notices that have no room on the screen. */
 export interface Summary {
-  /** The words of the most urgent one. */
+  /** The text of the most urgent notice. */
   readonly words: string;
   readonly count: number;
   readonly isBad: boolean;
@@ -12,7 +12,7 @@ interface AtSeat {
   /** The player has a move to make, so a notice that can wait should do so. */
   hasMove: boolean;
   folded: Summary | null;
-  /** The folded notices lie open over the board. */
+  /** True while the folded notices are expanded over the board. */
   isOpen: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Tells a page that a person opened from one that was restored, reloaded by an update or loaded in the background. */
+/** Distinguishes a page that the user opened from one that was restored, reloaded by an update or loaded in the background. */
 import { tabMemory } from './storage.ts';
 import { update } from './update.svelte.ts';
 

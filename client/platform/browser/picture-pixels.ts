@@ -56,18 +56,18 @@ function averages(sums: Float32Array): Pixels['data'] {
   return data;
 }
 
-/** The dark one is the valley's. Both black and white have a contrast of over 4:1 with the grey. */
+/** `dark` is the valley's colour. Both black and white have a contrast of over 4:1 with `grey`. */
 export const BACKDROPS = { white: '#ffffff', dark: '#17213a', grey: '#7c818c' } as const;
 
 /** The brightness, out of 255, above which a line is lost on white, and below which it is lost on the dark backdrop. */
 const LIGHT = 195;
 const DARK = 80;
-/** A smaller share of the outline is stray pixels. */
+/** Light or dark pixels that make up less than this fraction of the outline are ignored as noise. */
 const NOTICEABLE = 0.03;
 /** A picture with a larger opaque share has a background of its own, like a window with rounded corners. */
 const FILLED = 0.9;
 
-/** Only the outline against the transparent area counts: a white box with a black border shows well on white. */
+/** Chooses a backdrop from the pixels that border the transparent area: a white box with a black border shows well on white. */
 export function backdropFor({ data, width, height }: Pixels): keyof typeof BACKDROPS {
   let [outline, light, dark, opaque] = [0, 0, 0, 0];
   for (let at = 0; at < data.length; at += 4) {

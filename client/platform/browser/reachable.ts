@@ -1,6 +1,6 @@
-/** Finds out when the server can be reached. The browser's `online` event knows nothing of a cut beyond the device. */
+/** Detects when the server is reachable. The browser's `online` event misses outages beyond the device. */
 const PROBE_MS = 1000;
-/** One probe at a time gets this long, for a line that is only slow. The others make way for the next. */
+/** One probe at a time gets this timeout, in case the network is only slow. The others are aborted after `PROBE_MS`. */
 const SLOWEST_MS = 15_000;
 
 export const pause = (milliseconds: number): Promise<void> =>

@@ -1,4 +1,3 @@
-/** MIME types. */
 export const FILE_TYPES = {
   csv: 'text/csv;charset=utf-8',
   record: 'application/jsonl',

@@ -14,7 +14,7 @@ const MOST_REDUCTION = 5;
 /** A picture is read in squares of this side, because browsers limit a canvas's size. */
 const TILE = 2048;
 
-/** The first that is small enough is taken. PNG keeps a diagram sharp, but every phone in the room has to fetch it. */
+/** The first encoding that is small enough is used. PNG keeps a diagram sharp, but every phone in the room has to fetch it. */
 const ENCODINGS = [
   { type: 'image/png', side: SIDE, bytes: 300_000 },
   { type: 'image/jpeg', side: SIDE, bytes: 500_000 },

@@ -61,7 +61,7 @@ function storage(name: 'localStorage' | 'sessionStorage'): Storage {
 export const browserMemory = webStorage(() => storage('localStorage'));
 export const { recall, remember, forget } = browserMemory;
 
-/** A choice such as the language. A link's query sets it for a reader who has made none, and so in any embedded page. */
+/** Reads a setting such as the language. The URL's query supplies it if none is stored, as in any embedded page. */
 export const recallSetting = (key: string): string | null =>
   recall(key) ?? new URLSearchParams(location.search).get(key);
 

@@ -1,7 +1,7 @@
 import { createSubscriber } from 'svelte/reactivity';
 import { forget, onStored, recall, remember } from './storage.ts';
 
-/** A tab isn't told of its own writes to the storage. */
+/** Counts this tab's writes to make them reactive, because a tab gets no `storage` event for its own. */
 let writes = $state(0);
 
 /** Unsaved work. It outlasts its form and the page, and the browser's tabs share it. */

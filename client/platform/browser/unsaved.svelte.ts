@@ -31,7 +31,7 @@ export class Unsaved {
     return this.#failed.has(id);
   }
 
-  /** Records the outcome of a write. An effect may call this without depending on it. */
+  /** Records the outcome of a write. Calling it in an effect creates no reactive dependency. */
   report(id: string, isSaved: boolean, rescue?: Rescue): void {
     untrack(() => {
       if (isSaved) {

@@ -1,6 +1,6 @@
 /** Marks a pressed button as busy while the request that it has sent waits for its answer. The styles do the rest. */
 
-/** On a good line, the answer comes sooner, and nothing flickers. */
+/** The delay before a button looks busy. On a good connection the answer comes sooner, so nothing flickers. */
 const DELAY_MS = 300;
 
 /** The control whose press is being handled. Enter in a form also clicks its button. */
@@ -22,7 +22,7 @@ function count(control: Element, change: number): void {
   if (waits.get(control) === 0) control.removeAttribute('aria-busy');
 }
 
-/** Returns `answer`. It does nothing else unless a press is being handled. */
+/** Marks the control that is being pressed, if any, as busy until `answer` settles. Returns `answer`. */
 export function showWaiting<Answer>(answer: Promise<Answer>): Promise<Answer> {
   const control = pressed;
   if (control === null) return answer;

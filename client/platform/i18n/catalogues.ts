@@ -6,7 +6,7 @@ import { onceEach } from '../browser/once-each.ts';
 export type Locale = 'en' | 'zh';
 export type Catalogue = Readonly<Record<string, CompiledMessage>>;
 
-/** What reads differently in the textbook's words: messages by key, and the built-in lessons' texts by their wording. */
+/** The texts that differ in textbook mode: messages by key, and the built-in lessons' texts by their original wording. */
 export interface Wording {
   readonly messages: Catalogue;
   readonly lessons: Readonly<Record<string, string>>;
@@ -21,7 +21,7 @@ export const textbook: Partial<Record<Locale, Wording>> = {};
 /** The URL of each chunk's messages, without the final `en.json`. In development, one file has them all. */
 const chunks = new Set([import.meta.env.DEV ? '/platform/i18n/generated/' : import.meta.url.replace(/js$/, '')]);
 
-/** One for each edition in use. It fetches a chunk's messages, unless it has them already. */
+/** One loader for each edition in use (a language, or the textbook's terms). It fetches each chunk's messages once. */
 const loaders = new Set<(chunk: string) => Promise<void>>();
 
 /** Fetches an edition for the chunks so far, and from then on for each new chunk. */

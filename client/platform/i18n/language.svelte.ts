@@ -29,7 +29,7 @@ class Language {
     return this.#locale;
   }
 
-  /** True while the chosen language waits for the line to return. */
+  /** True while loading the chosen language waits for the network to return. */
   get late(): boolean {
     return this.#wanted !== null && this.#wanted !== this.#locale && downloads.areInterrupted;
   }

@@ -17,7 +17,7 @@ class Terms {
     return this.#chosen && (this.#loaded || textbook.en !== undefined);
   }
 
-  /** True while the textbook's words wait for the line to return. */
+  /** True while loading the textbook's words waits for the network to return. */
   get late(): boolean {
     return this.#chosen && !this.textbook && downloads.areInterrupted;
   }

@@ -1,4 +1,4 @@
-/** What campus sign-in leaves in this browser. A student's leaves only their personal link and the way to sign out. */
+/** What campus sign-in stores in this browser. For a student, that is only their personal link and the sign-out URL. */
 import type { TiedClass } from '../../../shared/wire/wire.ts';
 import { HAS_SIGN_IN } from '../browser/base.ts';
 import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
@@ -7,7 +7,7 @@ import type { Credential } from './credentials.ts';
 /** The instructor who has signed in here. */
 export interface CampusAccount {
   readonly label: string;
-  /** It expires after an hour, but the tokens don't. */
+  /** The proof of sign-in. It expires after an hour, but the class tokens don't. */
   readonly proof: string;
   readonly classes: readonly TiedClass[];
   /** The classes that were started here with this account. Signing in brings them back, so signing out deletes their tokens. */
@@ -38,8 +38,8 @@ export function noteSignedIn(signOut: string | undefined): void {
 }
 
 /**
- * The provider still knows whoever was here before, so the next sign-in tells it to ask. The address for signing them out
- * has their ID token, so from now on only this tab keeps it.
+ * Makes the next sign-in ask for credentials, because the provider still has the previous user's session. The sign-out
+ * URL contains that user's ID token, so it moves to this tab's storage.
  */
 export function expectSomebodyElse(signOut = recall(SIGN_OUT)): void {
   if (HAS_SIGN_IN) remember('sign-in-afresh', 'on');
@@ -49,17 +49,17 @@ export function expectSomebodyElse(signOut = recall(SIGN_OUT)): void {
 
 export const expectsSomebodyElse = (): boolean => recall('sign-in-afresh') !== null;
 
-/** The provider's page for signing out whoever has left. */
+/** The provider's sign-out URL for the previous user. */
 export const campusSignOut = (): string | null => tabMemory.recall(SIGN_OUT);
 
 let mustTie = true;
 
-/** Lets the next class start although the proof has expired. The provider may be down. */
+/** Lets the next class start without being tied to the account. The proof has expired, and the provider may be down. */
 export function allowUntied(): void {
   mustTie = false;
 }
 
-/** For `openClass`. */
+/** The account's fields for an `openClass` request. */
 export function proofFields(): { readonly proof?: string; readonly mustTie?: boolean } {
   const account = HAS_SIGN_IN ? recallAccount() : null;
   return account === null ? {} : { proof: account.proof, mustTie };
@@ -77,7 +77,7 @@ export function isTiedHere({ code }: Credential): boolean {
   return [...classes, ...started].some((one) => one.code === code);
 }
 
-/** The class is gone, or its link was replaced. */
+/** Removes a class from the stored account, because the class is gone or its link was replaced. */
 export function noteUntied(code: string): void {
   const account = recallAccount();
   if (account === null) return;

@@ -8,7 +8,7 @@ import { OFFLINE, type Reply } from './response.ts';
 
 export type Status =
   | { readonly state: 'connecting' | 'online' }
-  /** The server speaks a newer version of the wire: only a reload helps. */
+  /** The server uses a newer version of the wire protocol, so only a reload helps. */
   | { readonly state: 'outdated' }
   /** `since`: from performance.now(), which clock changes do not affect. */
   | { readonly state: 'offline'; readonly since: number };
@@ -17,13 +17,13 @@ export type Frames = ServerFrames & {
   /** Connected, for the first time or again. */
   readonly online: () => void;
   readonly offline: () => void;
-  /** The device has slept or the line has stalled without losing the connection, so countdowns may be behind. */
+  /** The device has slept or the network has stalled without a disconnection, so countdowns may be behind. */
   readonly lagged: () => void;
 };
 
 /**
- * Sends a request. `take` gets the reply in its turn among the frames. Code that awaits the reply may run only after the
- * frames that arrived with it, so it must not change anything that frames change too.
+ * Sends a request. `take` gets the reply in order with the pushed frames. Code that awaits the reply may run only after
+ * the frames that arrived with it, so it must not change anything that frames change too.
  */
 export type Requester = <Name extends RequestName>(
   name: Name,
@@ -38,14 +38,14 @@ interface Waiting {
   readonly giveUp: () => void;
 }
 
-/** These need no room or class to be entered, and have one effect however often they are sent. */
+/** Requests that are safe to resend: they are idempotent, and work without entering a room or a class. */
 const RESENT: ReadonlySet<RequestName> = new Set([
   ...(['look', 'join', 'attend', 'signIn', 'openClass'] as const),
   ...(['assignment', 'attempt', 'beginWorksheet', 'worksheet'] as const),
   ...(['beginSignIn', 'accountLink', 'accountClasses'] as const),
 ]);
 
-/** How long a request waits for a lost connection. A slow one has no limit, because the pings find out if it is dead. */
+/** How long a request waits for a lost connection. A slow connection has no timeout, because pings detect a dead one. */
 export const OFFLINE_MS = 10_000;
 /** A delay that a person notices. */
 const LAG_MS = 1500;
@@ -110,7 +110,7 @@ export class Connection {
     return () => (this.#listeners = this.#listeners.filter((one) => one !== frames));
   }
 
-  /** Sent as soon as there is a connection. */
+  /** Sends the request as soon as there is a connection. */
   readonly request: Requester = (name, request, take) =>
     new Promise((resolve) => {
       let [isSent, isOverdue] = [false, false];

@@ -6,7 +6,7 @@ export interface Credential {
   readonly token: string;
 }
 
-/** In two halves, to be read aloud: K7Q 4MX. */
+/** Splits a code in half, for reading aloud: K7Q 4MX. */
 export function formatCode(code: string): string {
   const half = Math.ceil(code.length / 2);
   return `${code.slice(0, half)} ${code.slice(half)}`;

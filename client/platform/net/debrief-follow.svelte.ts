@@ -23,7 +23,6 @@ const NOBODY: Followers = { follow: 0, wander: 0 };
 export class DebriefFollow {
   /** The cursor as the server last sent it. Null while nobody leads. */
   cursor = $state.raw<DebriefCursor | null>(null);
-  /** True if this page leads. */
   leading = $state(false);
   followers = $state.raw<Followers>(NOBODY);
   /** The refusal, if this page tried to lead and was refused. */
@@ -31,7 +30,7 @@ export class DebriefFollow {
   /** The turning points, in ascending order. They are known once this page has judged the game. */
   halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPlace[] } | null>(null);
   readonly #request: Requester;
-  /** Null for the class. */
+  /** The room's code, or null for the class's debrief. */
   readonly #room: string | null;
   readonly #named: { readonly room?: string };
   #stance: Stance = 'away';
@@ -43,7 +42,7 @@ export class DebriefFollow {
   /** This page's last broadcast move, and the moves it has sent since. Any other move comes from another page. */
   #own: readonly DebriefCursor[] = [];
 
-  /** `named`: the room has to be named in requests, because the connection is in several. */
+  /** `named`: requests must name the room, because the connection has entered several. */
   constructor(request: Requester, room: string | null = null, named = false) {
     this.#request = request;
     this.#room = room;

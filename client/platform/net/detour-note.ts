@@ -4,7 +4,7 @@ export interface Detour {
   readonly code: string;
 }
 
-/** A replay that is reloaded next week must not count as attending that week's meeting. */
+/** A detour expires, so that reloading a replay next week doesn't count as attending that week's meeting. */
 const LASTS_MS = 3_600_000;
 
 export function noteDetour(from: Detour | null): void {

@@ -21,7 +21,7 @@ export class Fetched<Answer extends { readonly ok: true }> {
   readonly #timing: Timing<Answer>;
   #asked = 0;
   #isStale = false;
-  /** A request is under way, or the pause after it. */
+  /** True during a request and the pause after it. */
   #isBusy = false;
   #isClosed = false;
   #timers: ReturnType<typeof setTimeout>[] = [];
@@ -36,7 +36,7 @@ export class Fetched<Answer extends { readonly ok: true }> {
     });
     $effect(() => {
       document.addEventListener('visibilitychange', this.#catchUp);
-      // Sleep delays the timer for `staleIn`.
+      // Refreshes on waking, because the timer for `staleIn` stops while the device sleeps.
       const stopWatching = timing.staleIn && onWaking(this.#expire);
       return () => {
         stopWatching?.();

@@ -13,9 +13,9 @@ import type { Offline } from './response.ts';
 
 export interface ForkRequest {
   readonly name: string;
-  /** Null to watch. */
+  /** The seat to play, or null to watch. */
   readonly seat: Seat | null;
-  /** The record up to the moment. */
+  /** The game's record up to the chosen moment. */
   readonly text: string;
 }
 

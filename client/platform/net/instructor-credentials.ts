@@ -33,7 +33,7 @@ function tiedToken(code: string): string | null {
   return recallAccount()?.classes.find((one) => one.code === code)?.token ?? null;
 }
 
-/** Deletes a token that the server has refused, if it hides one that signing in has brought. */
+/** Deletes a stored token that the server has refused, if campus sign-in has supplied another for the class. */
 export function preferTiedToken({ code, token }: Credential): void {
   if (tiedToken(code) !== null && recall(`desk/${code}`) === token) forget(`desk/${code}`);
 }
@@ -53,7 +53,7 @@ export function rememberOwnClass({ code, token }: Credential): void {
   noteVisit('desk', code);
 }
 
-/** Codes of the classes that were led from here, the latest first, and then of those that signing in has brought. */
+/** The codes of the classes that this browser has led, latest first, followed by those from campus sign-in. */
 export function ownClasses(): readonly string[] {
   return [...new Set([...ledHere(), ...(recallAccount()?.classes ?? []).map(({ code }) => code)])];
 }
@@ -83,7 +83,7 @@ export function downloadLink(place: Credential, address?: string): void {
   saveFile(`instructor-link-${place.code}.txt`, `${linkOf(place, address)}\n`, 'text/plain');
 }
 
-/** Stores the token, because a saved link is worthless once it has been replaced. */
+/** Notes which token's link was saved, because a saved link is useless once the token has been replaced. */
 export function noteLinkSaved({ code, token }: Credential): void {
   remember(`desk-saved/${code}`, token);
 }
@@ -116,7 +116,7 @@ async function mayOwn(connection: Connection, code: string): Promise<boolean> {
 /** The token of a request without a successful response. A retry reuses it and gets the same class. */
 let unanswered: string | null = null;
 
-/** `password` is the server's. */
+/** `password` is the server's password for opening classes. */
 export async function openClass(
   password: string,
   plan: readonly Step[] = BATTLE_PLANS[50],

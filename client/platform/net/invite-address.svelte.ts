@@ -20,10 +20,10 @@ export function addressesFor(lan: readonly string[] | null, here: Here = locatio
   return [urlOf(first), ...others.map(urlOf)];
 }
 
-/** Storage can't be watched, so this counts the choices that were made in this tab. */
+/** Storage isn't reactive, so this counter changes whenever an address is chosen in this tab. */
 const choices = $state({ count: 0 });
 
-/** A machine may be on several networks, and only its owner knows which one the students use. */
+/** The address to give out. The user can choose it, because only they know which of the machine's networks the students use. */
 export function inviteAddress(lan: readonly string[] | null): string {
   const addresses = addressesFor(lan);
   const chosen = (void choices.count, recall('desk-host'));

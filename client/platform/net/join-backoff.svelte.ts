@@ -1,15 +1,15 @@
-/** Retries a join by itself while the line is down, or many people join at once. It stops at any other response. */
+/** Retries a join automatically while the network is down, or many people join at once. Any other response ends the retries. */
 import type { Refusal } from './retry-when-busy.ts';
 
 /** Random jitter, so that waiting clients do not all retry at the same moment. */
 const SPREAD_S = 4;
 /** The longest wait before a retry, without the jitter. */
 const LONGEST_S = 60;
-/** Short, because a request waits for the connection by itself. */
+/** The wait after an `offline` result. It is short, because a request waits for the connection by itself. */
 const OFFLINE_S = 1;
 
 export interface NextTry {
-  /** By performance.now(). */
+  /** The time of the retry, on the `performance.now()` clock. */
   readonly at: number;
   readonly isOffline: boolean;
 }

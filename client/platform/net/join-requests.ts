@@ -139,7 +139,7 @@ export async function asking<Answered extends { readonly ok: boolean }>(
 /** A claim is stored by name, so that the next person at a shared computer does not inherit it. */
 const claimKey = (code: string, name: string): string => `claim/${code}/${nameKey(withoutNumber(name.trim()))}`;
 
-/** The token survives a reload, because the request may have got through, or the instructor may admit a claim meanwhile. */
+/** Stores the token across reloads, because the request may have got through, or the instructor may admit a claim meanwhile. */
 function tokenFor(code: string, name: string): string {
   const key = claimKey(code, name);
   const [sent, sentFor] = tabMemory.recall(`joining/${code}`)?.split('\n') ?? [];
@@ -219,7 +219,7 @@ export function playWithBots(name: string, seat: Seat | null, settings: RoomSett
       { type: 'fill' },
       { type: 'start' },
     ];
-    // They are carried out in this order.
+    // The commands are sent together, and carried out in this order.
     if (entered.ok) await Promise.all(steps.map((command) => connection.request('arrange', { id: newId(), command })));
     return reply;
   }, aloneSocket());

@@ -1,13 +1,13 @@
 /**
- * Joining takes several requests, and on a slow line a handshake takes longer than any of them. So they share one
- * connection, which the page of the room or class then takes over.
+ * Shares one connection among the requests of a join, because on a slow network a handshake takes longer than any of
+ * them. The page of the room or class then takes the connection over.
  */
 import { showWaiting } from '../browser/waiting-button.ts';
 import { homeOf } from './balancer-key.ts';
 import { Connection, type Requester } from './connection.svelte.ts';
 import { openSocket } from './open-socket.ts';
 
-/** Long enough to type a name. */
+/** How long an idle connection stays open: long enough to type a name. */
 const IDLE_MS = 60_000;
 
 interface Kept {
@@ -16,7 +16,7 @@ interface Kept {
   idle?: ReturnType<typeof setTimeout>;
 }
 
-/** By the load balancer's key. */
+/** The open connections, by the load balancer's key. */
 const kept = new Map<string, Kept>();
 
 function take(home: string): Connection | undefined {
@@ -30,7 +30,7 @@ addEventListener('pagehide', () => {
   for (const home of kept.keys()) take(home)?.close();
 });
 
-/** Sends requests about a room or a class. Don't enter with it, because the sender would stay present. */
+/** Sends requests about a room or a class over the shared connection. Don't use it to enter: the sender would stay present. */
 export function askAbout(code: string): Requester {
   return async (...request) => {
     const home = homeOf(code);

@@ -1,4 +1,4 @@
-/** The secret of a personal or an instructor's link, from the address bar until the user has decided to use it. */
+/** Holds the secret of a personal or an instructor's link, from reading the URL until the user decides to use it. */
 import { COPY } from '../browser/game-copy.ts';
 import { decodeLink } from '../../../shared/wire/altered-links.ts';
 import { tabMemory } from '../browser/storage.ts';
@@ -7,8 +7,8 @@ import type { Refusal } from './retry-when-busy.ts';
 const TOKEN_LENGTH = 32;
 
 /**
- * The secret in a link. Ignores punctuation or words that were copied along with the link. It may be short of a token,
- * because earlier releases made links that end in `-` or `_`, and mail programs drop those.
+ * The secret in a link. Ignores punctuation or words that were copied along with the link. The secret may be shorter than
+ * a token, because earlier releases made links that end in `-` or `_`, and mail programs drop those.
  */
 export function secretIn(link: string): string | null {
   return /#([\w-]{29,32})[-_]*(?![\w-])/.exec(decodeLink(link))?.[1] ?? null;
@@ -18,7 +18,7 @@ function tokensFor(secret: string): readonly string[] {
   return secret.length < TOKEN_LENGTH ? ['-', '_'].flatMap((last) => tokensFor(secret + last)) : [secret];
 }
 
-/** Asks with each token that the secret may stand for, until the refusal is another than `wrong`. */
+/** Tries each token that the secret may be a truncation of, until the reply is anything but the refusal `wrong`. */
 export async function tryTokens<Reply extends { readonly ok: true } | Refusal>(
   secret: string,
   wrong: Refusal['code'],

@@ -3,7 +3,7 @@ import { keysUnder, onStored, recall, remember, tabMemory } from '../browser/sto
 import { roomCredentials } from './credentials.ts';
 import { classCredentials } from './student-credentials.ts';
 
-/** After `deleted`, any page may be showing something that is gone. */
+/** The events that tabs tell each other. After `deleted`, any page may be showing data that is gone. */
 const NEWS = ['signed-out', 'deleted'] as const;
 
 export function tellOtherTabs(news: (typeof NEWS)[number]): void {
@@ -27,6 +27,6 @@ export function followOtherTabs(): void {
   const follow = (): void => void (catchUp() && location.reload());
   catchUp();
   for (const news of NEWS) onStored(news, follow);
-  // A page in the back-forward cache hears nothing.
+  // A page in the back-forward cache receives no events, so it catches up when it is shown again.
   addEventListener('pageshow', follow);
 }

@@ -9,17 +9,17 @@ export function openDeskSocket(code: string): ClientSocket {
   return withPatches(connectSocket(homeOf(code), { compress: true }));
 }
 
-/** Each event can have one listener. */
+/** Wraps a socket so that patches arrive as whole views. It supports only one listener for each event. */
 export function withPatches(line: ClientSocket): ClientSocket {
   const listeners: Partial<SocketEvents> = {};
   let last: LastViews | null = null;
   let hasMissed = false;
 
-  // This runs in the response's turn among the frames, which code that awaits the response does not.
+  // Runs in order with the pushed frames, which code that awaits the response does not.
   function entered(answer: Answer<'enterClass'>): void {
     if (!answer.ok) return;
     last = answer.class.role === 'instructor' ? new LastViews(answer.class) : null;
-    // The missed patch may have been a room's.
+    // The missed patch may have been for any room, so all rooms are entered again.
     if (hasMissed) for (const room of last?.desk.rooms ?? []) listeners.out?.('moved', room);
     hasMissed = false;
   }

@@ -8,7 +8,7 @@ import type { Credential } from './credentials.ts';
 type Upload = (data: string) => ReturnType<typeof post<{ readonly id: string }>>;
 
 const UPLOAD = Symbol('upload');
-/** A function takes only so many arguments. */
+/** The bytes to convert at once, because a function call takes a limited number of arguments. */
 const CHUNK = 8192;
 const DOWNLOADS_AT_ONCE = 6;
 
@@ -32,14 +32,14 @@ export async function base64Of(file: Blob): Promise<string> {
   return btoa(binary);
 }
 
-/** Null if the picture can't be had. */
+/** Null if the picture can't be fetched. */
 function downloadPicture(id: string): Promise<string | null> {
   return fetch(`${BASE}/pictures/${id}`)
     .then(async (response) => (response.ok ? base64Of(await response.blob()) : null))
     .catch(() => null);
 }
 
-/** The pictures that the material shows, by id, and how many more couldn't be had. */
+/** Returns the material's pictures by id, and the number that couldn't be fetched. */
 export async function downloadPictures(material: object) {
   const ids = picturesIn(material);
   const found: (readonly [string, string])[] = [];

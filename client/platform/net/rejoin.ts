@@ -13,18 +13,16 @@ type EnterRequest = 'enter' | 'enterClass';
 
 interface Callbacks<Name extends EnterRequest> {
   readonly payload: () => Requests[Name];
-  /** Called in the answer's turn among the frames. */
+  /** Called with the answer, in order with the pushed frames. */
   readonly entered: (answer: Extract<Answer<Name>, { ok: true }>) => void;
   /** Called when the token is refused and a retry would not help. */
   readonly refused: (refusal: Refused) => void;
 }
 
-/** The delay before a retry. */
 const PAUSE_S = 1;
-/** Refusals after which waiting helps. */
 const TEMPORARY: ReadonlySet<string> = new Set(['store-down', 'moved', 'too-fast']);
 
-/** Without a `command`, these only read, or report something that the next report replaces. */
+/** Requests that are safe to repeat if they have no `command`: they only read, or send a report that the next one replaces. */
 const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
   ...(['record', 'ending', 'debrief', 'session', 'deeds', 'discussion', 'shortlist', 'puzzleAttempts'] as const),
   ...(['marks', 'evidence', 'attemptEvidence', 'gradebook', 'ownTerm', 'results', 'markHistory', 'sheets'] as const),
@@ -41,7 +39,7 @@ export class Rejoin<Name extends EnterRequest> {
   readonly #stopListening: () => void;
   /** The page has entered on this connection. */
   #isIn = false;
-  /** The requests that wait for that. */
+  /** The requests that are held until the page has entered. */
   readonly #held = new Set<{ readonly send: () => void; readonly giveUp: () => void }>();
   #closed = false;
   /** The pending request's answer may be out of date when it arrives. */
@@ -55,7 +53,7 @@ export class Rejoin<Name extends EnterRequest> {
     this.#stopListening = connection.listen({ online: () => this.again(), offline: () => (this.#isIn = false) });
   }
 
-  /** A repeatable request outlasts any number of lost connections, so the part of the page that needs it always catches up. */
+  /** Resends a repeatable request after every lost connection, so the part of the page that needs it always catches up. */
   readonly request: Requester = (name, request, take) =>
     showWaiting(
       new Promise((resolve) => {
@@ -94,7 +92,7 @@ export class Rejoin<Name extends EnterRequest> {
     void this.#connection.request(this.#name, this.#callbacks.payload(), (reply) => this.#take(reply));
   }
 
-  /** Like `again`, but an answer that is already under way isn't enough. */
+  /** Like `again`, but if a request to enter is pending, its answer counts as stale and another follows. */
   refresh(): void {
     this.#isStale = this.#entering;
     this.again();

@@ -11,12 +11,12 @@ export type ShareReply<Name extends keyof ShareAnswers> =
   | Refused
   | Offline;
 
-/** How long an answer is used again. A whole class may share one address's allowance, but a host may release a game. */
+/** How long answers are cached. A whole class may share one IP address's rate limit, but a host may release a game meanwhile. */
 const FRESH_MS = { 'shares/offer': 60_000, shares: 3_600_000 };
 
 const answers = new Map<string, { readonly at: number; readonly reply: Promise<{ ok: boolean } & Partial<Offer>> }>();
 
-/** Asks what may be shared, or for a link. Only an answer that leads to a link is remembered. */
+/** Asks what may be shared, or for a link. Only an answer that leads to a link is cached. */
 export async function askShare<Name extends keyof typeof FRESH_MS>(
   name: Name,
   request: ShareRequests[Name],

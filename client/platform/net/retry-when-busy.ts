@@ -5,7 +5,6 @@ export type Refusal = Refused | Offline;
 
 const TRIES = 5;
 const PAUSE_S = 2;
-/** Refusals after which waiting helps. */
 const TEMPORARY: ReadonlySet<string> = new Set(['too-fast', 'too-many', 'store-down', 'moved']);
 
 /** Retries a few times after a temporary refusal, or while the result is unfinished. */

@@ -1,4 +1,4 @@
-/** Campus sign-in: the way to the provider, and what this tab does when it is back. */
+/** Campus sign-in: redirects to the identity provider, and completes the sign-in when this tab returns. */
 import { forgetClassNote } from './class-notes.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { askToPersist, forget, tabMemory } from '../browser/storage.ts';
@@ -30,10 +30,10 @@ export interface Visit {
   /** The page to return to. */
   readonly to: string;
   readonly flow: string;
-  /** The provider's, until the server has answered it. */
+  /** The provider's response, kept until the server has answered it. */
   readonly response?: string;
   readonly signedIn?: { readonly proof: string; readonly label: string };
-  /** The student's account waits for the instructor. */
+  /** True while the student's account waits for the instructor to match it. */
   readonly waits?: true;
 }
 
@@ -42,7 +42,7 @@ const keep = (visit: Visit): boolean => tabMemory.remember(KEY, JSON.stringify(v
 export const recallVisit = (): Visit | null => JSON.parse(tabMemory.recall(KEY) ?? 'null') as Visit | null;
 export const endVisit = (): void => tabMemory.forget(KEY);
 
-/** Leaves for the provider, unless it is refused. */
+/** Redirects to the provider, or returns the server's refusal. */
 export async function beginSignIn(purpose: Purpose, to = location.href.replace(/#.*/s, '')): Promise<Refusal | null> {
   // A class must not be tied to whoever has left a session open on this computer.
   const fresh = purpose.kind === 'tie' || expectsSomebodyElse();
@@ -61,7 +61,7 @@ export function takeResponse(): void {
   if (visit !== null) keep({ purpose: visit.purpose, to: visit.to, flow: visit.flow, response });
 }
 
-/** Takes the sign-in as far as it goes. After a reload or a lost connection, it goes on where it stopped. */
+/** Advances the sign-in as far as possible. After a reload or a lost connection, it resumes where it stopped. */
 export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
   const visit = recallVisit();
   if (visit === null) return refused('sign-in-expired');

@@ -20,7 +20,7 @@ export type ServerFrames = Omit<ServerToClient, 'refused' | 'patch'>;
 export type SocketEvents = OwnEvents & Omit<ServerToClient, 'refused'>;
 
 export interface SocketOptions {
-  /** For one request. It skips the WebSocket upgrade, because it would close before the upgrade finishes. */
+  /** A socket for a single request. It skips the WebSocket upgrade, because it would close before the upgrade finishes. */
   readonly brief?: boolean;
   readonly compress?: boolean;
 }
@@ -57,7 +57,7 @@ export function connectSocket(home: string, { brief = false, compress = false }:
   /** The id of the last connection, which the next one replaces on the server. */
   let last: string | undefined;
   const key = `connection/${home}`;
-  /** Leaves that id to this tab's next page. It isn't stored earlier, because a duplicated tab copies the storage. */
+  /** Stores that id for this tab's next page. It isn't stored earlier, because a duplicated tab copies the storage. */
   const handOn = (): void => {
     if (last !== undefined && !brief) tabMemory.remember(key, last);
   };

@@ -18,8 +18,8 @@ export function isPersonalLink({ code, token }: Credential): boolean {
 }
 
 /**
- * Makes the link's student this browser's, and deletes any earlier link. Those who joined by name keep their
- * credentials, because they can't get back in without the instructor.
+ * Stores a personal link as this browser's credential, and deletes any earlier link. Students who joined by name keep
+ * their credentials, because they can't get back in without the instructor.
  */
 export function keepPersonalLink(place: Credential): void {
   const { code, token } = place;
@@ -41,7 +41,7 @@ export function signOut(place: Credential): void {
   if (classCredentials.all(code).length > 0) classCredentials.release(code);
 }
 
-/** Hands a name that was typed to join a class on to its homework, which must not continue as an earlier user of this browser. */
+/** Passes the name typed to join a class on to its homework, so that it doesn't continue as an earlier user of this browser. */
 export function bringName(code: string, name: string): void {
   rememberName(name);
   if (classCredentials.recall(code) !== null) classCredentials.release(code);
@@ -50,10 +50,10 @@ export function bringName(code: string, name: string): void {
   rememberPerson(code, null);
 }
 
-/** The next student must not find the last one's worksheets or attempts. */
+/** Deletes a student's worksheets and attempts from this browser, so that the next student can't open them. */
 function forgetHomework(code: string): void {
   const latest = keysUnder(`attempt/${code}/`);
-  // Only the last attempt at each homework is listed. The earlier ones are known by their home.
+  // Only the last attempt at each homework is listed. Earlier ones are found by their home, the load balancer's key.
   const earlier = keysUnder('room/')
     .map((key) => key.slice('room/'.length))
     .filter((room) => homeOf(room) === code);

@@ -43,7 +43,7 @@ async function download(path) {
   const sources = [
     () => caches.match(SCOPE + path),
     () => fetch(SCOPE + path, { cache: 'no-cache' }),
-    // A CDN ignores the request's cache mode, but it has never seen this URL.
+    // A CDN ignores the request's cache mode, so a unique query string bypasses its cache.
     () => fetch(`${SCOPE}${path}?${Date.now()}`, { cache: 'no-store' }),
   ];
   for (const source of sources) {
@@ -126,7 +126,7 @@ async function file(path, request) {
   const cached = await caches.match(SCOPE + path, where).catch(() => undefined);
   if (cached !== undefined) return cached;
   const response = await fetch(request);
-  // The fonts for other alphabets aren't installed, so they are kept once a name has needed them.
+  // The fonts for other alphabets aren't cached on installation, so they are cached when a name first needs them.
   if (response.ok && path.endsWith('.woff2') && !response.headers.get('Content-Type')?.includes('html')) {
     const copy = response.clone();
     await caches
@@ -140,7 +140,7 @@ async function file(path, request) {
 const addressOf = (path) => `/${path}`.replace(/(.)\/(index\.html)?$|index\.html$/, '$1');
 const isRoute = (path) => path !== null && ROUTES.test(addressOf(path));
 
-/** Paths such as course/2025 or replay/notes.pdf fit a route, but may well be somebody's folder or file. */
+/** Paths such as course/2025 or replay/notes.pdf match a route, but may be unrelated folders or files on the same host. */
 const MAY_BE_NEIGHBOUR = /\/$|\.\w+$|^(course|lessons|puzzles)\/[^/]+$/;
 
 async function page(path, request) {

@@ -26,7 +26,7 @@
     if (time === null) return;
     const wishes = [...draft.settings.wishes];
     wishes[i] = time;
-    // A host who types the usual time has set it too. With two unused entries swapped, the list no longer counts as untouched.
+    // Typing the default time counts as setting it. Swapping two unused entries makes the list differ from the default.
     const usual = SETTINGS.wishes.default;
     const swapped = [...usual.slice(0, -2), ...usual.slice(-2).toReversed()];
     draft.change({ wishes: mayDeal && areUsual(wishes) ? swapped : wishes });

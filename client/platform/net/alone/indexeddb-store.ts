@@ -11,7 +11,7 @@ import {
 
 interface Head {
   readonly stream: string;
-  /** In lines. */
+  /** The stream's length in lines. */
   readonly length: number;
   /** When it was last used, in milliseconds since 1970. */
   readonly at: number;

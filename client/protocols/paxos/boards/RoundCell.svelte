@@ -19,7 +19,7 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { cellFace } from './table-words.ts';
 
-  /** One general in one round. What is known is paper, and what isn't is fog. */
+  /** The cell for one general in one round. What is known is drawn as paper, and what isn't as fog. */
   let {
     cell,
     live,
@@ -161,7 +161,7 @@
     box-shadow: inset 0 0 0 3px var(--fault);
     color: var(--fault);
   }
-  /* The red army plants its flag where it struck. */
+  /* A red flag marks where the red army interfered. */
   .blow {
     position: absolute;
     top: -0.4em;

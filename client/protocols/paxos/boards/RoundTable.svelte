@@ -20,18 +20,18 @@
     headed?: boolean;
     /** A thumbnail, in which cells show only their signs. */
     mini?: boolean;
-    /** Its rows are as low on a laptop as on a phone. */
+    /** Uses a phone's shorter rows on a laptop too. */
     low?: boolean;
     /** The height that it may take, in pixels. To fit, it folds rows that don't matter. */
     room?: number;
-    /** How much more it may cover before it folds rows with a verdict or a mistake. */
+    /** How many pixels the table may exceed `room` by before it folds rows with a verdict or a mistake. */
     slack?: number;
-    /** A player may need any of those rows for their next move, so the table scrolls instead. */
+    /** Scrolls instead of folding those rows, because a player may need any of them for their next move. */
     scrolls?: boolean;
     matters?: (row: Row) => boolean;
-    /** The number whose row the desk is speaking of. */
+    /** The proposal number whose row the desk refers to. */
     pointed?: number | null;
-    /** Only this many rows have been turned over. The others show their proposals, and nothing that came of them. */
+    /** How many rows are revealed. The others show their proposals, but not the results. */
     turned?: number;
     /** Letters are arriving, so an envelope lands in each cell that changes. */
     live?: boolean;
@@ -60,9 +60,9 @@
   let scroller = $state<HTMLElement>();
   let isUnfolded = $state(false);
 
-  /** Promises matter again after a choice, because they are how a later round hears of it. */
+  /** The first round that chose a time. Promises are shown again after it, because they are how a later round learns of it. */
   const firstChoice = $derived(table.find(({ provers }) => provers !== undefined)?.n ?? Infinity);
-  /** This row stays in sight, however little room there is. */
+  /** The number of the row that stays visible, however little room there is. */
   const focus = $derived.by(() => {
     const shown = table.slice(0, turned);
     const row =
@@ -70,7 +70,7 @@
     return pointed ?? (row ?? shown.findLast((one) => matters(one) || one.verdict !== undefined))?.n;
   });
   const rowHeight = $derived(laptop.current && !low ? 62 : 50);
-  /** How many more rows are folded than the estimate asks for, because the table was seen not to fit. */
+  /** How many rows to fold beyond the estimate, because the rendered table didn't fit. */
   let more = $derived.by(() => (void [table, room, slack, pointed, turned, isUnfolded], 0));
   const lines = $derived(
     fold(table, isUnfolded ? Infinity : room / rowHeight, matters, more, focus ?? table.at(-1)?.n),
@@ -89,14 +89,14 @@
 
   const nameOf = (seat: Seat): string | null => (seat === you ? m.board_you() : cast.player(seat));
 
-  /** The button goes with its fold, so the focus moves to the table. */
+  /** Unfolding removes the button, so the focus moves to the table. */
   async function unfold(): Promise<void> {
     isUnfolded = true;
     await tick();
     scroller?.focus({ preventScroll: true });
   }
 
-  /** An observer reports after layout, so this forces none. */
+  /** Scrolls a row into view. An observer reports after layout, so this doesn't force a reflow. */
   function inSight(row: HTMLElement): () => void {
     const box = row.closest('.rounds');
     const observer = new IntersectionObserver(

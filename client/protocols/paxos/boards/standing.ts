@@ -33,7 +33,7 @@ function generalAt(index: SessionIndex, seat: Acceptor, seq: number): Standing {
   );
 }
 
-/** `owed`: what the general's letters bind the notebook to. `chosen`: every majority so far, in order. */
+/** `owed`: what the notebook must hold, given the letters that the general sent. `chosen`: every majority so far, in order. */
 export function generalStanding({ promised, accepted }: Notebook, owed: Notebook, chosen: readonly Pair[]): Standing {
   const duty = samePair(accepted, owed.accepted)
     ? promised !== owed.promised && ballotLabel(owed.promised)

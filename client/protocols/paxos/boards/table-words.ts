@@ -47,7 +47,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   if (blow !== undefined) return [state === 'captured' && typeof blow !== 'string' ? '' : blowWords(blow)];
   if (reply !== undefined && !(isLink && showsPromise))
     return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
-  // The promise behind a refusal may have been a lower one than the latest.
+  // Gives no number, because the promise that caused a refusal may have been lower than the latest.
   if (shutBy !== undefined && state === 'refused') return [m.cell_shut_brief()];
   if (shutBy !== undefined && state !== 'accepted') return [m.cell_shut({ n: shutBy }), m.cell_shut_brief()];
   if (state === 'promised' && report) return [m.face_report({ pair: pairSign(report) }), pairSign(report)];
