@@ -1,4 +1,4 @@
-<!-- It also stands in for whatever is of no use without names. -->
+<!-- The button that hides or shows students' names. It is also shown in place of anything that is useless without names. -->
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { hidden, hide } from '../model/hidden.svelte.ts';

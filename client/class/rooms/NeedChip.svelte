@@ -6,7 +6,7 @@
   /** Names the kind of help that a student needs. Where it is known, it says for how long. */
   let { need, trouble }: { need: Need; trouble?: Trouble | null | undefined } = $props();
 
-  // A covered student's time counts only from when the bot came.
+  // No duration is shown for a student whom a bot covers, because their time counts only from when the bot took over.
   const ms = $derived(trouble?.kind === 'covered' ? 0 : (trouble?.ms ?? 0));
 </script>
 

@@ -12,7 +12,7 @@
     people: readonly Person[];
     /** Their rooms, while those play. */
     cards: readonly RoomCardModel[];
-    /** They are all in one room, so their seats stand in for its number. */
+    /** True if the students are all in one room, so their seats are shown instead of its number. */
     isRoom?: boolean;
     onpick: (student: string) => void;
   }

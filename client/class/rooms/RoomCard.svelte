@@ -23,7 +23,7 @@
   interface Props {
     card: RoomCardModel;
     size: CardSize;
-    /** The cards fit in one row, so the valley can be deeper. */
+    /** True if the cards fit in one row, so the valley can be taller. */
     isTall: boolean;
     people: readonly Person[];
     /** Undefined outside missions. */
@@ -175,7 +175,7 @@
     --valley-height: clamp(10rem, 100dvh - 34rem, 20rem);
     --seat-padding: var(--s-2);
   }
-  /* The road says what the seats hold. */
+  /* Seats are shorter in a march, because the road already shows what they hold. */
   .marches {
     --seat-height: 2.4em;
   }
@@ -213,7 +213,7 @@
   .opener:hover {
     text-decoration: underline;
   }
-  /* Anywhere but on a student, the card opens the room. */
+  /* A click anywhere on the card opens the room, except on a student. */
   .opener::after {
     content: '';
     position: absolute;

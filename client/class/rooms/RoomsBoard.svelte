@@ -22,7 +22,7 @@
     heading?: string | undefined;
     /** Given during missions, whose nights end by themselves. */
     progress?: readonly RoomProgress[];
-    /** Each room starts its next game by itself, and seats latecomers then. */
+    /** True if each room starts its next game automatically, and seats latecomers then. */
     goesOn?: boolean;
     onroom: (code: string) => void;
     /** The line above the cards, while this step's games are on. */
@@ -47,7 +47,7 @@
   const byRoom = $derived(
     grouped(hidden.outcomes ? people.map(withoutOutcomes) : people, ({ room }) => (room === null ? [] : [room.code])),
   );
-  /** Battles seat a student as soon as they connect. */
+  /** In battles, offline students don't count as waiting, because they are seated as soon as they connect. */
   const waiting = $derived(waitingIn(view).filter(({ is }) => is === 'here' || !goesOn || progress !== undefined));
   const { at, games, elapsed } = $derived(view.agenda);
   const nights = $derived(

@@ -10,12 +10,12 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
-  /** Acts on several rooms at once, or on one. */
+  /** The controls for running games, such as pause and speed, in one room or in several at once. */
   interface Props {
     cards: readonly RoomCardModel[];
-    /** Given for all rooms together: the rest of a menu, into which everything but the pause is folded. */
+    /** Set when controlling all rooms: extra items for a menu that then holds every control except pause. */
     menu?: Snippet;
-    /** False while the step's games aren't on, which leaves only the rest of the menu. */
+    /** False while the step's games aren't running. Only the items of `menu` are then shown. */
     isOn?: boolean;
     ends?: boolean;
     /** A pause also keeps the rooms that are between two nights or battles from starting the next. */

@@ -14,7 +14,7 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
-  /** A player's seat in a running game, drawn by their own desk from their own log. Another game or seat makes another one. */
+  /** Mirrors a player's seat in a running game, using their own desk and log. Recreate it for another game or seat. */
   interface Props {
     model: ClassModel;
     card: RoomCardModel;

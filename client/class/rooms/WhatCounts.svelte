@@ -7,7 +7,7 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import ActivityName from './ActivityName.svelte';
 
-  /** Asks which of a meeting's activities count, before it ends. Unanswered, those count that were open for long enough. */
+  /** Asks which of a meeting's activities count, before it ends. By default, an activity counts if it was open for long enough. */
   let { model, view }: { model: Pick<ClassModel, 'teach' | 'seenAt'>; view: DeskView } = $props();
 
   const uid = $props.id();

@@ -126,7 +126,10 @@ export function statusWords(protocols: readonly Offered[], protocol: ClassProtoc
   return (protocol && capitalised(doingWords(protocol, one))) || m.people_fine();
 }
 
-/** A question for the student to think about. A mistake from which they haven't recovered says more than their task. Empty if there is none. */
+/**
+ * A question for the student to think about, or empty if there is none. A mistake from which they haven't recovered takes
+ * priority over their current task.
+ */
 export function questionWords(
   { dashboard }: ClassProtocol,
   { trouble, broken, hasRecovered }: Person,

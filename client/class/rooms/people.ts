@@ -47,7 +47,7 @@ export interface Person {
   /** Null without a seat. */
   readonly room: { readonly code: string; readonly number: number } | null;
   readonly seat: Seat | null;
-  /** The seat is theirs to play, and they aren't only its partner. */
+  /** True if they play the seat themselves, and aren't only its partner. */
   readonly plays: boolean;
   readonly doing: Doing | null;
   /** Null unless the student is offline, idle or stuck while their room plays. */
@@ -59,11 +59,14 @@ export interface Person {
   /** An instructor has sent them a hint in this game or puzzle. */
   readonly hasHadHint: boolean;
   readonly screen?: ScreenReport;
-  /** They have played correctly since the last of those. */
+  /** They have played correctly since their last mistake. */
   readonly hasRecovered: boolean;
-  /** The same rules if agreement broke, or else until the student recovers or the game ends and the diagnosis takes over. */
+  /**
+   * The `broken` rules that still call for help. They stay if agreement broke. Otherwise they are cleared when the
+   * student recovers, or when the game ends and the diagnosis takes over.
+   */
   readonly breaking: readonly RuleId[];
-  /** In a puzzle, they have no more use for a hint. */
+  /** They have solved the current puzzle, so they need no hint. */
   readonly hasSolved?: boolean;
 }
 
@@ -185,7 +188,7 @@ export function needsHelp(one: Person): boolean {
   return needOf(one) !== null;
 }
 
-/** Those whom a visit helps now come first, and then the others for whom a room is waiting. */
+/** Higher is more urgent. Students whom a visit would help now rank first, and then others for whom a room is waiting. */
 function urgencyOf(one: Person): number {
   const { trouble } = one;
   const need = needOf(one);
@@ -196,8 +199,8 @@ function urgencyOf(one: Person): number {
 }
 
 /**
- * Sorts by urgency, then the weakest first, and equals by the longest wait. Equals who are listed in `before` keep their
- * order, because the rooms' clocks differ slightly.
+ * Sorts by urgency, then weakest first, then by longest wait. Tied students who are listed in `before` keep their order,
+ * because the rooms' clocks differ slightly.
  */
 export function needingHelp(people: readonly Person[], before: readonly string[] = []): readonly Person[] {
   const wait = ({ trouble }: Person): number => trouble?.ms ?? 0;
@@ -211,7 +214,7 @@ export function needingHelp(people: readonly Person[], before: readonly string[]
   return listed.sort((a, b) => urgencyOf(b) - urgencyOf(a) || byNeed(a.struggle, b.struggle));
 }
 
-/** A screen that the class can see calls nobody weak or mistaken. */
+/** Removes a student's mistakes and weaknesses, for a screen that the class can see. */
 export function withoutOutcomes(one: Person): Person {
   return { ...one, struggle: null, broken: [], breaking: [] };
 }

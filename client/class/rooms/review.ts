@@ -1,4 +1,4 @@
-/** What an instructor needs of a game. The account says what happened, and the protocol's story words it. */
+/** A summary of a finished game for the instructor. The account has the facts, and the protocol's story puts them into words. */
 import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
 import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { Verdict } from '../../../shared/engine/game/verdict.ts';
@@ -14,7 +14,7 @@ import { m } from '../../platform/i18n/generated/messages.js';
 
 export interface Review {
   readonly account: Account;
-  /** The game came before the protocol was taught, so it has no mistakes to speak of. */
+  /** True if the game was played before the protocol was taught, so its mistakes aren't reported. */
   readonly isPlain: boolean;
   /** Null if the lesson has no goal for the whole room. */
   readonly isGoalMet: boolean | null;
@@ -40,17 +40,17 @@ export function reviewOf(
       return name === undefined ? [] : [[seat, name] as const];
     });
     const told = part.story(account, { cast: namedCast(protocol.cast, new Map(names)), people, red, plain: isPlain });
-    // An instructor compares rooms, so a march leads with its count.
+    // For a march, the headline is the number of forts taken, because an instructor compares rooms.
     return progress === null ? told : { ...told, headline: { ...told.headline, words: m.board_forts(progress) } };
   };
-  // A march's debrief begins at its road.
+  // A march's debrief begins at the start, with the road of forts.
   const turn = progress !== null ? 0 : turnOf(account, story());
   const { seq, at } = record.events.findLast((event) => event.seq < turn) ?? BEGINNING;
   const isGoalMet = isRoomGoalMet(protocol, goals, verdict, clockOf(record.events));
   return { account, isPlain, isGoalMet, from: { seq, at }, story };
 }
 
-/** The move to blame, or else the gravest mistake, the decision or the raid, or the last thing that happened. */
+/** The turning point: the move to blame, or else the gravest mistake, the decision or the raid, or the last event. */
 function turnOf({ blame, mistakes, won }: Account, { beats }: Story): number {
   const mistake = blame[0] ?? mistakes.find(({ severity }) => severity === 'unsafe') ?? mistakes[0];
   const decisive = beats.find(({ tone }) => tone === (won ? 'chosen' : 'warning'));

@@ -59,7 +59,7 @@ export class RoomCardModel {
   away = $state.raw<readonly Away[]>([]);
   /** Game time. */
   now = $state(0);
-  /** The room was shown in full, so its card takes the focus back. */
+  /** Set when the room is shown in full, so that its card gets the focus back afterwards. */
   wasOpen = false;
   readonly #protocols: PlayedProtocols;
   #trace: SummaryFold = newTrace();
@@ -101,7 +101,7 @@ export class RoomCardModel {
     return summary.outcome === null ? m.board_playing() : this.protocol.dashboard.rooms.outcomeWords(summary);
   }
 
-  /** The same in a word or two, whether or not the game is over. */
+  /** The outcome in a word or two, whether or not the game is over. */
   get briefWords(): string {
     const { summary } = this;
     if (!summary?.outcome || summary.phase === 'lobby') return this.outcomeWords;
@@ -158,7 +158,7 @@ export class RoomCardModel {
     this.summary = summary;
     const gone = desk.students.filter(({ place, is }) => {
       if (place?.room !== this.code) return false;
-      // A player needs the room itself, and not only the class.
+      // A player counts as present only with the room open, and not just the class.
       const own = place.role === 'player' ? view.seats.find(({ seat }) => seat === place.seat) : undefined;
       return own?.member ? !own.here : is !== 'here';
     });
@@ -207,7 +207,7 @@ function kept<Value>(before: Value | null, now: Value): Value {
   return before !== null && JSON.stringify(before) === JSON.stringify(now) ? before : now;
 }
 
-/** A card lasts as long as its room, so a change of tab doesn't lose what it has read. */
+/** Card models are cached for the life of their room, so that switching tabs doesn't discard what they have read. */
 const CARDS = new WeakMap<RoomModel, RoomCardModel>();
 
 /** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */

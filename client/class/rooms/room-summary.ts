@@ -9,7 +9,7 @@ import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { type GameReader, type Moment, type Reading, type Task, type Rooms } from '../model/protocol-parts.ts';
 
-/** The instructor hears of an undone move after this long, which is well before a bot covers it. */
+/** The instructor is told of an overdue move after this long, which is well before a bot takes over. */
 export const OVERDUE_MS = 40_000;
 
 /** A student who has made this many right moves since a mistake no longer needs a visit. */
@@ -103,7 +103,7 @@ export function follow(rooms: Rooms, trace: SummaryFold, game: WatchedGame): voi
   trace.read = game.seen.length;
 }
 
-/** The players answer for neither the moves of a prologue nor the time that it took. */
+/** Resets the trace when the players sit down, because they aren't responsible for a prologue's moves or duration. */
 function begin(trace: SummaryFold, at: number): void {
   if (trace.seatedAt !== null) return;
   trace.seatedAt = at;
@@ -111,7 +111,7 @@ function begin(trace: SummaryFold, at: number): void {
   trace.slips = [];
 }
 
-/** Only the account of the finished game can count mistakes, so a repeat only becomes the latest. */
+/** Records a mistake. A repeat replaces the earlier entry, because only a finished game's account can count mistakes. */
 function slip(trace: SummaryFold, made: Slip): void {
   trace.slips = [...trace.slips.filter(({ rule, seat }) => rule !== made.rule || seat !== made.seat), made];
 }

@@ -15,7 +15,7 @@
   const WRAPPED = [28, 26, 24, 22, 20, 18, 16, 14, 12];
   const READABLE = 20;
 
-  /** It changes when a picture or a formula arrives. */
+  /** The slide's measured height, which changes when a picture or a formula loads. */
   let pageHeight = $state(0);
 
   function fit(page: HTMLElement): void {

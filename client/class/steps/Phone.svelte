@@ -87,7 +87,7 @@
     {#if screen === 'wrap-up'}<p role="status">{m.quiz_extra_time()}</p>{/if}
     <WithAnyProtocol of={view}><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithAnyProtocol>
   </div>
-  <!-- A student who means to leave their blanks doesn't wait for their marks. -->
+  <!-- A student who has answered or skipped every question sees their marks, because they may mean to leave the blanks. -->
   {#if screen === 'wrap-up' && quiz.answered > 0 && quiz.answered + blanksIn(quiz).length >= quiz.size}
     <WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>
   {/if}

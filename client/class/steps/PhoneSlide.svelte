@@ -23,7 +23,7 @@
 
 <div class="slides page-body readable large">
   <h1 class="hidden">{m.slides_heading()}</h1>
-  <!-- Screen readers say only what is added to a region, so the first slide comes later, and each one is drawn anew. -->
+  <!-- Screen readers announce only additions to a live region, so the first slide is added later and each slide is recreated. -->
   <div aria-live="polite">
     {#if briefing === undefined}
       <Later part={() => import('../../ui/parts/markdown/Markdown.svelte')}>
@@ -47,7 +47,7 @@
 
 <style>
   .slides {
-    /* Any more, and the board would drop its generals' labels at 360 px. */
+    /* With more padding, the board would drop its generals' labels at 360 px. */
     padding-inline: var(--s-3);
   }
 </style>

@@ -9,9 +9,9 @@
   /** The class against the red army. Players can see it, so it never says how a running battle stands. */
   let { model, view, protocol, step, left }: ProjectorProps<'battles'> = $props();
 
-  /** With more rooms, the tiles lose their names, and then all but their wins and losses. */
+  /** Room counts above which the tiles drop their names, and then everything but their wins and losses. */
   const MOST = { names: 12, valleys: 24 };
-  /** What each kind of tile needs, in ems of its heading. */
+  /** The minimum size of each kind of tile, in ems of its heading. */
   const NEEDS = {
     names: { width: 11, height: 8 },
     valley: { width: 9, height: 5.5 },

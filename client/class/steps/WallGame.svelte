@@ -16,7 +16,7 @@
 
   const protocols = playedProtocols();
   const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
-  /** The task is the march's if any room marches. One with an older client doesn't. */
+  /** Show the march's task if any room is playing the march. A room with an older client plays something else. */
   const marcher = $derived(progress.find((room) => room.protocol !== protocol.outline.id));
   const played = $derived(marcher === undefined ? protocol : protocolIn(protocols, marcher));
   const { armies, lesson } = $derived(view.settings.room);
@@ -42,7 +42,7 @@
       .flatMap((code) => model.rooms.get(code)?.view ?? [])
       .filter((room) => room.protocol === marcher?.protocol && !room.campaign?.firstEdition),
   );
-  /** The night that the middle room is playing, or is about to. */
+  /** The night that the median room is playing, or is about to play. */
   const night = $derived.by(() => {
     if (games !== 'on' || (view.rooms.length > MOST_BESIDE_PICTURE && !marching.every(awaitsFirstNight)))
       return undefined;
@@ -64,7 +64,7 @@
   <header>
     <p class="spread aside">
       <span>{lesson === undefined ? '' : titleIn([protocol], lesson)}</span>
-      <!-- In words, because "13:07" reads as a time to attack. -->
+      <!-- The time left is written in words, because "13:07" would read as a time to attack. -->
       {#if games === 'on' && left !== null && left > 0}<span role="timer">
           {m.wall_minutes_left({ minutes: Math.ceil(left / 60_000) })}
         </span>{/if}

@@ -10,7 +10,7 @@
   import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
   import { traitsOf } from '../../../shared/class/steps/traits.ts';
 
-  /** The key points would give answers away, so they wait for those who have begun the ticket, or for Next. */
+  /** How many students are finishing the ticket. The key points would give answers away, so they wait for them, or for Next. */
   const finishing = ({ agenda, ticket }: DeskView): number => (agenda.slide === 0 ? ticket.finishing : 0);
 
   export const info: StepInfo<'end'> = {

@@ -10,7 +10,7 @@ export interface StepNotes {
   readonly heading: string;
   readonly builtIn: Notes | null;
   readonly own: string | undefined;
-  /** The step with this text instead. The built-in text isn't stored, so that it still follows the reader's language. */
+  /** Returns the step with these notes. The built-in text isn't stored, so that it still follows the reader's language. */
   readonly with: (text: string) => Step;
 }
 

@@ -11,7 +11,7 @@ import type { StepNotes } from './step-notes.ts';
 
 /** The class at this step, as the dashboard and the projector know it. */
 export interface AtStep<Kind extends StepKind> extends DeskProps {
-  /** The meeting's. */
+  /** The meeting's protocol. */
   readonly protocol: ClassProtocol;
   readonly step: StepOf<Kind>;
 }
@@ -29,7 +29,7 @@ export interface ProjectorProps<Kind extends StepKind> extends AtStep<Kind> {
 }
 
 export interface EditorProps<Kind extends StepKind> extends AtStep<Kind> {
-  /** The instructor has tried to save, so the fields that are still empty are faults. */
+  /** True once the instructor has tried to save, so that empty fields are shown as errors. */
   readonly checked: boolean;
   readonly onchange: (step: StepOf<Kind>) => void;
 }
@@ -46,7 +46,7 @@ export interface Press {
   readonly command: ClassCommand | (() => void);
 }
 
-/** A slide has only the text. */
+/** A question or a slide. A slide has only `text`. */
 export type Material = Pick<OwnQuestion, 'text'> & Partial<OwnQuestion>;
 
 export interface StepInfo<Kind extends StepKind> {
@@ -58,9 +58,9 @@ export interface StepInfo<Kind extends StepKind> {
   readonly material?: (step: StepOf<Kind>) => readonly Material[];
   /** The instructor's own material on the printed plan, a line for each slide or question. */
   readonly outline?: (step: StepOf<Kind>) => readonly string[];
-  /** The step as the editor adds it. */
+  /** Creates the default step that the editor adds. */
   readonly blank: () => StepOf<Kind>;
-  /** Unless the protocol has its own. */
+  /** The default notes, used unless the protocol has its own. */
   readonly notes?: (lecture: Lecture, view: DeskView) => Notes | null;
   /** For a step that has notes for each of its slides instead. */
   readonly slideNotes?: (step: StepOf<Kind>, lecture: Lecture) => readonly StepNotes[];
@@ -68,7 +68,7 @@ export interface StepInfo<Kind extends StepKind> {
   readonly name?: (step: StepOf<Kind>) => string | undefined;
   /** What Next says when it leads to this step. */
   readonly start: () => string;
-  /** The presses within the step. Without one, Next and Back go to the neighbouring steps. */
+  /** What Next and Back do within the step. If omitted or null, they go to the neighbouring steps. */
   readonly next?: (at: AtStep<Kind>) => Press | null;
   readonly back?: (at: AtStep<Kind>) => Press | null;
   /** What Next cuts short, and what Back can't undo, when they leave this step. */
@@ -87,7 +87,7 @@ export interface StepModule<Kind extends StepKind> {
   /** The module's own component is the step's view on the dashboard. */
   readonly default: Component<DashboardProps<Kind>>;
   readonly projector: Snippet<[ProjectorProps<Kind>]>;
-  /** What the step unfolds to show in a plan that is read, if that isn't its `material`. */
+  /** What the step shows when it is expanded in a read-only plan, if that isn't its `material`. */
   readonly contents?: Snippet<[Omit<AtStep<Kind>, 'model'>]>;
   readonly editor?: Snippet<[EditorProps<Kind>]>;
 }

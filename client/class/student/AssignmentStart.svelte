@@ -53,7 +53,7 @@
   let token = $state(tabMemory.recall(sheetKey));
   /** The name under which homework was last begun in this browser. Null once somebody else takes over. */
   let last = $state(untrack(() => recallPerson(code)));
-  /** The name that the browser remembers may be that of the student who has just made way. */
+  /** Don't prefill the browser's remembered name if it may belong to another student who has just used this browser. */
   let name = $state(untrack(() => last ?? (classCredentials.all(code).length > 0 ? '' : recallName())));
   /** This student's earlier attempt from this browser, which may still be running. */
   const before = $derived.by(() => {

@@ -4,7 +4,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../ui/words/by-id.ts';
 
-  /** A dot for each answer of every concept's run. The concept of the question on screen is named. */
+  /** For each concept, a dot for each right answer needed in a row. The concept of the question on screen is named. */
   let { mastery, current }: { mastery: Mastery; current: Concept } = $props();
 
   const { inARow, runs } = $derived(mastery);

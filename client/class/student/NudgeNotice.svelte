@@ -2,7 +2,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Notice from '../../game/room/notices/Notice.svelte';
 
-  /** A different game creates a new component, because earlier nudges were about the previous game. */
+  /** Shows the instructor's nudge to make a move. Recreate it for each game, because earlier nudges were about the previous one. */
   interface Props {
     nudges: number;
     /** True if this student is acting, or if nobody can act because the class has an open question. */

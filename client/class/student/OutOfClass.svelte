@@ -19,7 +19,7 @@
     isOver ? m.class_over() : view.recess ? m.class_recess() : m.term_meeting({ meeting: view.marks.meeting }),
   );
 
-  // The page may have been scrolled far down the exit ticket's results.
+  // Reset the scroll position, which may still be far down the exit ticket's results.
   $effect(() => {
     if (isOver) void showNewScreen();
   });

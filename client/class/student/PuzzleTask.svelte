@@ -26,7 +26,7 @@
     owner: string;
     /** Names the occasion above the puzzle's title. */
     eyebrow: string;
-    /** The server has a solution. */
+    /** True if the server has already accepted a solution. */
     solved: boolean;
     send: (command: Solve) => Promise<Refusal | null>;
     /** Reports the first move, where an attempt earns participation. */

@@ -67,12 +67,12 @@
     void run({ type: 'pick', question, option });
   }
 
-  /** It takes the place of the button that confirms, so a double tap would skip the explanation. */
+  /** Ignores a double tap, which would skip the explanation, because Next appears where the confirm button was. */
   function next({ detail }: MouseEvent): void {
     if (!busy && seconds === 0 && detail < 2) goOn({ type: 'pose' });
   }
 
-  /** The server has nothing to note about a question that is skipped again. */
+  /** While the student revisits skipped questions, moving on is local, because the server has nothing new to record. */
   function goOn(command: QuizCommand): void {
     if (revisited === null) void run(command);
     else revisited = nextBlank ?? size + 1;

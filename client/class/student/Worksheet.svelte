@@ -124,7 +124,7 @@
   <WithAnyProtocol of={owner ? { protocol: owner.outline.id } : {}}>
     {#snippet children({ puzzleKit: kit, workshopScreen })}
       {#if item?.kind === 'workshop'}
-        <!-- A draft outlives the tab, so its key has too little of the token to open the worksheet. -->
+        <!-- A draft outlives the tab, so its storage key has only a prefix of the token, which can't open the worksheet. -->
         <DesignTask {item} {workshopScreen} owner={token.slice(0, 6)} {solved} {send} {leave} />
       {:else if kit !== undefined}
         <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send} {leave} />

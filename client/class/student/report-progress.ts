@@ -7,7 +7,7 @@ const REPEAT_AFTER = 10;
 
 export type SendProgress = (report: PuzzleReport) => Promise<unknown>;
 
-/** Returns the function that stops it. */
+/** Starts reporting, and returns a function that stops it. */
 export function reportProgress(current: () => PuzzleReport, send: SendProgress): () => void {
   let sent = '';
   let quiet = 0;

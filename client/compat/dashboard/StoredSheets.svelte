@@ -20,7 +20,7 @@
   const stored = $derived((view as DeskView & OldDeskView).sheets);
 
   async function sheets() {
-    // Today's table of requests doesn't have this one.
+    // `sheets` is a retired request, so the current request types don't include it.
     const request = model.request as (name: string, payload: object) => Promise<unknown>;
     const reply = await withRetry(() => request('sheets', {}) as Promise<Sheets | Refused | Offline>);
     return reply.ok ? sheetsCsv(protocols, reply.sheets) : reply;

@@ -66,7 +66,7 @@ function proofOf({ received }: PlayerView, pair: Pair): readonly string[] {
   return [...received.values()].flatMap(({ letter }) => (samePair(voteIn(letter), pair) ? [letter.id] : []));
 }
 
-/** True if an officer may only follow the part: cues remain, or the part says to rest afterwards. */
+/** True if an officer may only follow their scripted part: cues remain, or the part says to rest afterwards. */
 export function isBound(given: PartView | null): boolean {
   const part = scriptIn(given);
   return part !== null && (part.done < part.cues.length || part.rests);

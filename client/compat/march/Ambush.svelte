@@ -21,7 +21,7 @@
   const lay = (move: Types['move']): void => submission.submit(move as MarchMove);
 </script>
 
-<!-- The button is above where the officer's stamps were, so that a tap meant for them does nothing. -->
+<!-- The button is placed above where the officer's stamps were, so that a tap meant for them does nothing. -->
 <Stamp
   title={m.march_ambush({ fort: fortName(march, fort) })}
   detail={seconds > 0

@@ -23,7 +23,7 @@
    */
   interface Props {
     setting: Pick<Setting, 'protocol' | 'armies'>;
-    /** Null without the record. While it is undefined, the film waits at its opening. */
+    /** Null if the record is unavailable. While it is undefined, the film waits at its opening. */
     index: SessionIndex | null | undefined;
     story: Story;
     /** How many milliseconds ago the film began for everyone else. */

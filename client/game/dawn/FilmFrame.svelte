@@ -4,10 +4,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
-  /** What every dawn's film has: a bar with its progress, a stage from which the fog lifts, and a caption. */
+  /** The frame of every dawn film: a progress bar, a stage from which the fog lifts, and a caption. */
   interface Props {
     steps: number;
-    /** The current one, from 0. The fog lifts at -1. */
+    /** The current step, counted from 0. The fog lifts at -1. */
     step: number;
     /** Colours the caption, as a turning point's tone does. */
     tone?: string | undefined;
@@ -24,7 +24,7 @@
   // The film has the focus, and not its button, so that a key meant for the desk doesn't skip it.
   onMount(() => onend && frame.focus({ preventScroll: true }));
 
-  /** A control behind the film must not have the focus unseen. */
+  /** Ends the film if a control behind it gets the focus, so that the focus is never hidden. */
   function reveal({ target }: FocusEvent): void {
     if (target instanceof Node && !frame.contains(target) && !target.contains(frame)) onend?.();
   }
@@ -61,7 +61,7 @@
     height: 100%;
     background: var(--paper);
   }
-  /* On a wide screen, the night fills both sides. */
+  /* On a wide screen, the film is centred and the night background fills both sides. */
   .cover {
     position: fixed;
     z-index: 10;

@@ -33,7 +33,7 @@
     headline: Headline;
     cause: readonly string[];
     board: OwnBoard | undefined;
-    /** A lesson has goals instead of stars and credits, and a battle has neither. */
+    /** Whether to show stars and credits. A lesson has goals instead, and a battle has neither. */
     isScored: boolean;
     /** Gets the headline, for screen readers. */
     onjudge: (words: string) => void;
@@ -70,7 +70,7 @@
       {#if board}{@render board(last, story.battle)}
       {:else}<GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} battle={story.battle} />{/if}
     </div>
-    <!-- Everyone else has just seen them in the film. -->
+    <!-- With reduced motion the film is skipped, so the turning points are listed here instead. -->
     {#if prefersReducedMotion.current}<TurningPoints beats={story.beats} />{/if}
     {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
   </div>
@@ -82,7 +82,7 @@
     border: 1px solid var(--edge);
   }
   @media (max-width: 36rem) {
-    /* From edge to edge. */
+    /* The board spans the screen from edge to edge. */
     .screen {
       margin: 0 calc(-1 * var(--s-4));
       border-width: 1px 0;

@@ -13,7 +13,7 @@
 {/snippet}
 
 <h1 class="hidden">{m.verdict_heading()}</h1>
-<!-- A lesson's idea is new to whoever missed it, so it comes before the judgement, and the miss gets no cross. -->
+<!-- After a missed lesson, its idea is new to the player, so it comes before the judgement, which gets no cross. -->
 {#if idea !== undefined && won === false}
   {@render taught()}
   <h2 class="heading-3 breaks" {lang}>{words}</h2>

@@ -51,7 +51,7 @@
   const { session, header } = $derived(played);
   const lesson = $derived(lessonPlayed(lessons, view));
   const index = $derived(game && game.session.index);
-  /** Taking the red army's seat for the next game doesn't change whose this one was. */
+  /** A snapshot of the view, so that taking the red army's seat for the next game doesn't change who commanded it in this one. */
   const atDawn = untrack(() => view);
   const asPlayed = $derived({ ...view, red: atDawn.red, you: atDawn.you });
   const place = $derived(placeIn(asPlayed, model.play?.seat ?? null));
@@ -83,13 +83,13 @@
   const finished = $derived(dawn && index && !reader.plain ? { index, verdict, account, reader } : null);
   const isBattle = untrack(() => header.battle === true && !reader.plain && dawn !== undefined);
 
-  /** A campaign says when its dawn began. Any other film is for the pages that saw the game end. */
+  /** Milliseconds since the film began. A campaign reports this. Other films play only on pages that saw the game end. */
   const since = untrack(() => view.campaign?.sinceDawn ?? (model.seated.length > 0 ? 0 : Infinity));
   let filming = $state(
     untrack(() => since < LONGEST_FILM && !watched.has(session)) && !isBattle && !prefersReducedMotion.current,
   );
   const dawnAt = untrack(() => (watched.has(session) || prefersReducedMotion.current ? null : model.dawnAt));
-  /** Whoever has paused the reveal still gets to see the result before the next game. */
+  /** The result appears this long before the next game, even if the player has paused the reveal. */
   const RESULT_MS = 15_000;
   const clock = new Ticking(() => performance.now());
   const isHurried = $derived(clock.now > (model.nextAt ?? Infinity) - RESULT_MS);

@@ -11,9 +11,9 @@ export type Frame =
   | { readonly scene: 'fog' | 'charge' | 'clash' | 'over' }
   | { readonly scene: 'beat'; readonly beat: number };
 
-/** `waited`: how long the film had to wait for its record. */
+/** The film's frame after `elapsed` milliseconds. `waited`: how long the film had to wait for its record. */
 export function frameAt(elapsed: number, beats: number, isFought: boolean, waited = 0): Frame {
-  // A film that is late skips some turning points and stays in step, unless it has none to spare.
+  // A film that starts late skips turning points to stay in sync. If it has none, it starts when the record arrives.
   const played = elapsed - (beats === 0 ? Math.max(FOG, waited) : FOG);
   if (played < 0) return { scene: 'fog' };
   if (played < beats * BEAT) return { scene: 'beat', beat: Math.floor(played / BEAT) };
@@ -28,5 +28,5 @@ export function heldFrame(beat: number, beats: number, elapsed: number): Frame {
   return beat < beats ? { scene: 'beat', beat } : { scene: elapsed < CHARGE ? 'charge' : 'clash' };
 }
 
-/** No film is longer. */
+/** The maximum length of a film, in milliseconds. */
 export const LONGEST_FILM = FOG + MOST_POINTS * BEAT + CHARGE + CLASH;

@@ -1,4 +1,4 @@
-/** The game as one player's browser holds it: the fold of that player's own log, and nothing else. */
+/** The game as one player's browser holds it: the state computed from that player's own log, and nothing else. */
 import type { Move } from '../../../shared/engine/game/commands.ts';
 import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
 import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';

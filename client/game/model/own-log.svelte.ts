@@ -45,7 +45,7 @@ export class OwnLog {
     return this.red === null ? this.#seat : 'red';
   }
 
-  /** How many events are held. */
+  /** The number of events received so far. */
   get have(): number {
     return this.#events.length;
   }
@@ -64,7 +64,7 @@ export class OwnLog {
     return (this.#watch ??= this.#caughtUp(new HostView(protocol, this.#header)));
   }
 
-  /** A fold is made while the page renders, when only an untracked change of state is allowed. */
+  /** Applies the events so far to a new fold. Folds are created during rendering, when state may only change untracked. */
   #caughtUp<Fold extends HostView | LivePlayerGame>(fold: Fold): Fold {
     untrack(() => fold.take(this.#events as readonly GameEvent[]));
     return fold;

@@ -28,7 +28,7 @@ export interface News {
   readonly walker: Walker;
 }
 
-/** Advanced in place by its one owner. */
+/** Mutated in place by its single owner. */
 export interface RedView {
   readonly walkers: Map<string, Walker>;
   captured: number;

@@ -39,7 +39,7 @@ type RoomOrder = { readonly have?: number } & (
 );
 type RoomParcel = RoomOrder & QueuedCommand;
 
-/** These mean the same whenever they arrive. Any other command is for the game, or the pause after it, that was on screen. */
+/** Commands that are valid whenever they arrive. Any other applies only to the game, or the pause after it, that was on screen. */
 const TIMELESS: ReadonlySet<RoomCommand['type']> = new Set(['sit', 'leave', 'remove', 'take-over', 'speed'] as const);
 /** Stands for the session in a queued command, before the room's first game. */
 const NO_GAME = '';
@@ -47,13 +47,13 @@ const NO_GAME = '';
 /** A page that hears of a battle's end later than this, in milliseconds, has missed the start of its dawn. */
 const LATE_MS = 3000;
 
-/** Between the two views, no game has begun or ended, and the member has not been given a seat in a running one. */
+/** True if, between the two views, no game has begun or ended and the member has not been given a seat in a running one. */
 export function isSameStage(a: RoomView | null, b: RoomView | null): boolean {
   if (a?.game?.session !== b?.game?.session || a?.phase !== b?.phase) return false;
   return a?.phase !== 'playing' || a.you.role === b?.you.role;
 }
 
-/** What the parts of a room's pages are given, once its view has arrived. */
+/** The props shared by a room's components, once its view has arrived. */
 export interface RoomProps {
   readonly model: RoomModel;
   readonly view: RoomView;
@@ -65,11 +65,11 @@ export class RoomModel {
   /** The game's result, if this player has got it while its closing questions were still to be answered. */
   ending = $state.raw<Ending | null>(null);
   trouble = $state.raw<Trouble | null>(null);
-  /** The trouble is `removed` because another browser was admitted as this member. */
+  /** True if `trouble` is `removed` because another browser was admitted as this member. */
   elsewhere = $state(false);
   /** The player's last move was dropped, because their seat had changed before it arrived. */
   wasOvertaken = $state(false);
-  /** The refusal of the last room command, until its screen goes. Buttons have no space of their own to show it. */
+  /** The last room command's refusal, kept until the screen changes. Buttons have no space of their own to show it. */
   refusal = $state.raw<Refused | null>(null);
   /** The library's id for this player's log of the last game. Null until that log is saved. */
   ownSession = $state.raw<string | null>(null);
@@ -92,11 +92,11 @@ export class RoomModel {
   #log = $state.raw<OwnLog | null>(null);
   /** The log at the time of the last `enter` request. */
   #asked: OwnLog | null = null;
-  /** The records that are on their way, by session. The page and the library want each at the same moment. */
+  /** Record requests in flight, by session. They are shared because the page and the library need a record at the same moment. */
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- No page reads it.
   readonly #records = new Map<string | undefined, Promise<Reply<'record'>>>();
   #seenAt = 0;
-  /** Whether the home page leads back here. Null until the first room view. */
+  /** Whether the home page lists a link back to this room. Null until the first room view. */
   #listed: boolean | null = null;
 
   /** `beside`: another object owns the connection, and uses it for other rooms too. */
@@ -184,7 +184,10 @@ export class RoomModel {
   readonly arrange = (command: RoomCommand): Promise<Refused | null> =>
     this.#noting(this.#outbox.add({ kind: 'arrange', command }, TIMELESS.has(command.type) ? null : this.#session));
 
-  /** Queued with the moves, so that it reaches the server before the move that it is about, and never in a later game. */
+  /**
+   * Reports help that the player got. Queued with the moves, so it arrives before the move it is about, and never in a
+   * later game.
+   */
   readonly report = (command: Aid): void =>
     void this.#outbox.add({ kind: 'arrange', command, ...(command.type === 'stopped' && this.#have) }, this.#session);
 
@@ -340,7 +343,10 @@ export class RoomModel {
     return table;
   }
 
-  /** A student goes back through the class. Of solo games, only an unfinished campaign is worth going back to. */
+  /**
+   * Updates the home page's link back here. A student's link leads to the class. Of solo games, only an unfinished
+   * campaign is listed.
+   */
   #list({ code, class: ofClass, attempt, campaign, you }: RoomView): void {
     const isUnfinished = campaign !== null && campaign.nights.length < campaign.length;
     const listed = isAlone(code) ? isUnfinished : ofClass === null || (attempt === null && !you.host);

@@ -11,7 +11,7 @@ export function lessonAt(lessons: Lessons | undefined, view: LessonView | null):
   return view && (view.own ?? lessons?.builtIn.find(({ id }) => id === view.id) ?? null);
 }
 
-/** Also null if the room has since switched lessons, so that this game is not credited to the new lesson. */
+/** The lesson of the last game. Null if the room has since switched lessons, so that the game isn't credited to the new one. */
 export function lessonPlayed(lessons: Lessons | undefined, { lesson }: RoomView): LessonForPlayers | null {
   return lesson?.played === lesson?.id ? lessonAt(lessons, lesson) : null;
 }
@@ -56,6 +56,6 @@ export const awaitsFirstNight = ({
 }: Pick<RoomView, 'campaign' | 'phase' | 'mission'>): boolean =>
   campaign !== null && phase !== 'playing' && mission?.finished === false;
 
-/** Everyone takes the next seat when the coming night starts. Nobody does for a first night, or one that is played again. */
+/** Whether everyone moves to the next seat when the coming night starts. Nobody does for a first night or a replayed one. */
 export const seatsMoveOn = ({ campaign, mission }: RoomView): boolean =>
   campaign !== null && mission?.finished === true && campaign.again !== 'chosen';

@@ -13,7 +13,7 @@
   import { wayWords } from '../../ui/words/named-cast.ts';
   import Messengers, { type Walking } from './Messengers.svelte';
 
-  /** A running game, for those who rule its valley: tap a messenger and then a stamp, or tap a camp to raid it. */
+  /** The board of a running game, for whoever controls its valley: tap a messenger and then a stamp, or tap a camp to raid it. */
   interface Props {
     model: Pick<RoomModel, 'rule'>;
     view: RoomView;
@@ -25,9 +25,9 @@
     empty: Snippet;
     /** What is pinned under a seat's name. */
     pinned?: Snippet<[Seat]> | undefined;
-    /** The red army's goal and clock. With them, the board is all that is on screen. */
+    /** The red army's goal and clock. If set, the board fills the screen. */
     goal?: Snippet | undefined;
-    /** With it, one tap on a messenger is a move, and there are no stamps. */
+    /** If set, one tap on a messenger is a move, and there are no stamps. */
     oncatch?: ((messenger: Walking) => void) | undefined;
     /** With `oncatch`, camps can be raided only through this. */
     onraid?: ((seat: Seat) => void) | undefined;
@@ -62,7 +62,7 @@
     if (oncatch !== undefined) return oncatch(one);
     key = one.key;
     isUnfolded = true;
-    // The keyboard goes straight to the stamps. The messenger would arrive while it passed all the others.
+    // For keyboard users, focus the stamps directly. Tabbing past the other messengers would take until this one had arrived.
     if (detail !== 0) return;
     flushSync();
     section?.querySelector<HTMLElement>('.stamp')?.focus();
@@ -182,7 +182,7 @@
     --camp-width: 2rem;
     --valley-height: 6rem;
     max-width: 84rem;
-    /* Whatever is above the board takes its height from the board's, so that the page never scrolls. */
+    /* The board gives up height to whatever is above it, so that the page never scrolls. */
     height: calc(100dvh - var(--top, 0px));
     min-height: 14rem;
     margin-inline: auto;

@@ -26,7 +26,7 @@
     far: readonly Seat[];
     near: readonly Seat[];
     messengers: readonly Walking[];
-    /** Null if a tap acts at once, so that none is ever picked. */
+    /** The selected messenger. Null if a tap acts at once, so that none is ever selected. */
     picked: string | null | undefined;
     /** Screen readers announce each one as it sets out. */
     announced: boolean;

@@ -11,7 +11,7 @@
   import { formatGameTime } from '../../ui/words/events.ts';
   import { castHere } from '../../ui/parts/cast.ts';
 
-  /** The red army's goal, its clock the catches it has left, and its control over the game. */
+  /** The red army's goal, its clock, the catches it has left, and its controls for the game. */
   interface Props {
     model: Pick<RoomModel, 'rule' | 'ends'>;
     view: RoomView;

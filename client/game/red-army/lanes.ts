@@ -39,7 +39,7 @@ export function placeInLanes(layout: Layout, size: Size, flights: readonly Fligh
     const side = layout.far.includes(to) ? -1 : 1;
     const place = pointOn(layout, from, to, progress);
     const goal = { x: place.x + (side * size.width) / 4, y: place.y };
-    // A step to the side counts for more, so that a messenger would rather queue in its lane than leave it.
+    // Sideways distance counts double, so that a messenger queues in its lane rather than leaving it.
     const distance = ({ x, y }: Point): number => Math.round(Math.hypot(2 * (x - goal.x), y - goal.y));
     const own = points.get(key);
     const open = own === undefined ? [...free] : [own, ...[...free].filter((cell) => isBeside(cell, own))];

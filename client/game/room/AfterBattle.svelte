@@ -29,7 +29,7 @@
 
   const endsSet = $derived(view.set?.next === null);
   const isRed = $derived(view.you.role === 'red');
-  /** A finished set leads to games against a friend, in which the command passes round. */
+  /** The red army's next commander. After a finished set, friends play against each other and take turns to command it. */
   const commander = $derived.by(() => {
     const isDue = nextScene === undefined && (endsSet || view.red !== null);
     return isDue ? peopleIn(view).find(({ member }) => member === view.versus?.next) : undefined;
@@ -50,7 +50,8 @@
 
   function playTogether(): void {
     if (nextScene !== undefined) return startGame(model, () => editor.chooseScene(nextScene, outline));
-    // Where every set has the same order, players keep their roles for the next, and so meet each trick from the other side.
+    // If every set has its tricks in the same order, players keep their roles for the next set, and so meet each from the
+    // other side.
     const seating = endsSet && !view.settings?.drawn ? {} : ({ swap: true } as const);
     const endsCommand = isRed || (view.red !== null && commander !== undefined);
     startGame(model, () => editor.chooseBattle(outline), endsCommand ? { red: null } : seating);
@@ -61,7 +62,7 @@
     startGame(model, setUp, { red: commander?.member ?? view.you.member });
   }
 
-  /** The main one first. */
+  /** The games on offer, with the primary one first. */
   const choices = $derived.by(() => {
     const together = { words: togetherWords, start: playTogether };
     const against = { words: redWords, start: playAgainstRed };

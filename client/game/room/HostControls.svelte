@@ -17,7 +17,10 @@
 
   const running = $derived(view.game?.running === true);
   const within = $derived(view.settings?.dawn ?? 60_000);
-  /** The seats that the host can give to a bot, or give back. No bot covers for an idle player in a battle, so it lists all. */
+  /**
+   * The seats that the host can give to a bot, or give back. In a battle no bot covers an idle player, so all guests are
+   * listed.
+   */
   const seats = $derived(
     view.seats.filter(
       ({ member, bot, here }) => member !== null && (bot || !here || (view.battle && member !== view.host)),

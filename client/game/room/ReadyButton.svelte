@@ -5,7 +5,7 @@
 
   let { model, isReady }: { model: RoomModel; isReady: boolean } = $props();
 
-  /** The second half of a double tap would take Ready back. */
+  /** Ignores the second tap of a double tap, which would undo Ready. */
   function toggle({ detail }: MouseEvent): void {
     if (detail <= 1) void model.arrange({ type: 'ready', on: !isReady });
   }

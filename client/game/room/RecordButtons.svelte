@@ -34,7 +34,7 @@
     <button class="button plain" onclick={() => void (onlead ?? lead)(session)}>
       <Icon name="host" />{m.debrief_lead()}
     </button>
-    <!-- Any other room shares its record by itself. -->
+    <!-- Only a class's room needs this button. Other rooms share their record automatically. -->
     {#if view.class !== null}
       <button class="button plain" onclick={() => void release()}><Icon name="eye" />{m.verdict_release()}</button>
       <span role="status">{released ? m.verdict_released() : ''}</span>

@@ -18,7 +18,7 @@ import type { Reader, Story } from '../../replay/viewer/story.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
 import type { EditableSettings } from './settings/settings-editor.svelte.ts';
 
-/** What holds in a running game. These are global facts, so they are never on a player's screen. */
+/** Shows the true state of a running game. These are global facts, so they are never on a player's screen. */
 export interface StatePart<R = Referee> {
   readonly standing: (referee: R, seat: Seat) => Standing | null;
   /** What the board doesn't show. */

@@ -6,7 +6,7 @@
     readonly name: string;
     readonly icon: IconName;
     readonly content: Snippet;
-    /** Says why the drawer is worth opening now. It gets a dot. */
+    /** Says why the drawer is worth opening now. If set, the drawer's button shows a dot. */
     readonly news?: string | undefined;
   }
 </script>
@@ -21,7 +21,7 @@
     drawers: readonly Drawer[];
     /** The icon of the open drawer. */
     open: string | null;
-    /** Ends every drawer. */
+    /** Shown at the end of every drawer. */
     children: Snippet;
   }
   let { drawers, open = $bindable(), children }: Props = $props();

@@ -3,7 +3,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
-  /** Opens the notices that have no room in the valley. It lies over the seat's name, and repeats a `secret` that it hides. */
+  /**
+   * A button that opens the notices that don't fit in the valley. It covers the seat's name and `secret`, so it repeats
+   * the secret.
+   */
   let { secret }: { secret: string } = $props();
 </script>
 

@@ -5,8 +5,8 @@
   import { Places } from './places.svelte.ts';
 
   /**
-   * The letters that wait on one sender's road, the most urgent first. Those without a place or an action are counted.
-   * A blank card stands for a letter that has just gone, and keeps its place for it.
+   * The waiting letters from one sender, the most urgent first. Those that don't fit or have no action appear only as a
+   * count. A blank card holds the place of a letter that has just gone.
    */
   let { letters }: { letters: readonly Pin[] } = $props();
 

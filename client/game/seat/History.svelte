@@ -61,7 +61,7 @@
 </ul>
 
 <style>
-  /* A letter that has come is paper in hand. Of one that has gone, only the outline is left. */
+  /* A received letter is drawn as paper, and a sent one only as an outline. */
   .row-2 {
     padding: var(--s-1) var(--s-2);
     border: 1px dashed var(--line);

@@ -14,12 +14,12 @@
     gap: calc(0.375rem + 1.25 * var(--grow));
     min-height: calc(6rem + 2 * var(--grow));
   }
-  /* What a player knows changes as letters arrive, and must not move those at the gate. */
+  /* This panel changes as letters arrive, so its size is contained to keep it from moving the letters at the gate. */
   div > :global(dl) {
     font-size: var(--text-1);
     contain: size;
   }
-  /* Tokens only draft an answer, so they lie above the settling desk. A lost tap here would make the answer a mistake. */
+  /* Tokens only draft an answer, so they stay tappable while the desk ignores taps. A lost tap would make the answer a mistake. */
   .tall {
     position: relative;
     z-index: 1;

@@ -53,16 +53,16 @@
     table?: Snippet<[room: number, slack: number]> | undefined;
     /** Drawn in the valley. */
     scenery?: Snippet | undefined;
-    /** The desk's own line. A hint replaces it, and a mishap or a lesson's story comes before it. */
+    /** The desk's prompt. A hint replaces it, and a mishap or a lesson's story comes before it. */
     prompt: string;
-    /** Changes whenever the controls take on another meaning. */
+    /** A key that changes whenever the meaning of the controls does. */
     situation: string;
     help: Help | null;
-    /** A hint has taken the line. */
+    /** True while a hint replaces the prompt. */
     isHinting?: boolean;
     /** The player has nothing to do. */
     waits: boolean;
-    /** In a campaign: what the seat is for. */
+    /** In a campaign, a description of the seat's job. */
     job: string;
     /** How many sent letters a raid has wiped from the player's memory. */
     forgotten?: number;
@@ -71,7 +71,7 @@
     aside?: Snippet | undefined;
     /** Says why the rules are worth opening now. */
     news?: string | undefined;
-    /** Every move that isn't on the desk. One that sends nothing has to close the drawer itself. */
+    /** The moves that aren't on the desk. A move that sends nothing must call `close` to close the drawer. */
     more: Snippet<[close: () => void]>;
     children: Snippet;
   }
@@ -106,12 +106,12 @@
   const isLive = $derived(past === null && !play.view.ended);
 
   const clock = new Ticking(() => desk.now());
-  /** Only a night of a campaign has a briefing, which goes with time. Its bar has the countdown to dawn. */
+  /** Only a campaign's night has a briefing, which disappears after a while. A night's bar has the countdown to dawn. */
   const isNight = untrack(() => past === null && !retry && play.header.campaign !== undefined);
   const isBriefing = $derived(isNight && clock.now < BRIEFING_MS && play.view.sent.length === 0);
 
   const arrivals = $derived([...play.view.received.values()].reduce((sum, one) => sum + one.arrivals, 0));
-  /** Older letters come from catching up with the log, in milliseconds of game time. */
+  /** A letter older than this, in milliseconds of game time, comes from catching up with the log and plays no sound. */
   const FRESH = 3000;
   let before = untrack(() => ({ arrivals, waits }));
   $effect(() => {
@@ -130,7 +130,7 @@
     return () => (atSeat.hasMove = false);
   });
 
-  /** A camp that joins the board would move the letters at the gate, so it waits until they have gone. */
+  /** Adding a camp to the board would move the letters at the gate, so a new camp appears only once they have gone. */
   let known = untrack(() => far);
   const camps = $derived.by(() => {
     const isQueued = inbox.unanswered.some((one) => one !== inbox.open && known.includes(one.from));
@@ -151,11 +151,11 @@
   const mishap = $derived.by(() => {
     if (play.view.mishap !== 'raid') return play.view.mishap && m.table_rain();
     if (play.view.down) return m.table_raided();
-    // A lesson is about its raid. Elsewhere, the next letter is newer news.
+    // In a lesson the recovery message stays, because the raid is the point. Elsewhere, the next letter dismisses it.
     return lesson === null && play.view.received.size > 0 ? null : m.table_recovered();
   });
   const narration = $derived(isLive ? play.view.narration : null);
-  /** What follows such news. An open letter asks its own question. */
+  /** The prompt shown after a mishap or narration. Empty if a letter is open, because the letter asks its own question. */
   const question = $derived(waits || inbox.open !== null ? '' : prompt);
 
   /** The last letter to each seat, until that seat has written again. Those sent before the page opened aren't shown. */
@@ -170,7 +170,7 @@
       const letter = at < sentBefore || hasWritten ? undefined : sent[at];
       return letter ? [{ key: `sent ${at}`, seat, way: 'errand', carries: words.face(letter).title }] : [];
     });
-    // A reply lands in its cell of the table.
+    // With a table, replies need no messenger, because each appears in its cell.
     return table ? leaving : [...leaving, ...comingHome(play.view, camps, openedAt)];
   });
 

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { soundIn } from './sound.svelte.ts';
 
-  /** Readies a room's audio from the lobby on, and chimes when a game that this page has seen reaches its dawn. */
+  /** Unlocks audio as early as the lobby, and plays a chime when a game that this page has seen reaches dawn. */
   let { view }: { view: RoomView | null } = $props();
 
   const sound = $derived(soundIn(view));

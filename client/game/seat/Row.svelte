@@ -28,7 +28,7 @@
     align-self: center;
     min-width: var(--label-width, 4.2rem);
   }
-  /* The whole row is marked, so that no stamp in it suggests itself. */
+  /* The whole row is highlighted, so that no single stamp looks like the right answer. */
   .current {
     border-radius: var(--r-control);
     outline: 3px solid var(--edge);

@@ -42,7 +42,7 @@
     <Badge seat={play.seat} />
     <div class:tight={hasClock}>
       <h1 class="capital" data-cuts>{cast.label(play.seat)}</h1>
-      <!-- The clock takes the secret's place. -->
+      <!-- The clock occupies the secret's usual place, so the secret is shown here instead. -->
       {#if hasClock && secret !== ''}<p class="small muted" data-cuts>{secret}</p>
       {:else}<Term of={cast.term(play.seat)} below />{/if}
     </div>

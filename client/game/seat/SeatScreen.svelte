@@ -24,19 +24,19 @@
   import type { Submission } from './submission.svelte.ts';
 
   /**
-   * The screen of every seat: the board in the fog, the desk on its near edge, and the drawers. Controls are fixed to the top
-   * or the bottom, so that only the valley gives way when something arrives.
+   * The screen of every seat: the board in the fog, the desk on its near edge, and the drawers. Controls are fixed to the
+   * top or the bottom, so that only the valley shrinks when something arrives.
    */
   interface Props extends Pick<ComponentProps<typeof FogBoard>, 'far' | 'pins' | 'table' | 'walkers' | 'partial'> {
     desk: DeskProps<View, Command>;
     submission: Submission<View, Command>;
     /** The letters from a seat that wait at this player's gate. */
     waiting?: ((from: Seat) => readonly Pin[]) | undefined;
-    /** The one line that speaks. A warning takes its place. */
+    /** The screen's single line of text, such as a prompt or a hint. A warning replaces it. */
     line: Snippet;
     /** Set while that line is a hint. */
     hint?: ScreenReport['hint'];
-    /** Changes whenever the controls take on another meaning. */
+    /** A key that changes whenever the meaning of the controls does. */
     situation: string;
     isClosed: boolean;
     /** Set if a phone has little room for the line, which is then smaller there. */
@@ -71,7 +71,7 @@
   const laptop = new MediaQuery('(min-width: 62rem)');
 
   const { play, past = null, room = null, isMirror = false } = $derived(desk);
-  /** The seat is a picture within another page. */
+  /** True if the seat is embedded in another page, as in a replay or the instructor's mirror. */
   const isInset = $derived(past !== null || isMirror);
   const grand = $derived(!isInset && laptop.current);
   const cunning = $derived('cunning' in play.header);
@@ -106,7 +106,7 @@
     if (submission.stamped > 0) untrack(() => soundIn(room?.view)?.ring('stamp'));
   });
 
-  // After a move, the keyboard starts again at the prompt. It does so too if the focused control has left the screen.
+  // After a move, the keyboard focus returns to the prompt. It also does if the focused control has left the screen.
   $effect(() => {
     if (submission.made > 0) void backToDesk();
   });
@@ -123,11 +123,11 @@
   export async function backToDesk(): Promise<void> {
     open = null;
     await tick();
-    // Focusing lays out the page, even if the focus stays where it is.
+    // Calling `focus` forces a layout, even if the element already has the focus.
     if (document.activeElement !== heading) heading?.focus({ preventScroll: true });
   }
 
-  /** A finger leaves the focus at the prompt, because changing or removing a focused button forces a layout. */
+  /** A touch leaves the focus on the prompt, because changing or removing a focused button forces a layout. */
   function touch(event: PointerEvent): void {
     if (event.pointerType !== 'touch' || !(event.target as Element).closest('button:not(dialog *)')) return;
     // A field must lose the focus, or the phone's keyboard would stay open.
@@ -146,7 +146,7 @@
     const control = root?.querySelector<HTMLElement>(`[aria-keyshortcuts="${key}"]`);
     if (!control) return;
     event.preventDefault();
-    // A key is as quick as a finger, so it too waits while a control is hidden or has only just changed.
+    // Like taps, key presses are ignored while a control is hidden or has only just changed.
     if (getComputedStyle(control).pointerEvents !== 'none') control.click();
   }
 </script>
@@ -365,7 +365,7 @@
     align-self: end;
     order: 1;
   }
-  /* The pieces grow with the window: not at all in the lowest, and by a full step at 1280 × 800. */
+  /* The pieces grow with the window's size: not at all in the shortest window, and by a full step at 1280 × 800. */
   .laptop :is(.field, .desk) {
     --grow: clamp(0px, min((100vh - 34rem) / 16, (100vw - 52rem) / 28), 1.375rem);
     font-size: var(--text-3);

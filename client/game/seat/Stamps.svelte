@@ -12,14 +12,14 @@
     /** Set if it is too early for these stamps. */
     step?: 'ahead' | undefined;
     offers: readonly Offer[];
-    /** Only the desk's own row answers to keys. */
+    /** Whether the stamps have keyboard shortcuts. Only the desk's own row does. */
     hasKeys?: boolean;
     /** The digit for the first stamp. */
     firstKey?: number;
   }
   let { label, step, offers, hasKeys = true, firstKey = 1 }: Props = $props();
 
-  /** For this long, a tap may be meant for a stamp that has gone. The style has the same time. */
+  /** How long new stamps ignore taps, which may be meant for a stamp that has gone. The CSS uses the same duration. */
   const REST_MS = 700;
 
   const layout = $derived(offers.map(({ key }) => key).join());

@@ -15,7 +15,7 @@ export interface Hint {
   readonly certain: boolean;
   /** The move is correct, only unusual. It is sent at once, and the hint follows. */
   readonly passes?: boolean;
-  /** Names the message `remark_…`, which `facts` fill. */
+  /** The suffix of the `remark_…` message, whose parameters are `facts`. */
   readonly sentence: string;
   readonly facts: Readonly<Record<string, string | number>>;
   /** Names the part of the move that is meant, if it has several. */
@@ -33,7 +33,7 @@ export interface Retry<Command extends Move = Move> extends Past {
   readonly show: () => void;
   /** The player chooses to send nothing. */
   readonly wait: () => void;
-  /** What the last attempt led to. It takes the desk's line. */
+  /** The outcome of the last attempt. It replaces the desk's prompt. */
   readonly words: string;
   readonly top: Snippet;
   /** Takes the place of the stamps once the move has been put right. */

@@ -12,7 +12,7 @@ interface Source<L> {
   readonly drafts: Drafts;
   /** Whether a letter calls for an answer. */
   readonly isDue: (letter: L) => boolean;
-  /** Something more urgent has the desk, so only a letter that the player picks is opened. */
+  /** True while the desk shows something more urgent, so that a letter opens only if the player picks it. */
   readonly isTaken?: () => boolean;
   /** The letter's stamps would replace others. It then waits at the gate until the player has moved. */
   readonly displaces: (letter: L) => boolean;
@@ -20,7 +20,7 @@ interface Source<L> {
 
 export class Inbox<L extends Letter> {
   readonly #source: Source<L>;
-  /** Not by id: a copy that arrives after a raid has burnt the original is a new letter to the player. */
+  /** Letters put aside. Not keyed by id, because a copy that arrives after a raid has burnt the original is new to the player. */
   readonly #aside = new SvelteSet<Received<L>>();
 
   #last: L | null = null;
@@ -30,7 +30,7 @@ export class Inbox<L extends Letter> {
     const { view, isDue } = this.#source;
     return [...view().received.values()].filter((one) => !one.answered && isDue(one.letter));
   });
-  /** Those that were put aside are among them. */
+  /** The letters that still need an answer, including those put aside. */
   readonly unanswered = $derived(this.#due.map(({ letter }) => letter));
   readonly #queue = $derived(this.#due.filter((one) => !this.#aside.has(one)).map(({ letter }) => letter));
 

@@ -2,7 +2,7 @@ import type { Face } from '../../ui/words/protocol-words.ts';
 
 /** A move that a desk offers as a stamp. */
 export interface Offer extends Face {
-  /** Stands for what the stamp does. */
+  /** Identifies the stamp's action. */
   readonly key: string;
   /** For screen readers, if the face doesn't say enough. */
   readonly label?: string | undefined;
@@ -10,7 +10,7 @@ export interface Offer extends Face {
   readonly disabled?: boolean;
   /** Set for a stamp that stays down once it is pressed. */
   readonly pressed?: boolean;
-  /** `due` keeps the stamp solid in a row that lies ahead. */
+  /** A CSS class. `due` keeps the stamp solid in a row whose step is still to come. */
   readonly class?: string;
   readonly onpress: () => void;
 }

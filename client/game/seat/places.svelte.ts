@@ -40,7 +40,7 @@ export class Places<Item extends Keyed> {
   }
 }
 
-/** A value that is read again only when `moment` changes. That should take a tap of the player's own. */
+/** A value that is read again only when `moment` changes, which should happen only on the player's own tap. */
 export function held<Value>(moment: () => string | number, read: () => Value): { readonly value: Value } {
   const key = $derived(moment());
   const value = $derived.by(() => {

@@ -46,13 +46,13 @@ class Sound {
     if (!this.on || !hasBeenTapped()) return;
     const { notes, apart, rings, buzz } = CHIMES[chime];
     (navigator as Partial<Navigator>).vibrate?.([...buzz]);
-    // A suspended context would save the notes up, and play them all at the next tap.
+    // A suspended context would queue the notes, and play them all at the next tap.
     if (audio?.state !== 'running') return;
     for (const [i, hertz] of notes.entries()) strike(audio, hertz, audio.currentTime + i * apart, rings);
   }
 }
 
-/** A browser that doesn't say is asked anyway. One that does would log a warning. */
+/** Vibrating before the first tap logs a warning. A browser without `userActivation` is assumed to have been tapped. */
 // eslint-disable-next-line no-restricted-properties -- It is read only where it exists.
 const hasBeenTapped = (): boolean => (navigator as Partial<Navigator>).userActivation?.hasBeenActive !== false;
 

@@ -95,7 +95,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     void this.#send(obstacle.moves).then((sent) => sent && this.#desk.props().play.objected?.(null));
   }
 
-  /** Withdraws an objection that new letters have made untrue. */
+  /** Withdraws the referee's objection if it no longer applies after new letters have arrived. */
   reconsider(): void {
     if (this.obstacle?.kind !== 'objection') return;
     const { view } = this.#desk.props().play;
@@ -109,7 +109,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     return (this.obstacle?.kind === 'objection' && this.obstacle.hints[0]) || null;
   }
 
-  /** The objection as the screen shows it. A mirror has its player's. */
+  /** The objection as the screen shows it. An instructor's mirror shows the one that its player sees. */
   get warning(): Warning | undefined {
     const { obstacle, objection } = this;
     if (obstacle?.kind !== 'objection' || objection === null) return this.#desk.props().reported?.warning;
@@ -139,7 +139,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     for (const command of moves) {
       refused ??= await act(command);
       if (refused === null) this.#desk.onsent(command);
-      // While that move was under way, a raid has burnt the letters on which the next one rests.
+      // A raid during that move has burnt the letters that the next move relies on.
       if (play.view.mishap === 'raid') break;
     }
     this.pending = false;

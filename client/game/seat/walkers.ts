@@ -3,10 +3,10 @@ import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Walker } from '../../ui/board/pieces.ts';
 
-/** Earlier ones have long finished their walk. */
+/** Only this many recent letters are considered, because earlier messengers have long since arrived. */
 const LATEST = 6;
 
-/** Those who have brought a letter from a far seat since this game time. */
+/** The messengers who have brought a letter from a far seat since this game time. */
 export function comingHome({ received }: PlayerView, far: readonly Seat[], since: number): readonly Walker[] {
   return [...received.values()]
     .slice(-LATEST)

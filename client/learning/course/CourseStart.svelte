@@ -12,7 +12,7 @@
    * prerendered home page always shows Start.
    */
   interface Props {
-    /** By default, the one that the student is on. */
+    /** Defaults to the track that the student is on. */
     track?: Track;
     /** For a page that has a more important action. */
     compact?: boolean;

@@ -56,7 +56,7 @@
     clock?: Clock | null;
     /** Whether the last of a version-1 lesson's questions was answered correctly. */
     lastAnswer?: boolean | undefined;
-    /** The closing story is true of any game. */
+    /** True if the closing story applies however the game went. */
     alwaysTold?: boolean;
     /** False while the result can't be counted as progress. */
     counts?: boolean;
@@ -101,7 +101,10 @@
     asked: sceneAnswers.of(session),
     decided: hasDecidedWell(session),
   });
-  /** They are in browser storage, so they are read again after the questions, and after each slip that is made up for. */
+  /**
+   * The player's noted results. They are in browser storage, so they are reread after the questions and after each
+   * corrected slip.
+   */
   let notes = $derived.by(() => {
     void isClosing;
     return readNotes();
@@ -162,7 +165,7 @@
     untrack(() => progress.note(result));
   });
 
-  /** Half of a lesson leads on to the rest, even in an assignment. */
+  /** The first half of a two-part lesson links to the second, even in an assignment. */
   const sequel = $derived(isHalfOfRaid(item) ? inCourse(item, () => false).next : null);
   const isCompared = $derived(sequel !== null && role !== null && isTold && view.record);
   $effect(() => {

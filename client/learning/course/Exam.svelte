@@ -12,7 +12,7 @@
   const KEY = 'exam';
 
   const restore = (): Attempt => attemptIn(draw, recall(KEY)) ?? newAttempt();
-  /** The attempt as the page found it. */
+  /** The stored attempt when the page opened. */
   let opened = $state.raw(restore());
   let attempt = $derived(opened);
   const { seed, short } = $derived(opened);

@@ -42,7 +42,7 @@
       read: () => ({ step, arrived, accepted }),
       restore(place) {
         ({ step, arrived, accepted } = place);
-        // Up to 0.6.0, a place had a lost message instead of arrivals.
+        // Up to 0.6.0, the saved state had a lost message instead of a list of arrivals.
         if (['lose', 'disagree'].includes(step) && arrived.length === 0) step = 'race';
       },
       isAtEnd: () => isOver,

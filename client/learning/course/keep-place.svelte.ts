@@ -10,8 +10,8 @@ interface Place<State> {
 }
 
 /**
- * Keeps a page's place through a reload or a visit to another page. A page that is left at its end starts afresh next
- * time. Call it while the component is being created.
+ * Preserves a page's state through a reload or a visit to another page. A page that is left at its end starts afresh next
+ * time. Call it during component initialisation.
  */
 export function keepPlace<State>(id: Item['id'], { read, restore, isAtEnd }: Place<State>): void {
   const key = `place:${id}`;
@@ -19,7 +19,7 @@ export function keepPlace<State>(id: Item['id'], { read, restore, isAtEnd }: Pla
   try {
     if (kept !== null) restore({ ...read(), ...(JSON.parse(kept) as State) });
   } catch {
-    // A damaged place leaves the page at its start.
+    // If the saved state is corrupt, the page starts from the beginning.
   }
   const start = JSON.stringify(read());
   $effect(() => {

@@ -8,7 +8,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { finishedWords, itemTitle, trackTitle } from '../../ui/words/course.ts';
 
-  /** Closes a finished chapter, and links to the next item of the course and to at most one alternative. */
+  /** Marks the end of a finished chapter, and links to the next item of the course and to at most one alternative. */
   interface Props {
     /** The id of the item that the student is leaving. Null outside the course. */
     after: string | null;

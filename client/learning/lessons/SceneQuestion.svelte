@@ -60,7 +60,7 @@
     let question = step === null ? null : questionAt(protocol, play.view);
     const own = isAboutOwnGame(protocols, play.view.cue?.topic ?? '');
     if (question !== null && !own && !closing) {
-      // If the result is settled, it comes first, and its page asks the question.
+      // If the result is already settled, it is shown first, and the result page asks the question.
       await model.fetchEnding();
       if (model.ending !== null) question = null;
     }

@@ -12,7 +12,7 @@
     lesson: Lesson;
     /** Null selects the recommended role. */
     role?: Role | null;
-    /** The lesson is not built in. */
+    /** True for a custom lesson. */
     own?: boolean;
     children: Snippet;
   }

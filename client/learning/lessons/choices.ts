@@ -20,7 +20,7 @@ export const sceneAnswers = new GameNotes<SceneAnswer>(
 
 const choices = new GameNotes('choices');
 
-/** Records a command that is about to be sealed, if it is a decision. */
+/** Records a command that is about to be sent, if it is one of the lesson's decisions. */
 export function noteChoice(
   lessons: Lessons,
   decisions: readonly Decision[],
@@ -45,7 +45,7 @@ function note(lessons: Lessons, session: string, view: PlayerView, index: number
   if (isFirst || spoils) choices.keep(session, { index, right });
 }
 
-/** Whether a sealed command was the player's own decision, and right at the first choice. */
+/** Whether a sent command was the player's own decision, and right at the first choice. */
 export function isChosenWell(
   lessons: Lessons,
   decisions: readonly Decision[],
@@ -71,7 +71,7 @@ export function noteShown(
 /** A wrong decision or answer that the player can make up for. */
 export interface Slip {
   readonly concept: Concept;
-  /** Records that they have. */
+  /** Records that the player has made up for it. */
   readonly makeUp: () => void;
 }
 

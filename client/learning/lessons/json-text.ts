@@ -93,7 +93,7 @@ function nodeAt(node: Node, path: string): { readonly node: Node; readonly rest:
   return { node, rest: path };
 }
 
-/** Both count from 1. */
+/** The offset in the text of a line and a column, which both count from 1. */
 export function offsetOf(text: string, line: number, column: number): number {
   const before = text.split('\n').slice(0, line - 1);
   return before.reduce((sum, one) => sum + one.length + 1, 0) + column - 1;

@@ -82,7 +82,7 @@ export class OwnLessons {
     const hasBody = remember(bodyKey(key), JSON.stringify({ text, at }), rescue);
     const keys = keysIn(recall(LIST));
     const isKept = hasBody && remember(LIST, JSON.stringify(keys.includes(key) ? keys : [...keys, key]));
-    // A body that the list doesn't name is lost too.
+    // A stored lesson is lost too if the list that names it couldn't be stored.
     unsaved.report(bodyKey(key), isKept, rescue);
     if (isKept) this.#unkept.delete(key);
     else this.#unkept.add(key);

@@ -86,7 +86,7 @@ export class LearnerProgress {
     return this.#kept.items?.[id] ?? this.#kept.items?.[FORMER_IDS.get(id) ?? id] ?? null;
   }
 
-  /** True if the learner has finished this course item. A lesson takes half its goals, so one slip needs no replay. */
+  /** True if the learner has finished this course item. A lesson needs only half its goals, so one slip doesn't force a replay. */
   isDone(id: string): boolean {
     if ((itemWith(id)?.kind ?? 'lesson') !== 'lesson') return this.finished(id) !== null;
     const climbed = this.climbed(id);
@@ -155,7 +155,7 @@ export class LearnerProgress {
     }));
   }
 
-  /** True if the player no longer needs this kind of move named. */
+  /** True if the player has mastered this kind of move, and needs no more prompting for it. */
   can(act: Practised): boolean {
     return (this.#kept.streaks[act] ?? 0) >= ENOUGH;
   }

@@ -8,7 +8,7 @@ import type { Concept } from '../../../shared/learning/questions/concepts.ts';
 
 export const PROGRESS_FORMAT = 'three-armies.progress/1';
 
-/** What a player can show that they have mastered. Help with a move then stops. The last three are only preserved. */
+/** The moves that a player can master, after which help with them stops. The last three are kept only to preserve stored data. */
 export const PRACTISED = [
   'prepare',
   'accept',
@@ -122,7 +122,7 @@ export function progressIn(text: string): Progress | null {
   };
 }
 
-/** Merges two records, keeping the better of each value. Importing the same file twice changes nothing. */
+/** Merges two progress records, keeping the better of each value. Importing the same file twice changes nothing. */
 export function merged(one: Progress, other: Progress): Progress {
   const lessons = new Map(Object.entries(one.lessons));
   for (const [id, climbed] of Object.entries(other.lessons)) {

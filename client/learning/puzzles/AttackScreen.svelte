@@ -17,7 +17,7 @@
 
   interface Props {
     attempt: Attempt<T>;
-    /** Left out, it is the challenge's goal. */
+    /** Defaults to the challenge's goal. */
     task?: string;
     /** The line of the plan that is under attack, if it isn't the faulty one. */
     rule?: string | undefined;
@@ -25,10 +25,7 @@
     intro: string;
     /** Comes before the hints that the search finds. */
     firstHint?: string;
-    /**
-     * For a plan that may have no break. Its controls replace the hints, and the student is told which rules are in the
-     * way.
-     */
+    /** For a plan that may be unbreakable. These controls replace the hints, and the student is told which rules are in the way. */
     unaided?: Snippet | undefined;
     /** The heading, the stars, the faulty line, the text and the controls after a win. */
     won: {
@@ -43,7 +40,7 @@
   }
   let { attempt, task, rule, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
 
-  /** After this many moves a hint is suggested anyway, because some lost games never run out. */
+  /** After this many moves a hint is suggested anyway, because some lost games never run out of moves. */
   const LONG = 24;
   /** A lost attack may go on for this many moves before the page says so, so that the student sees it fail. */
   const LEEWAY = 3;
@@ -74,11 +71,11 @@
   });
   const hint = $derived(askedAfter === moves ? hints[Math.min(asked, hints.length) - 1] : undefined);
 
-  /** The board itself shows that the attack has failed. */
+  /** True if the board itself shows that the attack has failed. */
   const hasRunOut = $derived(
     kit.model.legalMoves(challenge, position).length === 0 || kit.model.isHopeless?.(challenge, position) === true,
   );
-  /** The student knows that this attack has failed. That lasts until they have gone back far enough. */
+  /** True once the student has been told that this attack has failed, until they undo enough moves. */
   let isTold = $state(false);
   $effect(() => {
     if (search.result === null) return;
@@ -97,7 +94,7 @@
   const attacked = $derived(rule ?? won.faulty);
   const remark = $derived(kit.remark?.(challenge, position, unaided !== undefined) ?? null);
 
-  /** Help that has been asked for or sent. It takes the line's place. */
+  /** The hint that the student asked for or the instructor sent. It replaces the usual line of text. */
   const help = $derived.by(() => {
     if (undo !== null)
       return sentences([m.puzzle_lost(), kit.lossWords(challenge, positions.slice(0, positions.length - undo + 1))]);

@@ -30,7 +30,7 @@
     min-width: 0;
     border: 1px solid transparent;
   }
-  /* Beside a badge, lines need an edge to show whose they are. */
+  /* Beside a badge, the lines need a border to show which seat they belong to. */
   :global(.compact) .lines:not(.memory),
   .notebook {
     border-color: var(--edge);

@@ -4,7 +4,7 @@
   import type { Earned } from '../progress/stored-progress.ts';
   import Stars from './Stars.svelte';
 
-  /** Tells the hour of each charge, and then the outcome. `isHigh` keeps it clear of armies that charge from below. */
+  /** Shows the time of each charge, and then the outcome. `isHigh` keeps it clear of armies that charge from below. */
   let { dawn, stars, isHigh }: { dawn: Dawn; isHigh?: boolean | undefined; stars?: Earned | undefined } = $props();
 
   const hour = $derived(dawn.waves.at(-1)?.hour);

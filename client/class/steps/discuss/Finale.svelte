@@ -3,7 +3,10 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../../ui/words/by-id.ts';
 
-  /** The projector until the first vote. After battles it has their result, but no rule, which would give that vote away. */
+  /**
+   * The projector's view until the first vote. After battles it shows their result, but no rule, which would give that
+   * vote away.
+   */
   let { score = null, missed = [] }: Partial<BattlesResult> = $props();
 
   const most = $derived(missed[0]?.students ?? 1);

@@ -9,7 +9,7 @@
   import AnswerDialog from '../../results/AnswerDialog.svelte';
   import AnswerGrid from '../../results/AnswerGrid.svelte';
 
-  /** Students by the meeting's votes, with a column for each round. */
+  /** A grid of students and the meeting's votes, with a column for each round. */
   interface Props {
     students: DeskView['students'];
     questions: readonly DiscussionNotes[];

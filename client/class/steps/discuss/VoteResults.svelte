@@ -40,7 +40,7 @@
     'second-vote': m.discuss_second_vote,
     revealed: m.discuss_revealed,
   };
-  /** When this share of the class is right at the first vote, few have anybody to convince. */
+  /** If this share of the class is right in the first vote, few students have a neighbour to convince. */
   const NEARLY_ALL = 0.8;
 
   // svelte-ignore state_referenced_locally (a dashboard keeps its model)

@@ -66,7 +66,7 @@
   .below {
     --picture-height: 20vh;
     max-height: 45vh;
-    /* The face’s descenders reach below a tight line, and would make it scroll. */
+    /* The font's descenders extend below a tight line, and would make it scroll. */
     padding-bottom: 0.2em;
     overflow-y: auto;
   }

@@ -10,7 +10,7 @@ import { originWords } from '../../../ui/words/discussion.ts';
 import type { Words } from '../../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 
-/** A film that is asked for skips its opening, in which nothing happens. */
+/** The first picture of a film played on request. It skips the opening, in which nothing happens. */
 export const firstShot = ({ shots }: FilmView): number => Number(shots[0] === 'opening');
 
 /**
@@ -44,7 +44,7 @@ export function partOfStory(
     return { seq: beat.seq, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
   }
 
-  /** Picture `i` of the film is that far through what the seat has sent and read. */
+  /** The beat for picture `i`, taken at the matching point in the sequence of letters that the seat has sent and read. */
   function ownBeat(i: number): Beat {
     const own = trails
       .map(({ letter, sent, arrived = Infinity }) => ({ letter, at: letter.from === seat ? sent : arrived }))

@@ -1,4 +1,7 @@
-/** The meeting's votes by name. They are in no view, so they are fetched while the calling component is mounted. */
+/**
+ * Each student's votes in the meeting. The view doesn't include them, so they are fetched while the calling component is
+ * mounted.
+ */
 import type { DeskDiscussion, DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
 import { roundOf } from '../../../../shared/class/state/discussion.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';

@@ -14,7 +14,7 @@
     puzzle: string;
     attempt: ShownAttempt;
     onstep: (at: number) => void;
-    /** What else can be done with it. */
+    /** Further actions for the attempt. */
     children?: Snippet;
   }
   let { kit, puzzle, attempt, onstep, children }: Props = $props();

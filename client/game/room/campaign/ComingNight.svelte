@@ -19,7 +19,7 @@
   }
   let { model, view, campaign, seconds }: Props = $props();
 
-  /** With this many seconds left, the page shows the picture unasked. */
+  /** With this many seconds left, the page shows the picture automatically. */
   const LAST_CALL = 10;
 
   const cast = castHere();
@@ -71,7 +71,7 @@
     </p>
   </div>
 {/if}
-<!-- The march guides each role's first fort instead, on whichever night it falls. -->
+<!-- The march omits this note, because it guides each role's first fort, on whichever night that falls. -->
 {#if view.mission?.number === 1 && place !== 'red' && cast.outline.campaignOf === undefined}
   <p class="muted small">{m.campaign_mistakes()}</p>
 {/if}

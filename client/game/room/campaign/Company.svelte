@@ -8,7 +8,7 @@
   import { peopleIn } from '../../model/people.ts';
   import PlaceBadge from '../lobby/PlaceBadge.svelte';
 
-  /** Everyone's crest for the next night, with who is ready and how they took it. */
+  /** Each player's crest for the next night, with whether they are ready and their reaction. */
   let { model, view, campaign }: RoomProps & { campaign: CampaignView } = $props();
 
   /** Only faces, which even a computer without an emoji font can show. */

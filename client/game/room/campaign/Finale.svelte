@@ -135,7 +135,7 @@
   .sun {
     animation: spread calc(3 * var(--t-mark)) var(--ease);
   }
-  /* The dashes of so wide a stroke are the rays. */
+  /* The rays are drawn as the dashes of a very wide stroke. */
   circle {
     fill: none;
     stroke: var(--lantern);

@@ -15,7 +15,7 @@
   /** What follows a night's result. A room that an older client opened plays missions without a campaign. */
   let { model, view, mission }: RoomProps & { mission: MissionView } = $props();
 
-  // The result above names the seats after last night's players.
+  // Name the seats after their current players. The result above provides a cast with last night's players.
   provideCast(() => view);
 
   const clock = new Ticking(() => performance.now());

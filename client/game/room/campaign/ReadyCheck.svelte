@@ -17,7 +17,7 @@
   /** The button that moves the room on, with who is still awaited. The host sets the pace beside it. */
   interface Props extends RoomProps {
     campaign: CampaignView;
-    /** Until the next night starts anyway. */
+    /** Seconds until the next night starts anyway. */
     seconds: number | null;
     /** The next night, while the player has yet to see its picture. */
     unseen?: { readonly number: number; readonly show: () => void } | undefined;

@@ -41,7 +41,7 @@ export async function conductOf(
   }
 }
 
-/** The library has the nights that this member played, and shouldn't be given the others. */
+/** A night's record. Nights that this member played go through the library, and others are fetched without being saved there. */
 async function recordOf(model: RoomModel, view: RoomView, night: NightView): Promise<StoredBody | null> {
   if (night.players.some(({ member }) => member === view.you.member)) {
     const saved = await model.games.keepNight(view, night);

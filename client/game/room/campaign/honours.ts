@@ -44,7 +44,7 @@ const times =
   ({ conduct }: Turn): number =>
     conduct?.deeds.filter((type) => types.includes(type)).length ?? 0;
 
-/** A night whose record is missing may hide a slip. */
+/** Requires every night's record, because a missing one may hide a mistake. */
 const neverSlipped: Merit = (turns) => {
   const isClean = turns.every((turn) => isRed(turn) || turn.conduct?.slip === null);
   return counting(m.honour_clean, m.honour_clean_why, ({ conduct }) => isClean && conduct?.moved === true)(turns);
@@ -88,9 +88,9 @@ export interface Honour extends Omit<Award, 'score'> {
 }
 
 /**
- * Each merit goes first to a player whom nobody beats at it, and otherwise to the best of those who are left. Only then
- * is a merit given twice. A reason states a fact and claims no record, so it is true whoever gets it.
- * `records` are in the order of `nights`.
+ * Awards an honour to each player. Each merit goes first to a player whom nobody beats at it, and otherwise to the best
+ * of those who are left. Only then is a merit given twice. An honour's reason states a fact without claiming to be the
+ * best, so it is true of whoever gets it. `records` are in the order of `nights`.
  */
 export function honoursOf(nights: readonly NightView[], records: readonly (NightConduct | null)[]): readonly Honour[] {
   const turns = nights.flatMap(({ players, stars }, i) =>

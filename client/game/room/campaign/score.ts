@@ -18,7 +18,7 @@ export function marchSoFar(nights: readonly NightView[]): NonNullable<NightView[
   return road === undefined ? null : { taken: total('taken'), of: total('of'), length: total('length'), road };
 }
 
-/** The least share of the stars for each rank. */
+/** The minimum share of the stars for each rank. */
 const RANKS = [
   [1, m.campaign_rank_perfect],
   [0.8, m.campaign_rank_great],

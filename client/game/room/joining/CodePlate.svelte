@@ -20,7 +20,7 @@
     of?: 'room' | 'class';
     share?: boolean;
     lan?: readonly string[] | null;
-    /** Of the heading that holds the code. */
+    /** The level of the heading that holds the code. */
     level?: 1 | 2 | 3;
   }
   let { code, of = 'room', share = false, lan = null, level = 1 }: Props = $props();

@@ -27,7 +27,7 @@
   interface Props {
     code: string;
     of: 'class' | 'room';
-    /** Called when the form appears. The line is idle from then on. */
+    /** Called when the form appears. The connection is idle from then on. */
     onform?: () => void;
     onentered: () => void;
     /** Lists a class's homework, which can be done without joining, for the name that has been typed. */
@@ -84,7 +84,7 @@
     looked = null;
     const reply = await backoff.ask(() => lookAt(code));
     if (reply === null) return;
-    // The code may be of the other kind, which has its own page.
+    // The code may be a class's instead of a room's, or the reverse, and each kind has its own page.
     if (!reply.ok || of in reply) looked = reply;
     else void (of === 'room' ? goToClass(code) : goToRoom(code));
   }

@@ -14,7 +14,7 @@
     /** What the name's owner can do instead of asking to come in. */
     instead?: Snippet | undefined;
     onanswer: (answer: JoinAnswer) => void;
-    /** They want to come in as the person with this name. */
+    /** Called when the user asks to come in as the existing person with this name. */
     onme: (name: string) => void;
   }
   let { questions, taken, status, instead, onanswer, onme }: Props = $props();

@@ -31,7 +31,7 @@ export class JoinQuestions {
     this.#name = name;
   }
 
-  /** Null once the name has been edited. */
+  /** The server's current question. Null once the name has been edited. */
   get current(): Question | null {
     return this.said.name === this.#name() ? this.#question : null;
   }

@@ -17,7 +17,7 @@
   /** A friend goes on reading about the last game until the host starts the night. */
   const isReading = $derived(view.nextGame?.nextIn === null && !view.you.host);
 
-  /** It waits a frame for the pinned bar's height. */
+  /** Scrolls the card into view after one frame, when the pinned bar's height is known. */
   function reveal(card: HTMLElement): () => void {
     const frame = requestAnimationFrame(() => card.scrollIntoView({ block: 'nearest' }));
     return () => cancelAnimationFrame(frame);

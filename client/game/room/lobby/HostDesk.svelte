@@ -10,7 +10,7 @@
 
   /** The button with which the host starts whatever the room is set to play. Bots take the empty seats. */
   interface Props extends RoomProps {
-    /** It is the main button, but far down its page, and so is pinned on a phone. */
+    /** True if this is the page's main button. It is far down the page, so a phone pins it to the screen. */
     main?: boolean;
   }
   let { model, view, main = true }: Props = $props();

@@ -33,7 +33,7 @@
   const seated = $derived(view.class !== null && !view.you.host);
   const isGuest = $derived(view.class === null && !view.you.host);
   const place = $derived(view.you.role === 'red' ? 'red' : view.you.seat);
-  /** A guest's lobby opens with how to play their place. */
+  /** A guest's lobby begins with instructions for their role. */
   const rules = $derived.by(() => {
     if (place === null) return m.lobby_watching_hint();
     if (place === 'red') return view.versus ? m.lobby_red_versus() : cast.redGoal();

@@ -8,7 +8,7 @@
     view: RoomView;
     /** The room's number in its class. Null if another component shows it. */
     number?: number | null;
-    /** The class plays another game. */
+    /** True if the class is going to play another game. */
     more?: boolean;
   }
   let { view, number = null, more = true }: Props = $props();

@@ -10,7 +10,7 @@
     credentials: CredentialStore;
     code: string;
     name: string | null;
-    /** The member is making a move, so they have seen the name. The notice leaves its room to the board. */
+    /** True once the member is making a move. They have seen the name by then, so the notice makes room for the board. */
     acts: boolean;
     onswitch: () => void;
   }

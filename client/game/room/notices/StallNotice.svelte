@@ -12,7 +12,7 @@
   let { model, now }: { model: Pick<RoomModel, 'play' | 'rule'>; now: number } = $props();
 
   const SILENCE_MS = 45_000;
-  /** Officers who keep outbidding each other are never silent. */
+  /** The notice also appears after this long, because officers who keep outbidding each other never fall silent. */
   const LONG_MS = 360_000;
   const SNOOZE_MS = 120_000;
 

@@ -6,8 +6,8 @@
   import Notice from './Notice.svelte';
 
   /**
-   * The last seconds before the page turns to the next game. It lies over whatever is being read, and moves nothing. `at` is on
-   * the clock of `performance.now()`.
+   * Counts down the last seconds before the next game. It overlays the page without shifting the layout. `at` is on the
+   * `performance.now()` clock.
    */
   let { at }: { at: () => number | null } = $props();
 

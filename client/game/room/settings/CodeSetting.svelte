@@ -13,7 +13,7 @@
   let { label, pattern, value, onchange }: Props = $props();
 
   const id = $props.id();
-  /** A frame that leaves the setting as it is must not undo the typing. */
+  /** A derived copy, so that a server update that leaves the setting unchanged doesn't reset what is being typed. */
   const saved = $derived(value);
   let typed = $derived(saved);
   let isWrong = $state(false);

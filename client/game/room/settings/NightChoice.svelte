@@ -8,7 +8,7 @@
   interface Props {
     cast: Cast;
     value: number | undefined;
-    /** Offers to choose no night, in these words. */
+    /** If set, the label of an option that chooses no night. */
     none?: string;
     onchange: (night: number | undefined) => void;
   }

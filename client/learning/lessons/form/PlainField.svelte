@@ -24,7 +24,7 @@
     return typeof value === 'string' ? value : '';
   });
 
-  /** The text as typed, until the field loses the focus. Reformatting it sooner would break a composition. */
+  /** The text as typed, until the field loses the focus. Reformatting it sooner would break IME composition. */
   let draft = $state<string | null>(null);
 
   function write(typed: string): void {
