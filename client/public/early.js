@@ -1,9 +1,10 @@
-// Before the first paint: the remembered theme, the reader's language, and the files that this address needs.
+// Runs before the first paint. Applies the stored theme and the reader's language, and preloads the files that this page needs.
 {
   const page = document.documentElement;
   const address = location.pathname.slice((page.dataset.base ?? '').length);
 
-  // An embedded page takes its settings from the query. A server's pages refuse frames even if a proxy drops its headers.
+  // An embedded page takes its settings from the query. Any framed page of a server counts, in case a proxy drops the
+  // frame headers.
   const isEmbedded = /^\/embed\b/i.test(address) || (window.top !== window && page.dataset.server !== 'none');
   if (isEmbedded) page.dataset.embedded = '';
 
@@ -26,7 +27,8 @@
     }
   };
 
-  // What no polyfill supplies: Safari 15.4's arrays and dialogs, and module workers, which Firefox got just before toSorted.
+  // Tests for what no polyfill supplies: Safari 15.4's arrays and dialogs, and module workers, which Firefox got just
+  // before toSorted.
   const isOldFirefox = CSS.supports('-moz-appearance', 'none') && !Array.prototype.toSorted;
   if (isOldFirefox || !Array.prototype.findLast || !window.structuredClone || !window.HTMLDialogElement) {
     page.dataset.tooOld = '';
@@ -40,7 +42,7 @@
   // If this script came from the cache, the fonts are there too. Otherwise they wait: see client/ui/styles/fonts.css.
   if (performance.getEntriesByName(document.currentScript.src)[0]?.transferSize !== 0) page.dataset.systemFonts = '';
 
-  // The first page keeps room for the way back to a room or a class.
+  // The home page reserves space for the links back to a room or a class.
   if (recall('desks') || recall('recent')) page.dataset.leads = '';
 
   // As in client/platform/i18n/language.svelte.ts.
@@ -71,7 +73,7 @@
   };
   addEventListener('unstartable', restart);
 
-  // Requests the document's own script or stylesheet again, once the line is back.
+  // Requests the document's own script or stylesheet again, once the network is back.
   const retry = async (failed) => {
     if (!failed.isConnected) return;
     const answer = await fetch(failed.src ?? failed.href, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
@@ -84,7 +86,7 @@
     failed.replaceWith(again);
   };
 
-  // A sandbox makes the page a stranger to its own host, which then has to allow other origins. Trying again won't help.
+  // A sandboxed frame has an opaque origin, so its own host must allow cross-origin requests. Retrying won't help.
   const isSandboxed = window.origin === 'null' && location.protocol !== 'file:';
 
   // client/platform/browser/assets.ts looks after all other files.

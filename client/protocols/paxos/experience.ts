@@ -1,9 +1,9 @@
-/** What this browser's player has met in battles. A desk leads them to each idea once, and dawn doesn't repeat itself. */
+/** Remembers which ideas this browser's player has met in battles, so that the desk and dawn explain each only once. */
 import type { Experience } from '../../../shared/protocols/paxos/account/own-move.ts';
 import { recall, remember, tabMemory } from '../../platform/browser/storage.ts';
 
 const MET = 'battles/met';
-/** These two are about the tab's latest game. */
+/** These two keys hold data about the tab's latest game. */
 const [SLIPS, MET_BEFORE] = ['battles/slips', 'battles/met-before'];
 
 const wordsIn = (text: string | null): readonly string[] => text?.split(' ') ?? [];
@@ -19,12 +19,12 @@ function keptFor(game: string, key: string): readonly string[] | null {
   return id === game ? words : null;
 }
 
-/** The referee has warned the player about this rule. */
+/** Records that the referee has warned the player about this rule. */
 export function slip(game: string, rule: string): void {
   tabMemory.remember(SLIPS, [game, ...new Set([...(keptFor(game, SLIPS) ?? []), rule])].join(' '));
 }
 
-/** What this game's own dawn has shown doesn't count, so a reload says the same. */
+/** The player's experience in this game. It excludes what the game's own dawn has shown, so a reload shows the same text. */
 export function experienceIn(game: string): Experience {
   const shown = keptFor(game, MET_BEFORE) ?? wordsIn(recall(MET));
   tabMemory.remember(MET_BEFORE, [game, ...shown].join(' '));

@@ -16,7 +16,7 @@ import words from './words/words.ts';
 
 const mistakes = (log: PlayerLog) => mistakesIn(log).flatMap(({ remarks }) => remarks.map(({ rule }) => rule));
 
-/** An officer's letters count once there is a move to make, and a turn without any counts as one. */
+/** For the tab's title. An officer's letters count only while a move is due, and a due move counts as at least one. */
 function lettersWaiting(view: PlayerView): number {
   if (isAcceptor(view.seat)) return unanswered(view).length + (orderAsTold(view) === null ? 0 : 1);
   const due = view.header.officers === undefined ? adviceForOfficer(view, view.at) : view.cue;

@@ -1,4 +1,3 @@
-/** How two-phase commit and its seats are named. */
 import { armyOf, isAcceptor, isProposer } from '../../../shared/engine/game/seats.ts';
 import type { PlayerHeader } from '../../../shared/protocols/two-phase-commit/header.ts';
 import { outline } from '../../../shared/protocols/two-phase-commit/outline.ts';

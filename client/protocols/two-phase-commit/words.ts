@@ -8,10 +8,10 @@ import { cast } from './cast.ts';
 /** A letter says only its kind. */
 export const kindWords = (kind: string): string => messageFor(`tpc_kind_${kind as LetterKind}`);
 
-/** What that kind means. */
+/** Explains what a kind of letter means. */
 export const meansWords = (kind: LetterKind): string => messageFor(`tpc_means_${kind}`);
 
-/** The same in two or three words, for a card or a stamp. */
+/** A kind of letter's meaning in two or three words, for a card or a stamp. */
 export const glossWords = (kind: LetterKind): string => messageFor(`tpc_hint_${kind}`);
 
 export const stateWords = (state: NotebookState): string => messageFor(`tpc_state_${state}`);

@@ -16,7 +16,7 @@
   }
   let { debrief, name, onsay, onleave }: Props = $props();
 
-  /** Nobody can wander off on a night's road. */
+  /** A viewer always counts as following on a night's overview, which has no playhead to move. */
   function follow(): () => void {
     untrack(() => debrief.follow('follows'));
     return () => debrief.follow('away');

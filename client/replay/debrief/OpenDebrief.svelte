@@ -13,7 +13,7 @@
     debrief: DebriefFollow;
     /** A night shows its road until the presenter picks a fort with this. */
     onfort?: (fort: number) => void;
-    /** Above a night's road. */
+    /** Shown above a night's row of forts. */
     above?: Snippet;
     children: Snippet<[FullSession]>;
   }

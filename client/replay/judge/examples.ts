@@ -1,4 +1,4 @@
-/** A few of the repository's example records, from the story to the traps. The build includes them. */
+/** A few of the repository's example records, which the build includes. */
 import { m } from '../../platform/i18n/generated/messages.js';
 
 const files = import.meta.glob<string>(

@@ -38,7 +38,7 @@
   async function remove(): Promise<void> {
     if (chosen.length === 0) return;
     hasFailed = !(await deleteLeftBehind(chosen));
-    // The page has copies in memory.
+    // Reloads, because the page still has copies of the deleted data in memory.
     if (!hasFailed) location.reload();
   }
 </script>

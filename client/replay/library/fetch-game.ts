@@ -12,7 +12,7 @@ import { library } from './library.ts';
 import { RoomGames, TEMPORARY, type RoomProtocols } from './room-games.ts';
 import { keepRecord } from './store-session.ts';
 
-/** Why a game's whole record can't be had. */
+/** Why a game's whole record is unavailable. */
 export type Lack = 'withheld' | 'unreachable' | 'gone';
 
 type Fetched = { readonly id: string } | { readonly lack: Lack };

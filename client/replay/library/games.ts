@@ -15,18 +15,18 @@ interface Listing extends PlayedGame, Pick<ClassGames, 'name' | 'rehearsal'> {
 
 /** A game's whole record if there is one, and otherwise a player's own log. */
 export interface Game extends SessionSummary {
-  /** The own logs that the whole record stands for. They stay stored, because mistakes are retried from them. */
+  /** The players' own logs that the whole record replaces in the list. They stay stored, because mistakes are retried from them. */
   readonly ownLogs?: readonly SessionSummary[];
-  /** What its class says of it now. */
+  /** The class's current listing for this game. */
   readonly listed?: Listing;
-  /** Only its class has it. */
+  /** True if the game is only on the class's server, and not stored in this browser. */
   readonly isRemote?: true;
 }
 
 /** A meeting, a piece of homework, a campaign, or a day's games with the same company. The newest game comes first. */
 export type Occasion = readonly [Game, ...Game[]];
 
-/** Equal for the records and logs of one game in one room. An imported file can claim any id, so it has none. */
+/** A key that the records and logs of one game in one room share. Null for an imported file, which can claim any id. */
 const gameKey = (card: SessionSummary): string | null =>
   card.about?.codes.includes(card.name) === true ? `${card.name}/${sessionOf(card)}` : null;
 
@@ -46,7 +46,7 @@ export function gamesIn(cards: readonly SessionSummary[]): readonly Game[] {
 /** The reader's own log of a game, if it is stored. */
 const ownLogOf = (game: Game): SessionSummary | undefined => (game.seat === null ? game.ownLogs?.[0] : game);
 
-/** Whether the reader's own log of a game has a mistake. Its card also lists the rules of safe moves. */
+/** Whether the reader's own log of a game has a mistake. The card's `rules` also include those that safe moves broke. */
 export function hasMistakes(protocols: readonly { readonly outline: Outline }[], game: Game): boolean {
   const { outline } = protocolIn(protocols, game);
   return ownLogOf(game)?.about?.rules.some((rule) => isMistakeIn(outline, rule)) === true;

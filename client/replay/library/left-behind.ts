@@ -39,7 +39,7 @@ export async function leftBehind(): Promise<readonly Kind[]> {
   return (Object.keys(KINDS) as Kind[]).filter((kind) => KINDS[kind]()[0].length > 0 || (kind === 'games' && hasGames));
 }
 
-/** Resolves to false if the browser has kept a game. */
+/** Resolves to false if a game couldn't be deleted. */
 export async function deleteLeftBehind(kinds: readonly Kind[]): Promise<boolean> {
   for (const key of [...kinds.flatMap((kind) => KINDS[kind]().flat()), 'name']) {
     forget(key);

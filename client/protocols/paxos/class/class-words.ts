@@ -1,4 +1,3 @@
-/** What a student's phone says about Paxos in a class. */
 import type { NotebookChange, PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { fits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';

@@ -68,7 +68,7 @@ export function multiPaxosSteps(): readonly Step[] {
   ];
 }
 
-/** `options` has one to a line. */
+/** `options` has one option per line. */
 function question(text: string, options: string, answer: number, explanation: string, concept?: Concept): OwnQuestion {
   return { text, options: options.split('\n'), answer, explanation, ...(concept && { concept }) };
 }

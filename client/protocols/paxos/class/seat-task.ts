@@ -33,10 +33,10 @@ export function taskOf(
   if (view.down) return null;
   const cue = seats.scripts.due(seat);
   if (isAcceptor(seat) && (cue === null || cue.isAnswer)) return letterFor(seats, view) ?? orderFor(seats, view);
-  // An officer who has given the order is done, unless the lesson wants more. A battle goes on until every army has its own.
+  // An officer who has given the order is done, unless the lesson wants more. A battle goes on until every army has an order.
   const hasOrder = cue === null && view.order !== undefined && !view.header.battle;
   if (hasOrder && seats.ordered.has(seat)) return null;
-  // An order from the general doesn't do the officer's part.
+  // If only the general has given the order, the officer still has to start a round.
   if (hasOrder && view.sent.length === 0) return { seat, todo: 'first', since: lastAct, begins: true };
   const patience = retryAt(view, true) - view.lastSentAt;
   const act = seats.scripts.nextMove(view, { wish: ANY_TIME, patience }, now);
@@ -62,7 +62,7 @@ function orderFor({ learnt }: SeatViews, view: PlayerView): Task | null {
   return { seat: view.seat, todo: 'order', since: (learnt.get(view.seat) ?? 0) + OFFICERS_ORDER_MS, begins: false };
 }
 
-/** True if the lesson wants nothing of the seat: it is raided, it has no turn in the scene, or its part is over. */
+/** True if the lesson needs nothing from the seat: it is raided, it has no turn in the scene, or its part is over. */
 function rests({ views, scripts, scene }: SeatViews, seat: Seat): boolean {
   if (scene === null) return scripts.rests(seat);
   const view = views.get(seat);

@@ -33,7 +33,7 @@ export interface SeatViews {
   readonly settings: RuleSettings;
 }
 
-/** `settings` are the watcher's header, which says as much about an officer's waits as their own does. */
+/** `settings` come from the watcher's header, which says as much about an officer's timeouts as the officer's own header. */
 export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot): SeatViews {
   const header = { ...settings, format: RECORD_FORMAT, id: '', level: 'coached', wish: null } as const;
   const seats = seatsOf(settings.armies);
@@ -50,7 +50,7 @@ export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot): Se
   };
 }
 
-/** `find` knows every letter of the game up to this event, its own included. */
+/** `find` must know every letter of the game up to and including this event's. */
 export function followSeats(seats: SeatViews, event: GameEvent, find: (id: string) => Letter | null): void {
   const { views, scripts, scene, due, learnt, notebooks, settings } = seats;
   const around: RedactionContext = { settings, find, notebook: (seat) => notebooks.get(seat) ?? EMPTY_NOTEBOOK };

@@ -1,4 +1,4 @@
-/** What a seat holds, from its player's own view. Each call reads the current language. */
+/** Describes a seat's state, from its player's own view. Each call reads the current language. */
 import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';

@@ -14,7 +14,7 @@
     generals?: readonly number[];
     /** The number of the chosen row. */
     chosenAt?: number;
-    /** Marks the chosen row. */
+    /** Whether to highlight the chosen row. */
     marked: boolean;
     /** The generals whom the next ballot asks. Null hides that ballot's row. */
     asked: readonly number[] | null;

@@ -15,7 +15,7 @@
 
   function settings() {
     onleave();
-    // The student has skipped three nights of practice.
+    // Uses the relaxed clock, because the student has skipped three nights of practice.
     return campaignSettings(outline, undefined, LONG_LETTER, { clock: 'relaxed' });
   }
 </script>

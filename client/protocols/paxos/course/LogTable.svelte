@@ -220,7 +220,7 @@
     stroke-linejoin: round;
     animation: trip var(--t-seal) var(--ease);
   }
-  /* One prepare for all remaining pages is a bar across them. A later leader's lies below it. */
+  /* One prepare for all remaining pages is drawn as a bar across them. A later leader's bar goes below it. */
   .onward {
     position: absolute;
     bottom: 52%;

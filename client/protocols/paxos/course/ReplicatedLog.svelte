@@ -42,7 +42,7 @@
     ['Paxos', m.log_systems_cassandra],
     ['Zab', m.log_systems_zab],
   ] as const;
-  /** What a student may wonder at the end. A tap opens the answer over the page. */
+  /** Follow-up questions for the end. A tap opens the answer over the page. */
   const QUESTIONS = [
     { question: m.log_officer_question, answer: m.log_officer_answer },
     { question: m.log_read_question, answer: m.log_read_answer },
@@ -73,7 +73,7 @@
   let delayed = $state('');
   let tried = $state.raw<readonly string[]>([]);
   let asked = $state.raw<(typeof QUESTIONS)[number]>();
-  /** The student has gone to lead a log, and comes back to this page's end. */
+  /** True while the student is away leading a log. They return to the end of this page. */
   let isAway = false;
   keepPlace('replicated-log', {
     read: () => ({ step, log, delayed, tried }),
@@ -117,7 +117,7 @@
     tried = [...tried, remedy];
   }
 
-  /** The student's wait is the shorter one. */
+  /** The student's random wait always turns out to be the shorter one. */
   function waitAtRandom(): void {
     log = commit(prepare(log, leader, open, open), leader, open, delayed);
     step = 'chance';

@@ -29,7 +29,7 @@
   let marked = $state(false);
   /** The ballots before the one that the student is playing. */
   let rows = $state.raw(OPENING);
-  /** In the order in which they were picked. */
+  /** The selected generals, in the order in which they were picked. */
   let picked = $state.raw<readonly number[]>([]);
   let adopted = $state(false);
   let rival = $state<string | null>(null);

@@ -38,7 +38,7 @@ interface Asked {
   readonly refutes: readonly Misconception[];
 }
 
-/** Only an attempt from the longer exam holds such a question. `item` is where to read up on it, if anywhere. */
+/** A form that appears only in attempts at the longer exam. `item` is the course item that teaches it, if any. */
 interface Unasked {
   readonly item: Item['id'] | null;
   readonly draw: null;
@@ -120,7 +120,7 @@ function sendersOf({ letters }: Position, kind: 'promise' | 'accepted'): readonl
 
 const countIn = (option: Option): number => (option.kind === 'count' ? option.count : 0);
 
-/** The core path's board never has more. */
+/** The core path's board never has more generals than this. */
 const GENERALS = 3;
 
 export function examQuestions(seed: string): readonly Question[] {

@@ -35,7 +35,7 @@ function granted({ notebooks }: Slot, { n, reach }: Proposer, pair?: Pair): read
   );
 }
 
-/** Phase 1 for the slots from `first` to `last`, in one round trip. A leader leaves out `last`. */
+/** Phase 1 for the slots from `first` to `last`, in one round trip. A leader omits `last`, to cover all later slots. */
 export function prepare(log: Log, proposer: Proposer, first: number, last = Infinity): Log {
   return log.map((slot, at) =>
     at < first || at > last

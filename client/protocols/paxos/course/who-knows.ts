@@ -73,20 +73,20 @@ export function objectionTo(delivered: Delivered, picked: readonly Seat[]): stri
   return (repliesTo(delivered, wrong).length === 0 ? m.knows_not_heard : m.knows_not_proven)({ officer: army });
 }
 
-/** A student's answer so far. The cards tell the truth only about the seats that are `settled`. */
+/** A student's answer so far. The cards reveal who knows only for the seats in `settled`. */
 export interface Guess {
   readonly picked: readonly Seat[];
   readonly settled: readonly Seat[];
 }
 
-/** A letter's move is named after its general. `guess` is given during a question. */
+/** Builds the board's scene. A letter's move id is its general's number. `guess` is passed during a question. */
 export function sceneOf(delivered: Delivered, guess?: Guess): Scene {
   const arrived = KINDS.flatMap((kind) => delivered[kind].map((general) => ({ kind, general })));
   const last = arrived.at(-1);
   const road = last && roadOf(last.kind, last.general);
   const kind = waitingKind(delivered);
   const isAsking = guess !== undefined;
-  // A reply sets out with its acceptance, so a question about it finds it in the valley.
+  // A reply is sent as soon as its general accepts, so it is already in the valley during the question.
   const replies = delivered.accept
     .filter((general) => !delivered.accepted.includes(general))
     .map((general) => letterOf('accepted', general, isAsking || kind !== 'accepted'));
@@ -94,7 +94,7 @@ export function sceneOf(delivered: Delivered, guess?: Guess): Scene {
     kind === null || kind === 'accepted' || isAsking
       ? []
       : GENERALS.filter((general) => !delivered[kind].includes(general)).map((general) => letterOf(kind, general));
-  // The acceptances turn gold in the valley and not in the notebooks, where no general could see it happen.
+  // The gold "chosen" marks go in the valley rather than the notebooks, because no general can see that a time is chosen.
   const traces = delivered.accept.map((general): Stop => ({
     ...roadOf('accept', general),
     trace: { icon: 'check', isChosen: kind !== 'accept' },

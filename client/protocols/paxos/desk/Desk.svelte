@@ -55,12 +55,12 @@
   import Tray from './Tray.svelte';
   import WriteFreely from './WriteFreely.svelte';
 
-  /** A seat in a game of Paxos. It holds what the player has tapped, and draws what the files beside it decide. */
+  /** A seat in a game of Paxos. It holds the UI state, and renders what the other modules in this folder compute. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();
 
   const cast = castHere();
   const absenceOf = absenceHere();
-  // Another game makes another desk.
+  // A different game creates a new component.
   const { play, room = null, past = null } = untrack(() => desk);
   const { retry } = $derived(desk);
   /** The game is being played now, and is neither replayed nor retried. */
@@ -99,18 +99,21 @@
   });
   const clock = new Ticking(() => desk.now());
 
-  /** Why the last decision was right, and the moment just after it. */
+  /** The explanation of why the last decision was right. It is shown only while `moment()` is unchanged. */
   let praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);
   /** The situation in which the player asked to be shown the move. */
   let shownIn = $state<string | null>(null);
-  /** The army's order as of the player's last move. One from the army's other seat mustn't open a letter under a finger. */
+  /**
+   * The army's order as of the player's last move. If the army's other seat changes it, no letter may open under the
+   * player's finger.
+   */
   let lastOrder = $state(play.view.order);
   let isHinting = $state(false);
   let guess = $state.raw<Prediction | null>(null);
-  /** The request whose wait has run out. A reply that comes later doesn't take back the offer to ask again. */
+  /** Identifies the request that has timed out, so that a late reply doesn't withdraw the offer to ask again. */
   let overdue = -1;
 
-  // Only these two read the clock, so a tick that changes neither goes no further.
+  // Only `isTimedOut` and `defersOrder` read the clock, so a tick that changes neither recomputes nothing else.
   const isTimedOut = $derived.by(() => {
     const { view } = play;
     if (isGeneral || view.proposer.highest === 0) return false;
@@ -151,7 +154,7 @@
   const praise = $derived(praised?.moment === moment() && !inBattle ? praised.words : '');
   const line = $derived(asides.line(letter !== null) ?? lineOf(agenda, { letter, progress, praise, isSilenceNew }));
 
-  /** A move that is too early gets the same hints as one that is due, or the button would tell them apart. */
+  /** A premature move gets the same hints as one that is due, or the hint button would reveal which it is. */
   const hints = $derived.by(() => {
     if (step.help !== null || isGeneral || !isPaxos || header.level === 'exam') return step.help;
     const { steps } = turnOf(agenda);
@@ -175,7 +178,7 @@
     if (retry) return asides.officersOffers(null, submission);
     if (isPaxos && !isGeneral) {
       if (past !== null) return [];
-      // An officer who is waiting for replies would take the only stamp on the desk for their next step.
+      // Offers dawn only when the officer is done. While waiting for replies, they would mistake a lone stamp for their next step.
       const isDone = !agenda.mayWrite || play.view.order !== undefined || turnOf(agenda).steps.includes('order');
       return [...asides.officersOffers(shown, submission), ...(isDone ? dawn() : [])];
     }

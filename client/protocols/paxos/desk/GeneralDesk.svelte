@@ -25,7 +25,7 @@
     inBattle?: boolean;
     /** Whether the letter can be left without a reply. */
     offersSilence: boolean;
-    /** The move whose taps are pointed at. */
+    /** The move that a hint points at. Its controls are highlighted. */
     shown: PlayerCommand | null;
     progress?: Progress | null;
     onaside: (id: string) => void;
@@ -33,7 +33,7 @@
     sender?: string | undefined;
     heading?: string;
     post?: Snippet | undefined;
-    /** Without a letter, these take its place and that of its stamps. */
+    /** While no letter is open, these snippets replace the letter and its stamps. */
     instead: Snippet;
     children: Snippet;
   }
@@ -62,7 +62,7 @@
   const right = $derived(shown?.type === 'answer' && shown.re === letter?.id ? shown : null);
   const due = $derived(enter(notebook, right?.entry ?? {}));
   const written = $derived(enter(notebook, sheet.entry));
-  /** An accept's number needs writing by itself only if it raises the promise. */
+  /** An accept's number has to be written separately only if it raises the promise. */
   const fillsBoth = $derived(letter?.kind === 'accept' && letter.n > notebook.promised);
   const reports = $derived(reportsOf(play.view));
 
@@ -134,7 +134,7 @@
     {#key letter.id}
       <Slip from={letter.from} {sender} kind={kindWords(letter.kind)} words={requestWords(letter)}>
         {#if !inBattle}
-          <!-- Once there is a promise to compare with, a marked row would suggest writing. -->
+          <!-- The row is highlighted only before the first promise. After that, a highlight would hint that writing is right. -->
           <Row label={m.desk_write_row()} step={notebook.promised === 0 ? rowStep(progress, 'write') : undefined} bare>
             {#if letter.kind === 'prepare' || fillsBoth}
               {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}

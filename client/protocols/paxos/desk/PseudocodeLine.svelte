@@ -17,7 +17,7 @@
 
   const step = $derived(stepOf(play.view));
 
-  /** The line would give a marked decision away, so it is `withheld` until that is made. */
+  /** Returns `withheld` until a graded decision is made, because the line would give the answer away. */
   function stepOf(view: PlayerView): Step | 'withheld' | null {
     if (due === null) return view.down ? null : lastStep(view);
     if (view.cue?.open === true || decisionAt(decisions, view.seat, actIn(due, view)) !== -1) return 'withheld';

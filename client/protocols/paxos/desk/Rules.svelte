@@ -20,7 +20,7 @@
   import type { Agenda } from './agenda.ts';
   import { turnOf } from './officer.ts';
 
-  /** The three rules of a role. With help, one is lit: the one that a warning is about, or else that of an officer's stamps. */
+  /** The three rules of a role. With help on, it highlights the rule that a warning is about, or else an officer's current step. */
   let {
     agenda,
     warned,

@@ -3,12 +3,15 @@
   import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
 
-  /** A general's empty tray. Among friends it takes their one secret guess, and the next letter simply covers it. */
+  /** A general's empty tray. In a game with friends, it lets them make one secret guess. The next letter simply covers it. */
   interface Props {
     room: Pick<RoomModel, 'view' | 'arrange'> | null;
     /** The time that a guess would be about. Null while there is none. */
     value: string | null;
-    /** The guess that this page has sent. The room sends no frame for it, and the tray comes and goes with each letter. */
+    /**
+     * The guess that this page has sent. The parent keeps it, because the room doesn't echo it and each letter recreates
+     * the tray.
+     */
     sent: Prediction | null;
   }
   let { room, value, sent = $bindable() }: Props = $props();

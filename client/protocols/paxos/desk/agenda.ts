@@ -15,13 +15,13 @@ import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
 import { isOrderDue, nextStepFor, waitFor, type NextStep } from '../lessons/next-step.ts';
 
-/** The state holds no clock, only what the clock has brought about, so a tick recomputes nothing. */
+/** The desk's inputs. They include the results of timeouts but not the clock, so a tick recomputes nothing. */
 export interface DeskState {
   readonly view: PlayerView;
   readonly here: LessonContext;
   readonly cast: NamedCast;
   readonly isLesson: boolean;
-  /** The player's decisions earn marks, so the table must give none of them away. */
+  /** True if the player's decisions are graded, so the table must give none of them away. */
   readonly isMarked: boolean;
   /** Set while the player retries a mistake. */
   readonly retry?: Pick<Retry<PlayerCommand>, 'moves' | 'wait'> | undefined;
@@ -44,9 +44,9 @@ export interface Agenda extends DeskState {
   readonly asked: PlayerCommand | null;
   /** In a mission or an open step, the kind of move is the officer's decision. */
   readonly choosesStep: boolean;
-  /** A lesson wants the proof, but not yet the announcement. */
+  /** True if a lesson asks for the proof, but not yet the announcement. */
   readonly isQuiet: boolean;
-  /** The last order, and a script's move, come before any letter that is still waiting. */
+  /** True if the final order or a scripted move is due. These come before any letter that is still waiting. */
   readonly isUrgent: boolean;
   readonly detail: Detail;
   readonly mayWrite: boolean;
@@ -67,7 +67,7 @@ export function agendaOf(state: DeskState): Agenda {
   const asked = here.asked(view) ?? scripted;
   const offersOrders = !defersOrder && isOrderDue(isLed, view, idle);
   const choosesStep = header.mission !== undefined || cue?.open === true;
-  // Between two letters, a newcomer would take the only stamp on the desk for their next step.
+  // Dawn isn't offered between letters, when a newcomer would mistake a lone stamp for their next step.
   const isBetweenLetters = !isLesson && isAcceptor(seat) && knowledge.told.size === 0 && order === undefined;
   return {
     ...state,

@@ -1,4 +1,4 @@
-/** What a player does at a desk without sending anything: supposing, choosing to wait, and answering its one question. */
+/** Desk actions that send nothing: exploring "what if" in the table, choosing to wait, and answering the general's quiz. */
 import { SvelteSet } from 'svelte/reactivity';
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
@@ -25,7 +25,7 @@ const ANSWERS = [
 /** `urged`: the officer wanted to wait, and has been told that there is no need. */
 type Mood = 'waiting' | 'urged' | 'asking';
 
-/** A comment that a letter has covered sooner than this comes back after the reply. In milliseconds. */
+/** If a letter covers a comment within this many milliseconds, the comment is shown again after the reply. */
 const READING_MS = 8000;
 
 export class Asides {
@@ -35,7 +35,7 @@ export class Asides {
   readonly #supposed = new SvelteSet<string>();
   #hasSupposed = $state(hasMet('supposing'));
   #hasAnswered = $state(hasMet('question'));
-  /** What the last tap led to. It lapses when anything happens to the player. */
+  /** The response to the last tap. It is dropped at the player's next event or timeout. */
   #last = $state.raw<{ moment: string; words: () => string; is?: Mood } | null>(null);
 
   /** The comment on a general's answer, and when it was made. */
@@ -51,7 +51,7 @@ export class Asides {
     () => this.#isCoached && turnOf(this.#agenda()).steps.includes('propose') && hasMajority(this.#agenda().view),
   );
 
-  /** A first battle leads an officer to the “?” in the rows that their promises report. */
+  /** The rows whose “?” cells an officer is pointed to in a first battle: those that their promises report. */
   readonly #leadsTo = $derived.by((): readonly Row[] => {
     const { view } = this.#agenda();
     if (this.#hasSupposed || !this.#mayChoose) return [];
@@ -73,7 +73,7 @@ export class Asides {
     return this.#current?.is === 'waiting';
   }
 
-  /** Takes the place of the desk's line. */
+  /** Text that overrides the desk's usual line, if any. */
   line(hasLetter: boolean): string | undefined {
     if (hasLetter) return undefined;
     if (this.#comment !== null && this.#agenda().view.knowledge.told.size === 0) return this.#comment.words();
@@ -93,7 +93,7 @@ export class Asides {
     return [...(promises.get(highest)?.values() ?? [])].some((report) => report?.n === n && report.value === value);
   }
 
-  /** A move puts an end to all supposing. */
+  /** Called after a move. Clears the supposed acceptances, and any comment that has had time to be read. */
   clear(): void {
     this.#supposed.clear();
     if (performance.now() - (this.#comment?.at ?? 0) > READING_MS) this.#comment = null;
@@ -123,7 +123,7 @@ export class Asides {
     const { steps, mayWait } = turnOf(agenda);
     if (this.#isWaiting && shown === null) return hasRemedies(agenda.view) ? [] : [this.#waiting];
     const numbers = stepOffers(agenda, 'ask', shown, sender);
-    // Beside other moves, a choice of numbers is one tap further.
+    // If other moves are offered too, the choice of numbers is folded behind one stamp.
     const isFolded = numbers.length > 1 && steps.length > 1;
     if (isFolded && steps.includes('ask') && (this.#current?.is === 'asking' || shown?.type === 'prepare'))
       return [...numbers, { key: 'back', title: m.desk_not_yet(), onpress: () => this.#say(null) }];
@@ -136,7 +136,7 @@ export class Asides {
     ];
   }
 
-  /** An officer's row of choices against a friend. */
+  /** The stamps for waiting, resending and asking again, in a game in which a friend plays the red army. */
   remedies(sender: Sender): readonly Offer[] {
     const agenda = this.#agenda();
     if (!hasRemedies(agenda.view)) return [];
@@ -144,13 +144,13 @@ export class Asides {
     return [this.#isWaiting ? this.#waiting : wait, ...remedyOffers(agenda, sender)];
   }
 
-  /** No letter may ever come, so the officer can always stop waiting. */
+  /** The stamp that stops waiting. It is always available, because no letter may ever come. */
   get #waiting(): Offer {
     const onpress = (): void => this.#say(null);
     return { key: 'wait', title: m.desk_is_waiting(), detail: m.desk_stop_waiting(), pressed: true, onpress };
   }
 
-  /** The accepted time about which a general may guess. The question of whether it is chosen comes first. */
+  /** The accepted time about which a general may guess. Null until the quiz on whether it is chosen is over. */
   get guessable(): string | null {
     const { notebook, order, down } = this.#agenda().view;
     return this.#question === null && order === undefined && !down ? (notebook.accepted?.value ?? null) : null;

@@ -57,7 +57,7 @@ export function replyOffers(
   const promises = reports.map(({ source, report }) => {
     const [words, enclosed] = [m.desk_write_promise({ n }), m.desk_enclose_label({ entry: reportWords(report) })];
     const promise = offer(`promise ${source}`, words, { promised: n }, { kind: 'promise', accepted: report });
-    // What tells two promises apart gets the large type.
+    // With several possible reports, the report goes in the title, because it is what tells the stamps apart.
     return reports.length === 1 ? promise : { ...promise, title: enclosed, detail: m.desk_write_and_promise() };
   });
   return [...promises, refusal];
@@ -94,7 +94,7 @@ export interface Progress {
   readonly words: string;
 }
 
-/** It follows the player's taps, and is the same for a letter that should be refused. */
+/** The general's next step in answering. It depends only on their taps, so it doesn't reveal that a letter should be refused. */
 export function generalProgress(view: PlayerView, letter: Request | null, drafts: Drafts): Progress | null {
   if (letter === null) return null;
   const { entry, report } = sheetFor(drafts, view, letter);
@@ -109,18 +109,18 @@ export function generalProgress(view: PlayerView, letter: Request | null, drafts
   return { current: 'reply', words: m.desk_how_reply() };
 }
 
-/** How the row of stamps for a step is marked. A reply never lies ahead, because a refusal needs no other step. */
+/** How to highlight a step's row of stamps. The reply is never `ahead`, because a refusal needs no earlier step. */
 export function rowStep(progress: Progress | null, step: Progress['current']): 'current' | 'ahead' | undefined {
   if (progress === null) return undefined;
   if (progress.current === step) return 'current';
   return step !== 'reply' && STEPS.indexOf(step) > STEPS.indexOf(progress.current) ? 'ahead' : undefined;
 }
 
-/** The accepted time of which the general can't know whether it is chosen. Null once something has settled that, and in a raid. */
+/** The accepted proposal, if the general can't know whether it is chosen. Null once something has settled that, and in a raid. */
 export function openQuestion({ notebook, knowledge, order, received, sent, ends, mishap }: PlayerView): Pair | null {
   const { accepted } = notebook;
   if (accepted === null || order !== undefined || ends !== null || mishap !== null) return null;
-  // A higher proposal of another time answers the question. After replacing a lower one, the line has more to say.
+  // A higher proposal of another time settles the question. After replacing a lower one, the desk's line explains that instead.
   const isOvertaken = [...received.values()].some(
     ({ letter }) => letter.kind === 'accept' && letter.n >= accepted.n && letter.value !== accepted.value,
   );

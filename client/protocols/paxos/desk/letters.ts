@@ -1,4 +1,4 @@
-/** What a Paxos player's letters offer them: numbers, times and proofs. */
+/** Derives a Paxos player's options from their letters: numbers, times and proofs. */
 import { acceptorsOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Received } from '../../../../shared/engine/game/view.ts';
 import { samePair, voteIn } from '../../../../shared/protocols/paxos/letters.ts';
@@ -16,7 +16,7 @@ export const lettersOf = ({ received }: PlayerView): readonly Letter[] =>
 export const announcementsTo = ({ received }: PlayerView): readonly Received<AnnounceLetter>[] =>
   [...received.values()].filter((one): one is Received<AnnounceLetter> => one.letter.kind === 'announce');
 
-/** Every sending of the request that an officer's highest round has come to. A letter for an older round changes nothing. */
+/** Every sent copy of the request for the current phase of an officer's highest round. Letters for older rounds are ignored. */
 export function currentRequests({ sent, proposer: { highest, accepts } }: PlayerView): readonly Request[] {
   const kind = accepts.has(highest) ? 'accept' : 'prepare';
   return sent.filter((one): one is Request => one.kind === kind && one.n === highest);
@@ -58,7 +58,7 @@ export function numbersFor(view: PlayerView): readonly number[] {
   return [from, from + step, from + 2 * step];
 }
 
-/** The player's wish and the times in these letters, in the order of the clock, which gives nothing away. */
+/** The player's preferred time and the times in these letters, sorted by time so that the order gives nothing away. */
 export function timesIn(
   { header }: PlayerView,
   letters: readonly Letter[],

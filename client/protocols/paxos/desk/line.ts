@@ -1,5 +1,5 @@
 /**
- * The one line that a Paxos desk speaks, from the player's own view. It says what has happened, and leaves the decision to the
+ * The status line of a Paxos desk, from the player's own view. It says what has happened, and leaves the decision to the
  * player. Each call reads the current language, so callers redraw.
  */
 import { isAcceptor, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
@@ -94,7 +94,7 @@ function generalsLine(agenda: Agenda, letter: Request | null): string {
   return notebook.accepted === null ? m.desk_weigh_first({ who }) : m.desk_weigh_prepare({ who });
 }
 
-/** The time that the general's last reply has replaced. That may be unsafe after a broken promise, so then there is none. */
+/** The time that the general's last acceptance replaced. Undefined after a broken promise, when replacing may have been unsafe. */
 function replacedBy({ sent }: PlayerView): string | undefined {
   const reply = sent.at(-1);
   const breaksPromise = (one: Letter, i: number): boolean =>
@@ -160,7 +160,10 @@ const named = (generals: readonly Acceptor[], cast: NamedCast) => ({
   count: generals.length,
 });
 
-/** The same words for too few as for enough, and the reports in the order of the clock. Empty before the first yes. */
+/**
+ * Describes the positive replies without revealing whether they suffice. Reports are sorted by time. Empty before the
+ * first yes.
+ */
 function yesWords({ view, cast, detail }: Agenda, request: Request): string {
   const generals = sendersOf(view, yesTo(request));
   const last = repliesSince(view).findLast(({ kind }) => kind === yesTo(request));

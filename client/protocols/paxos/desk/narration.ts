@@ -1,4 +1,4 @@
-/** Tells a scene of the story as it goes. It reads only the player's own view, so it can't see through the fog. */
+/** Narrates a scene of the story as it is played. It reads only the player's own view, so it reveals nothing hidden by the fog. */
 import { acceptorsOf, armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
 import { unanswered } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';

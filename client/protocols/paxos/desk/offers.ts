@@ -52,7 +52,7 @@ export function tellOffers(agenda: Agenda, shown: PlayerCommand | null, sender: 
   }));
 }
 
-/** The move with which Write freely opens. */
+/** The move with which the "Write freely" form is prefilled. */
 export function freeDraft(agenda: Agenda, letter: Request | null): PlayerCommand {
   const { header, seat, proposer } = agenda.view;
   if (letter !== null) return { type: 'answer', re: letter.id, entry: {}, reply: null };

@@ -41,7 +41,7 @@ export const hasOrdered = (view: PlayerView): boolean =>
 
 const hasAnnounced = ({ sent }: PlayerView): boolean => sent.some(({ kind }) => kind === 'announce');
 
-/** The kinds of move that lie on the desk. All others are under More. */
+/** The kinds of move that are offered on the desk. All others are under More. */
 export function turnOf(agenda: Agenda): Turn {
   const { view, asked, idle, mayWrite, isLed, choosesStep, offersOrders, retry } = agenda;
   if (retry) return retriedTurn(view, retry.moves);
@@ -54,7 +54,7 @@ export function turnOf(agenda: Agenda): Turn {
   return advised === null || turn.steps.includes(advised) ? turn : only(advised);
 }
 
-/** The kind of move is the question, so the same kinds are offered whatever the answer. */
+/** The player must pick the kind of move, so the same kinds are offered whichever is right. */
 const openTurn = ({ proposer }: PlayerView): Turn =>
   proposer.highest === 0 ? only('ask') : only('propose', 'announce', 'ask');
 
@@ -68,7 +68,7 @@ function freeTurn(agenda: Agenda): Turn {
   const { view, detail } = agenda;
   const { knowledge, header } = view;
   const knows = knowledge.known.size > 0;
-  // Without help, a guess leads on to the order as a proof does, or the desk would tell them apart.
+  // Without help, an announcement leads on to the order with or without proof, or the desk would reveal which it was.
   const hasToldAll = header.level === 'exam' ? hasAnnounced(view) : knows && untold(view).length === 0;
   if (hasToldAll || knowledge.told.size > 0) return hasOrdered(view) ? only() : only('order');
   if (knows && (detail === 'verdicts' || hasAnnounced(view)))
@@ -78,7 +78,7 @@ function freeTurn(agenda: Agenda): Turn {
   return roundTurn(agenda);
 }
 
-/** The first yes brings the next step's stamps, so their arrival says nothing about a majority. */
+/** The next step's stamps appear after the first yes, so their appearance doesn't reveal that there is a majority. */
 function roundTurn({ view, isTimedOut, choosesStep }: Agenda): Turn {
   const [request] = currentRequests(view);
   // A raid ends the round, but acceptances that were under way still count.
@@ -95,14 +95,17 @@ function roundTurn({ view, isTimedOut, choosesStep }: Agenda): Turn {
   return { steps: hasYes ? [next, ...asks] : [...resends, ...asks], mayWait: isAwaited && (hasYes || isTimedOut) };
 }
 
-/** Against a friend, waiting, resending and asking again have a row of their own, from an officer's first letter until they are told. */
+/**
+ * Whether the officer gets a separate row for waiting, resending and asking again. They do if a friend plays the red
+ * army, from their first letter until they are told the time.
+ */
 export function hasRemedies(view: PlayerView): boolean {
   const { header, knowledge, down, ended, mishap } = view;
   if (header.redLimits === undefined || down || ended) return false;
   return hasAnnounced(view) || (knowledge.told.size === 0 && currentRequests(view).length > 0 && mishap !== 'raid');
 }
 
-/** An officer who has announced can only do that again. */
+/** The stamps for resending and asking again. An officer who has announced can only resend the announcement. */
 export function remedyOffers(agenda: Agenda, sender: Sender): readonly Offer[] {
   const { view } = agenda;
   const hand = { agenda, shown: null, given: null, sender };
@@ -133,7 +136,7 @@ export function stepOffers(
   sender: Sender,
   isAll = false,
 ): readonly Offer[] {
-  // This move's number and time are on the desk, whatever they are.
+  // The `given` move's number and time are always among the stamps.
   const hand = { agenda, shown, sender, given: agenda.isDictated ? agenda.asked : shown };
   switch (step) {
     case 'ask':
@@ -159,7 +162,7 @@ interface Hand {
 const generalsFor = ({ asked, view }: Agenda, type: 'prepare' | 'accept'): readonly Acceptor[] =>
   asked?.type === type ? asked.to : acceptorsOf(view.header.armies);
 
-/** Choosing a number is not the point of a battle, and the story has its own. */
+/** The ballot numbers to offer. A battle has only one, since choosing isn't its point, and the story dictates its own. */
 function numbersOf({ agenda: { view, asked }, given }: Hand): readonly number[] {
   if (isBattle(view.header)) return [nextNumber(view)];
   if (view.header.story !== undefined && asked?.type === 'prepare') return [asked.n];
@@ -171,7 +174,7 @@ function asking(hand: Hand): readonly Offer[] {
   const { prepared } = agenda.view.proposer;
   const { seat, header } = agenda.view;
   const [numbers, isAgain] = [numbersOf(hand), prepared.size > 0 && isBattle(header)];
-  // The first retry skips some numbers, and says why.
+  // The first retry skips other officers' numbers, so its stamp lists this officer's own.
   const own =
     isAgain && prepared.size === 1 ? m.desk_own_numbers({ own: firstOwnNumbers(seat, header).join(', ') }) : '';
   return numbers.map((n) => {

@@ -36,7 +36,7 @@
   let { index, verdict, account, reader, story, startedAt, predictions, isRed, retry, onrest, children }: Props =
     $props();
 
-  // Another game makes another dawn.
+  // A different game creates a new component.
   const seat = untrack(() => reader.seat ?? null);
   const game = untrack(() => gameOf(index, verdict));
   const dawn = untrack(() => dawnOf(game, account, seat));
@@ -44,7 +44,7 @@
 
   const reveal = untrack(() => revealOf(dawn.table, story.battle));
 
-  /** This page has fallen behind the others by `lag`, and stands still at `pausedAt`. Skipping stops it beyond the end. */
+  /** `lag`: how far this page's reveal is behind the others'. `pausedAt`: where it is paused. Skipping pauses it past the end. */
   let lag = 0;
   let pausedAt = $state<number | null>(untrack(() => (account.isStopped ? Infinity : null)));
   const elapsed = (): number => performance.now() - (startedAt ?? -Infinity) - lag;

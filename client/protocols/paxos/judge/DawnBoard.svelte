@@ -24,7 +24,7 @@
   interface Props extends DawnBoardProps<SessionIndex, Verdict, Account> {
     stage?: Stage;
     predictions?: BattleDawnProps['predictions'];
-    /** While the rows are being turned over: how many have been, the number that the line speaks of, and all that it will. */
+    /** During the reveal: how many rows are shown, the round that is being described, and all the rounds that will be. */
     turning?: { readonly turned: number; readonly pointed: number | null; readonly told: readonly Round[] } | undefined;
   }
   let {
@@ -65,7 +65,7 @@
   );
   const sky = $derived(battle === null ? undefined : battle.won ? 'sunrise' : 'overcast');
   const telling = $derived(tellingFor(account, reader));
-  /** Dawn's sentence may be about one of these. Otherwise they make way for the armies. */
+  /** The rounds that dawn's sentence may mention. The others can be folded to make room for the armies. */
   const named = $derived.by(() => {
     if (turning !== undefined) return [...turning.told, ...dawn.table.filter(isLinked)].map(({ n }) => n);
     if (dawn.sorties.length > 0)

@@ -24,7 +24,7 @@
   /** The end of a set: its score, its four tables, and one credit for each person. */
   let { model, view, set, children }: SetEndingProps = $props();
 
-  // People have changed seats from one battle to the next.
+  // Uses no player names for the seats, because people have changed seats between battles.
   provideCast(() => view);
   const laptop = new MediaQuery('(min-width: 62rem)');
 

@@ -73,7 +73,7 @@ function chargeWords(
   return account.outcome === 'broken' ? m.dawn_miss_luck() : m.reveal_unchosen(about);
 }
 
-/** The replay has the rest. */
+/** The most mistakes that dawn describes. The replay has the rest. */
 const TOLD_MISTAKES = 3;
 
 /** Where the red army struck, what was chosen and who knew, the moves that mattered, and who told each army. */
@@ -114,10 +114,10 @@ function sortieWords(sortie: Sortie, { who, captor: red }: Telling): string {
   return say({ red, letter: letterLabel(letter), from: who(letter.from, seq), to: who(letter.to, seq) });
 }
 
-/** A friend's few moves can't explain more rounds than this. */
+/** Beyond this many rounds, the few moves of a friend who plays the red army can't be the explanation. */
 const MOST_ROUNDS = 10;
 
-/** All of a friend's moves in one sentence. */
+/** Sums up all the moves of a friend who played the red army in one sentence. */
 function sortiesWords({ sorties, table }: Dawn, { account, who, captor: red }: Telling): string {
   if (!account.won && table.length > MOST_ROUNDS) return m.sorties_impatient({ count: table.length });
   const raided = new Set(sorties.flatMap((one) => (one.move === 'raid' ? who(one.seat, one.seq) : [])));
@@ -173,7 +173,7 @@ function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
   return sentences(all.slice(0, 2).map(cast.sentence));
 }
 
-/** What stands under an army's order. It is red if the army has erred, so then it names nobody else. */
+/** The note under an army's order, which says how the army knew. It is red after a mistake, so then it names nobody else. */
 export function sourceWords({ army, source, hasErred }: Informed, { account, who }: Telling): string {
   if (source === 'guess') return m.army_guessed();
   if (hasErred) return m.army_hasty();
@@ -183,7 +183,7 @@ export function sourceWords({ army, source, hasErred }: Informed, { account, who
   return prover ? m.army_proved({ who: who(prover.seat, prover.seq) }) : '';
 }
 
-/** The one thing that dawn leaves its reader with. */
+/** The one takeaway that stays on screen after dawn's reveal. */
 export function restingWords(dawn: Dawn, part: Part, story: Story, telling: Telling): string {
   const { culprits, carry, unaware } = dawn;
   const { account, who } = telling;
@@ -203,7 +203,7 @@ export function restingWords(dawn: Dawn, part: Part, story: Story, telling: Tell
   if (mistake !== undefined) return sentences([mistakeWords(mistake, telling), m.dawn_harmless()]);
   if (account.isScene && unaware !== null)
     return m.dawn_unaware({ who: who(unaware.seat, unaware.seq), held: unaware.pair.value, value });
-  // Nearly every battle has a carry, so only a player's first one rests on it.
+  // Nearly every battle carries a time into a later round, so that is the takeaway only the first time.
   const { move } = part;
   if (move !== null && (move.hasSlipped || !move.isFirst || carry === null)) return moveWords(move)[0];
   return savingWords(dawn, telling) || m.dawn_final({ value });

@@ -22,7 +22,7 @@ export function tellingOf(account: Account, reader: Reader): Telling {
   return { ...voiceOf(account, { ...reader, red }, letterLabel), account, cast: reader.cast };
 }
 
-/** For a reader who doesn't see the board. */
+/** Describes a turning point for a reader who doesn't see the board. */
 export function pointWords(point: Point, telling: Telling): string {
   return point.type === 'stall' ? stallWords(point.stall, telling) : beatOf(point, telling).words;
 }

@@ -16,13 +16,13 @@ export type Scene =
 export interface Reveal {
   /** Each with the time at which it ends, in milliseconds. */
   readonly scenes: readonly (Scene & { readonly ends: number })[];
-  /** The rows that get a sentence. */
+  /** The rows that are narrated. */
   readonly told: Table;
 }
 
-/** In milliseconds. The rows without a sentence share `SILENT`. A longer reveal is quickened to last `LONGEST`. */
+/** Durations in milliseconds. The rows that aren't narrated share `SILENT`. A longer reveal is sped up to last `LONGEST`. */
 const [FOG, ROW, SILENT, LINK, MARCH, CLASH, LAST_LOOK, LONGEST] = [1400, 2300, 900, 4000, 1900, 1600, 900, 17_000];
-/** More sentences couldn't be read in the time. */
+/** The most rows to narrate. More couldn't be read in the time. */
 const MOST_TOLD = 4;
 
 export function revealOf(table: Table, battle: Battle | null): Reveal {

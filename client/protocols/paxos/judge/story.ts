@@ -82,7 +82,7 @@ function stoppedHeadline({ outcome }: Account): Story['headline'] {
   return { words: outcome === 'broken' ? m.dawn_stopped_broken() : m.dawn_stopped(), won: null };
 }
 
-/** Consensus alone is no success: the headline also goes by what the armies made of it. */
+/** The headline depends on what the armies did too, because consensus alone isn't a victory. */
 function headlineOf(account: Account, { captor }: Telling): Story['headline'] {
   const { ending, armies, attacked, isParted, mistakes, fort } = account;
   const times = timesOf(account);
@@ -124,7 +124,7 @@ function victoryWords(
     : m.dawn_battle_all({ value });
 }
 
-/** What the armies made of the outcome, and why. */
+/** What the armies did with the outcome, and why. */
 function causeWords(telling: Telling, isFought: boolean): readonly string[] {
   const { account, who } = telling;
   const { ending, known, isParted } = account;
@@ -218,7 +218,7 @@ function luckWords(account: Account): string | null {
   return m.dawn_lucky_charge({ armies: together, value, count: timesOf(account).length });
 }
 
-/** What kept each army from attacking at the chosen time, knowing it. */
+/** For each army, why it didn't knowingly attack at the chosen time. */
 function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): readonly string[] {
   const plan = outcome === 'consensus' ? chosen[0]?.value : undefined;
   const kinds = [
@@ -253,7 +253,7 @@ export function battleOf({ armies, attacked }: Orders, won: boolean): Battle {
   };
 }
 
-/** A scene ends at the proof, before any order. Each army then follows its officer, and one without an officer the first to know. */
+/** The battle that would follow a scene, which ends before any order. Each army follows its officer, or else the first to know. */
 function sequelOf({ armies, known, outcome }: Account): Battle | null {
   const [first] = known;
   if (first === undefined) return null;
@@ -263,7 +263,7 @@ function sequelOf({ armies, known, outcome }: Account): Battle | null {
   return battleOf({ armies: orders, attacked }, outcome === 'consensus');
 }
 
-/** A time that is chosen again is shown this often. */
+/** The most times that the same chosen time is listed. */
 const SHOWN = 3;
 
 function factsOf(account: Account, { moment = (seq) => m.at_event({ seq }) }: Reader): readonly Fact[] {

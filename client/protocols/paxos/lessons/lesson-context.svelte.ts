@@ -23,12 +23,12 @@ export class LessonContext {
     this.#company = company;
   }
 
-  /** A scene says whose turn it is. */
+  /** True if a scene dictates whose turn it is. */
   isDirected({ header, cue }: PlayerView): boolean {
     return header.officers !== undefined && cue?.task !== 'play';
   }
 
-  /** Other people play, too. In a battle, only officers count. */
+  /** True if other people are playing too. In a battle, only officers count. */
   get company(): boolean {
     return this.#company();
   }

@@ -20,13 +20,13 @@ export class Practice {
     this.#isAided = true;
   }
 
-  /** The referee has objected to the command. */
+  /** Called when the referee has objected to the command. */
   readonly missed = (command: PlayerCommand): void => {
     this.#isAided = true;
     this.#note(command, false);
   };
 
-  /** The command is in the log. */
+  /** Called when the command has been committed to the log. */
   done(command: PlayerCommand): void {
     if (!this.#isAided) this.#note(command, true);
     this.#isAided = false;

@@ -5,8 +5,8 @@
   import { SOLDIER, type Tile } from './tiles.ts';
 
   /**
-   * The forts along the road, with the army before the first one that stands. Forts are numbered from 1. Its size and
-   * their places depend only on how many there are, and on the width of its container.
+   * Draws the forts along the road, with the army in front of the first one that hasn't fallen. Forts are numbered from
+   * 1. The layout depends only on the number of forts and the container's width.
    */
   interface Props {
     label: string;
@@ -15,9 +15,9 @@
     run: number;
     selected?: number | null;
     onselect?: (fort: number) => void;
-    /** Selecting a fort leaves the road, so the arrow keys only move the focus. */
+    /** True if selecting a fort opens another screen. The arrow keys then only move the focus. */
     opens?: boolean;
-    /** Only the names are written. */
+    /** Shows only the forts' names, without their notes. */
     terse?: boolean;
     /** It fills its container's height, with fewer forts in a row. */
     large?: boolean;
@@ -299,7 +299,7 @@
     stroke-width: 0.9;
     paint-order: stroke;
   }
-  /* It comes in from the left, so at the start of a row it doesn't cross the map. */
+  /* The army walks in from the left, so at the start of a row it doesn't cross the map. */
   .walking {
     animation: walk var(--t-mark) var(--t-move) ease-in-out backwards;
   }

@@ -1,4 +1,3 @@
-/** How the march and its nights are named. */
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { outline } from '../../../../shared/protocols/paxos/march/outline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';

@@ -9,7 +9,7 @@
   import Rewind from './Rewind.svelte';
   import { reportLine, sceneOf } from './scene.ts';
 
-  /** The student is the second officer, who can't see that a time is chosen. They find phase 1 here. */
+  /** The student plays the second officer, who can't see that a time is chosen, and so discovers phase 1. */
   let { attack, onanswer }: RepairProps = $props();
 
   const PUZZLE = PUZZLES['no-report'];

@@ -10,7 +10,7 @@
   import { reportsOf, type Row } from '../course/induction.ts';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
-  /** The student picks whom the next two numbers ask, and tries to bring back a time that has lost. */
+  /** The student picks the generals for the next two rounds, and tries to bring back a time that has lost. */
   let { children }: { children: Snippet } = $props();
 
   const GENERALS = armiesOf(3);

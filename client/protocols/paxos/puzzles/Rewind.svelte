@@ -8,7 +8,7 @@
   interface Answer {
     readonly id: string;
     readonly label: string;
-    /** Left out of the right answer. */
+    /** Why this answer is wrong. The right answer has none. */
     readonly objection?: string;
     /** What comes of a wrong answer, if the board can show it. */
     readonly scene?: Scene;
@@ -49,7 +49,7 @@
     {#if wrong}<Note>{wrong.objection}</Note>{/if}
   </div>
   {#snippet actions()}
-    <!-- The second half of a double tap would land on the next button. -->
+    <!-- The handlers ignore the second half of a double tap, which would land on the next button. -->
     {#if wrong?.scene}
       <button class="button primary" onclick={({ detail }) => detail < 2 && (given = null)}>{m.stale_rewind()}</button>
     {:else}

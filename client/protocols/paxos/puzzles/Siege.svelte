@@ -86,7 +86,7 @@
     intro={m.puzzle_paxos_brief()}
     won={{ heading: '', faulty: 'pick', words: '' }}
   >
-    <!-- No hint can help, and no win follows. -->
+    <!-- These snippets are empty, because this attack can't be won and has no hints. -->
     {#snippet unaided()}{/snippet}
     {#snippet onward()}{/snippet}
   </AttackScreen>

@@ -11,8 +11,8 @@
   import { proposalLabel } from './words.ts';
 
   /**
-   * The student's attack stops at the accept that made a reply untrue, and they take that general's place. They find the
-   * promise here, so nothing on this screen names it.
+   * The student's attack stops at the accept that made a reply untrue, and they take that general's place. They discover
+   * the promise here, so nothing on this screen names it.
    */
   let { attack, onanswer }: RepairProps = $props();
 

@@ -1,4 +1,4 @@
-/** What a film of a Paxos puzzle dwells on, what it asks beforehand, and who gave the orders at dawn. */
+/** A Paxos puzzle's film: its highlighted moves, its prediction questions, and who gave the orders at dawn. */
 import type { SessionRecord } from '../../../../shared/engine/game/record.ts';
 import { armyOf } from '../../../../shared/engine/game/seats.ts';
 import { isProtocolEvent } from '../../../../shared/protocols/paxos/play/record.ts';

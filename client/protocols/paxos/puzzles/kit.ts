@@ -24,7 +24,7 @@ const INTERLUDES: Readonly<Partial<Record<RepairId, typeof Overlap>>> = {
   highest_report: Comeback,
 };
 
-/** Without hints, it says what stops the officer who has just moved, or else the next one to start. */
+/** A remark on the position. Without hints, it says what stops the officer who has just moved, or else the next one to start. */
 function remark(challenge: Challenge, position: Position, unaided: boolean): string | null {
   const { plan, goal } = challenge;
   const mover = position.last?.chose === undefined ? position.last?.move.officer : undefined;

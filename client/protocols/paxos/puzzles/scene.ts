@@ -74,7 +74,7 @@ function generalCamp(game: Game, general: number): Camp {
   else lines.push({ label: m.puzzle_vote(), entry: proposalLabel(plan, accepted), look: markOf(game, accepted) });
   const highestPromise = Math.max(...positions.map((one) => generalIn(one, general).promised));
   if (earlier) {
-    // This line is history, which the general won't report.
+    // This line shows an earlier acceptance, which the general won't report.
     const mark = markOf(game, earlier);
     lines.push({
       label: votes[earlierAt + 1] === null ? m.puzzle_vote_forgotten() : m.puzzle_vote_earlier(),

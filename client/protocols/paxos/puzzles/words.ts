@@ -71,7 +71,7 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
   return sentences([vote, chose && m.puzzle_turn_chosen(chose)]);
 }
 
-/** Tells the arrival of a straggler, from the position in which it was still on its road. */
+/** Describes the arrival of a delayed letter, given the position in which it was still on its road. */
 export function lateWords(before: Position, { officer = 0, general = 0 }: Move): string {
   const { kind, n = 0 } = officerIn(before, officer).stragglers.find((one) => one.general === general) ?? {};
   return (kind === 'prepare' ? m.puzzle_turn_late_prepare : m.puzzle_turn_late_promise)({ general, n });
@@ -93,7 +93,7 @@ function reportWords(plan: Plan, general: number, n: number, accepted: Pair | nu
   return (hasPromises(plan) ? m.puzzle_turn_promise : m.puzzle_turn_report)({ general, n, report });
 }
 
-/** What an officer makes of a reply. Null if it only counts it, which the board shows. */
+/** Describes how an officer reacts to a reply. Null if it only counts the reply, which the board shows. */
 function reactionWords(before: Position, after: Position, officer: number): string | null {
   const { heard } = officerIn(after, officer);
   if (after.last?.proposed === undefined)

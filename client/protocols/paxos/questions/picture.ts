@@ -19,7 +19,7 @@ type Form = Prompt['form'];
 const MANY_CARDS = 7;
 const ON_KNOWLEDGE: ReadonlySet<Form> = new Set(['is-chosen', 'is-open', 'has-accepted']);
 
-/** These use the word "chosen" without testing its definition, so the definition gives nothing away. */
+/** Whether to show the definition of "chosen". These forms use the word without testing it, so that gives nothing away. */
 const definesChosen = (form: Form): boolean => form.startsWith('is-') || form.startsWith('duel-');
 
 export function pictureOf({ prompt, position }: PosedQuestion): Picture | null {
@@ -66,7 +66,7 @@ export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, he
   };
 }
 
-/** Enough of the letter that a move sends to show its face. */
+/** The letter that a move sends, with only the fields that its card needs. */
 function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | null {
   if (move.type === 'answer')
     return answered && move.reply && fits(move.reply, answered) ? toReply(move.reply, answered, '') : null;
@@ -104,7 +104,7 @@ export function notebookLines({ promised, accepted }: Notebook): readonly Line[]
 const stampWords = ({ kind }: Reply): string =>
   ({ promise: m.stamp_promise, accepted: m.stamp_accept, reject: m.stamp_refuse })[kind]();
 
-/** These questions have fixed words, and an option's id is what it says. */
+/** The text of an in-game question and its answer. The wording is fixed, and the option's id is its value. */
 export function inGameWords(topic: string, id: string): { question: string; answer: string } {
   const posed = { prompt: { form: topic } as Prompt };
   const option = topic === 'two-generals' ? { kind: 'certainty', after: id } : { kind: 'verdict', verdict: id };

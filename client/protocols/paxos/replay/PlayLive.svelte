@@ -28,7 +28,7 @@
 
   /** What was on screen when the dialog was opened. */
   let asked = $state.raw<OnScreen | null>(null);
-  /** Null to watch. */
+  /** The seat to play, or null to watch. */
   let seat = $derived<Seat | null>(asked === null || asked.as === 'all' ? null : asked.as);
   let opening = $state(false);
   let refusal = $state.raw<Exclude<ForkReply, { ok: true }> | null>(null);

@@ -6,7 +6,10 @@ import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
 
-/** Why a side line chose the same time as the game as played, or another. Null unless it kept the rules and both chose one. */
+/**
+ * Explains why a side line chose the same time as the real game, or another. Null unless it kept the rules and both chose
+ * a time.
+ */
 export function contrast(
   index: SessionIndex,
   verdict: Verdict,

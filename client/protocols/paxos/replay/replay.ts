@@ -1,4 +1,3 @@
-/** Paxos in the replay. */
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';

@@ -91,7 +91,7 @@ function reasonOf(point: Point, { tainted, armies }: Account, { label }: Cast): 
   }
 }
 
-/** A narrow stretch of the timeline drops words, and half of some labels would mislead. */
+/** Joins the words with no-break spaces. A narrow stretch of the timeline drops words, and half of some labels would mislead. */
 const whole = (words: string): string => words.replaceAll(' ', '\u00a0');
 
 export function phasesOf({ header }: SessionIndex, { chosen, known: [knower] }: Account): readonly Phase[] {

@@ -1,4 +1,3 @@
-/** How Paxos and its seats are named. */
 import { isAcceptor, proposersOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -18,7 +17,7 @@ export const cast = defineCast({
   },
   isPlain: (header) => (header as PlayerHeader).letters === 'announcements',
   offstage(setting) {
-    // Players get only the scene's `officers`. A record from elsewhere may hold anything under either name.
+    // A player's header has only `officers`, not the whole `scene`. An imported record may hold anything in either field.
     const { scene, officers = scene?.officers } = setting as { scene?: { officers?: unknown }; officers?: unknown };
     return Array.isArray(officers) ? proposersOf(setting.armies).filter((seat) => !officers.includes(seat)) : [];
   },

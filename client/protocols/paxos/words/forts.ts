@@ -1,4 +1,4 @@
-/** A fort's name, and those of its events that are no player's doing, although they happen in the players' seats. */
+/** The names of forts, and descriptions of a fort's events that happen in the players' seats but aren't their moves. */
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import { fortOfLetter, isVanguards } from '../../../../shared/protocols/paxos/march/events.ts';
@@ -32,7 +32,7 @@ function letterIn(event: GameEvent, find: Find): Letter | null {
 
 const vanguards = (seat: Seat): string => m.fort_vanguards({ seat: cast.label(seat) });
 
-/** Null for an event that the usual words tell truly. */
+/** Null if Paxos's usual description of the event is accurate. */
 export function fortEventWords(event: GameEvent, { label }: Cast, find: Find): string | null {
   if (event.type === 'ordered')
     return event.standing && event.value !== null ? m.fort_obeys({ army: event.army, value: event.value }) : null;

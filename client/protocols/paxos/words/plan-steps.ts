@@ -67,7 +67,7 @@ export function linesAt({ seen, drawing }: SessionIndex, seq: number): Lines {
   return linesOf(step, broken);
 }
 
-/** Null if the event is the network's or the world's doing. `kindOf` looks up a letter by its id. */
+/** Null if the event is caused by the network or the environment. `kindOf` looks up a letter by its id. */
 function stepOf(event: GameEvent, kindOf: (id: string) => LetterKind | undefined): Step | null {
   if (event.type === 'sent') return event.letter.kind;
   if (event.type === 'claimed') return 'claim';

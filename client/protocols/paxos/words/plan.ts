@@ -75,7 +75,7 @@ const STORE: Words<'storage'> = {
 const phaseTerm = (phase: 1 | 2, half: 'a' | 'b'): string =>
   m.pseudocode_term_phase({ phase: terms.textbook ? `${phase}${half}` : `${phase}` });
 
-/** `isChosenOpen` leaves it unsaid that acceptances must share a number. */
+/** `isChosenOpen` omits the condition that acceptances must share a number, for a student who has yet to discover it. */
 export function planLines(plan: Plan, isChosenOpen = false): readonly PlanLine[] {
   if (isSpelledOut(plan)) return designLines(plan);
   const [numbered, asks, promises] = [hasNumbers(plan), hasPhaseOne(plan), hasPromises(plan)];

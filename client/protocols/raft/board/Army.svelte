@@ -11,7 +11,7 @@
     name: string;
     way: readonly Point[];
     behind: number;
-    /** It marches the whole way again, with its soldiers. */
+    /** At dawn, the army marches the whole way again, with its soldiers. */
     isDawn: boolean;
   }
   let { id, name, way, behind, isDawn }: Props = $props();

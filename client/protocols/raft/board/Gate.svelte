@@ -5,7 +5,7 @@
   import Letter from './Letter.svelte';
   import type { LetterView } from './view.ts';
 
-  /** The road to one server, with the letters that wait on it. A letter never leaves its lane, so the pile is read a page at a time. */
+  /** The road to one server, with the letters that wait on it. Letters stay in their lane, so an overflowing pile is paginated. */
   interface Props {
     name: string;
     names: readonly string[];
@@ -14,7 +14,7 @@
     /** The pixels in an em. */
     em: number;
     hinted: string | undefined;
-    /** The pile's pages count from 1. */
+    /** The page of the pile that is shown, from 1. At 0, the pile is closed. */
     page: number;
     onturn: (page: number) => void;
     onpress: ((id: string) => void) | undefined;
@@ -23,9 +23,9 @@
 
   let width = $state(0);
   let height = $state(0);
-  /** In ems. A gate that hasn't been measured yet is taken for a phone's. */
+  /** The gate's size in ems. Until it has been measured, a phone's size is assumed. */
   const [wide, high] = $derived([width / em || 17, height / em || 8]);
-  /** Someone who only watches has no use for idle letters. */
+  /** Idle letters, which would change nothing, are hidden from someone who only watches. */
   const waiting = $derived(
     letters.filter(({ id, state }) => onpress !== undefined || state !== 'idle' || id === hinted),
   );

@@ -229,7 +229,7 @@
     background: var(--chosen);
     color: var(--on-bright);
   }
-  /* It sets out from its sender's row. */
+  /* The letter flies in from its sender's row. */
   @keyframes sent {
     from {
       transform: translate(-6em, calc(var(--away) * 7em)) scale(0.2);

@@ -15,7 +15,7 @@
   let { server, steps, room, parting }: Props = $props();
   const unit = logUnit();
 
-  /** The ems that these need. */
+  /** The step widths, in ems, from which each of these labels fits. */
   const [PLACE, TERM, COMMITTED, WENT] = [2.9, 3.6, 4.9, 6];
 
   const { log, route, outage, isLogPartial = false } = $derived(server);
@@ -130,7 +130,7 @@
     color: var(--on-bright);
     font-size: 0.82em;
   }
-  /* It may reach back over the steps before. */
+  /* The label may extend back over the earlier steps. */
   .band span {
     position: absolute;
     right: 0.35em;

@@ -4,7 +4,7 @@
   /** The hill on which the logs are written, in the board's top left corner. Its slopes lie outside these pixels. */
   let { width, height, em }: { width: number; height: number; em: number } = $props();
 
-  /** In the units of the hachures: an em, a slope's depth, the distance between spurs, and a way off the board. */
+  /** In the hachures' units: an em, a slope's depth, the distance between spurs, and a coordinate outside the board. */
   const [EM, SLOPE, SPUR, OUTSIDE] = [70, 48, 110, -200];
 
   const scale = $derived(em / EM);

@@ -27,7 +27,7 @@
   const low = new MediaQuery('max-height: 500px');
   const dawn = new Dawn(() => ending);
   const { servers, turn, hidesLogs = false, hidesCopies = false } = $derived(view);
-  /** Beside a question about the next move, the last move's tick would pass for its answer. */
+  /** The last move is hidden during a question about the next one, because its tick would look like the answer. */
   const last = $derived(hinted !== undefined && onmove === undefined ? undefined : view.last);
   const hasMap = $derived(view.hasMap === true && (!low.current || dawn.ending !== undefined));
   /** A question may be about one letter in each lane. Their ids are then joined by spaces. */
@@ -182,7 +182,7 @@
   .raft:lang(zh) {
     --leading: 1.25;
   }
-  /* Short logs leave their room to the letters. */
+  /* Short logs give their spare width to the letters. */
   .short {
     --gate: min(55%, 100% - 13.6 * var(--size));
   }
@@ -254,7 +254,7 @@
     row-gap: 0.15em;
     padding-right: 0.15em;
   }
-  /* Without buttons, a server's standing fits on one line. */
+  /* Without buttons, a server's role, term and vote fit on one line. */
   .gated:not(.playing) .camp {
     --crest: 1.55em;
     --vote-width: auto;

@@ -4,7 +4,7 @@
   import { colourOf, landmarkOf, placeName } from './places.ts';
   import type { EntryView, ServerView } from './view.ts';
 
-  /** Where the armies have marched, with dotted tracks to what is only written so far. The logs say the same in words. */
+  /** A map of where the armies have marched, with dotted tracks for entries not yet applied. The logs say the same in words. */
   let { servers, em, isDawn }: { servers: readonly ServerView[]; em: number; isDawn: boolean } = $props();
 
   /** Where the woods stand, as fractions of the map. */
@@ -18,7 +18,7 @@
   ] as const;
 
   const box = $state({ width: 0, height: 0 });
-  /** The pixels in one of the map's units. A higher map is drawn larger, as far as its width allows. */
+  /** The pixels in one of the map's units. A taller map is drawn larger, as far as its width allows. */
   const scale = $derived(Math.max(em / 12, Math.min(box.height / 80, box.width / (170 + 40 * servers.length))));
   const width = $derived(box.width / scale || 360);
   const height = $derived(box.height / scale || 60);
@@ -26,7 +26,7 @@
   const placesIn = (entries: readonly EntryView[] = []) => entries.filter(({ place }) => place !== null);
   const marchers = $derived(servers.map((one) => ({ ...one, log: placesIn(one.log), route: placesIn(one.route) })));
   const parting = $derived(partingIn(marchers));
-  /** At dawn only the marches count, and they halt where the armies part. */
+  /** At dawn only the applied entries are drawn, up to the step at which the armies diverge. */
   const drawn = $derived(
     isDawn ? marchers.map((server) => ({ ...server, log: [], route: server.route.slice(0, parting) })) : marchers,
   );
@@ -39,7 +39,7 @@
     return 21 + ahead.length * (isDawn ? 17 : 15.5);
   }
 
-  /** A name keeps clear of the road that leads on. */
+  /** Places a site's name clear of the outgoing road. */
   function labelOf({ step, y }: (typeof sites)[number]) {
     if (step === sites.at(-1)?.step) return { x: 16, y: 4 };
     const isHigh = y < height / 2;

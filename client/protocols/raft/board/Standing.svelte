@@ -5,7 +5,7 @@
   import { colourOf } from './places.ts';
   import type { ServerView } from './view.ts';
 
-  /** A server's crest, role, term and vote. `answer`: how it took the letter that has just arrived. */
+  /** A server's crest, role, term and vote. `answer`: its response to the letter that has just arrived. */
   interface Props {
     id: number;
     server: ServerView;

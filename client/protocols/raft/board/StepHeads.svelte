@@ -2,7 +2,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { logUnit } from './log-unit.ts';
 
-  /** Numbers the logs' columns. If there are more steps than these, the number at that end turns the page. */
+  /** Numbers the logs' columns. If more steps lie beyond either end, the number at that end is a paging button. */
   interface Props {
     steps: readonly number[];
     last: number;

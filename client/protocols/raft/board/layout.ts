@@ -25,10 +25,13 @@ export const lastStep = (servers: readonly ServerView[]): number => longest([...
 
 /** Even empty logs show this many steps. */
 export const FEWEST_STEPS = 2;
-/** A longer log shows at least this many at a time, because the first and the last turn the page. */
+/** A longer log shows at least this many steps at a time, because the first and the last are paging buttons. */
 const SHORTEST_PAGE = 3;
 
-/** At most `room` steps. Unless the reader has chosen the first, they show where the servers disagree, or else the end. */
+/**
+ * The steps to show, at most `room`. Unless the reader has chosen the first, they cover where the servers disagree, or
+ * else the end.
+ */
 export function stepsShown(servers: readonly ServerView[], room: number, chosen?: number): readonly number[] {
   const all = Math.max(FEWEST_STEPS, lastStep(servers));
   const count = Math.min(all, Math.max(SHORTEST_PAGE, room));
@@ -36,7 +39,7 @@ export function stepsShown(servers: readonly ServerView[], room: number, chosen?
   return range(Math.max(1, Math.min(first, all - count + 1)), count);
 }
 
-/** Idle letters go into the pile, which takes one of the slots. So do the earliest terms' letters, if they must. */
+/** Splits letters into those shown and a pile, which takes one slot. Idle letters are piled, then the earliest terms' if needed. */
 export function foldLetters(
   letters: readonly LetterView[],
   slots: number,
@@ -93,14 +96,14 @@ interface Country {
   readonly skipped: number;
   readonly start: Point;
   readonly sites: readonly Site[];
-  /** For each server, the way that it has come and the way that its log points, both from `start`. */
+  /** For each server, the path that it has marched and the path that its log plans, both from `start`. */
   readonly ways: readonly Readonly<Record<'marched' | 'planned', readonly Point[]>>[];
 }
 
 /** In the map's units: the least room for a step and for a branch, and the margins for armies and for a name. */
 const [STRIDE, LANE, ARMY, NAME] = [78, 20, 16, 58];
 
-/** Steps run from left to right, and the road forks wherever one step has several places. */
+/** Lays out the map. Steps run from left to right, and the road forks wherever one step has several places. */
 export function countryOf(servers: readonly ServerView[], width: number, height: number): Country {
   const routes = routesOf(servers);
   const start = { x: ARMY * (servers.length + 1), y: height / 2 };

@@ -3,7 +3,7 @@ import { hasContext, setContext } from 'svelte';
 
 const KEY = Symbol('counts in indexes');
 
-/** Applies to every board inside the calling component. */
+/** Makes every board inside the calling component say "index" instead of "step". */
 export const countInIndexes = (): void => void setContext(KEY, true);
 
 export const logUnit = (): 'index' | 'step' => (hasContext(KEY) ? 'index' : 'step');

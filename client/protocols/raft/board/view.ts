@@ -9,7 +9,7 @@ export interface EntryView {
   readonly name?: string | undefined;
 }
 
-/** Whatever is left out isn't drawn. */
+/** A server on the board. Omitted fields aren't drawn. */
 export interface ServerView {
   /** One or two characters, which its crest bears. */
   readonly name: string;
@@ -21,7 +21,7 @@ export interface ServerView {
   readonly votedFor?: number | null | undefined;
   /** The entries that it has applied, which set its commit line. Under a flawed plan, its log may have lost them. */
   readonly route?: readonly EntryView[] | undefined;
-  /** It has just broken a rule, or lost something that it must keep. */
+  /** True if the server has just broken a rule, or lost something that it must keep. */
   readonly isFaulty?: boolean | undefined;
   readonly outage?: 'down' | 'cut-off' | undefined;
   /** At most two buttons, with a word on each. */
@@ -29,7 +29,7 @@ export interface ServerView {
 }
 
 export type LetterBody =
-  /** To voters who don't look at logs. */
+  /** A vote request under a plan in which voters don't compare logs. */
   | { readonly kind: 'request' }
   /** Where the candidate's log ends. Both are 0 if it is empty. */
   | { readonly kind: 'request'; readonly lastStep: number; readonly lastTerm: number }
@@ -65,19 +65,19 @@ export type LetterView = LetterBody & {
 export interface BoardView {
   /** Three to five. */
   readonly servers: readonly ServerView[];
-  /** Each waits beside its addressee. Left out, the logs take the whole width. */
+  /** The letters in transit, each drawn beside its addressee. If omitted, the logs take the whole width. */
   readonly letters?: readonly LetterView[] | undefined;
-  /** A delivered letter is gone, unless a hint points at its copy. */
+  /** Hides letters that have already been delivered, unless a hint points at the copy. */
   readonly hidesCopies?: boolean | undefined;
   /** For an election alone: roles and votes take the logs' room. */
   readonly hidesLogs?: boolean | undefined;
   /** Draws the routes on a map as well. */
   readonly hasMap?: boolean | undefined;
-  /** How far a game may go. It stands over the letters while there are moves to make. */
+  /** A note on the game's limits. It is shown above the letters while there are moves to make. */
   readonly limits?: string | undefined;
   /** The number of moves so far. An open pile closes when it changes. */
   readonly turn?: number | undefined;
-  /** Where the last move happened, how that server took the letter, and who else has refused the same letter. */
+  /** The server at which the last move happened, its response to the letter, and who else has refused the same letter. */
   readonly last?:
     | {
         readonly at: number;

@@ -15,7 +15,7 @@
     { name: 'd', logs: ['13', '13', '13', '13', '*13'], words: m.raft_figure_d },
     { name: 'e', logs: ['*124', '124', '124', '1', '13'], words: m.raft_figure_e },
   ] as const;
-  /** Each term has one place. The paper numbers its terms differently, so they are none of the puzzle's. */
+  /** Each term has one place name. These differ from the puzzle's, because the paper numbers its terms differently. */
   const FIRST_PLACE = 4;
 
   const panel = $derived(PANELS[shown] ?? PANELS[0]);

@@ -33,7 +33,7 @@
       id === B ? { name, role, log: log.slice(0, leader.matchIndex[B]), isLogPartial: true } : { name, role, log },
     ),
   );
-  /** Nothing on a letter gives away whether it will fit. */
+  /** The letters to choose from. Nothing on a letter reveals whether it will match the follower's log. */
   const hand = $derived(
     STEPS.flatMap((step) => {
       const letter = view.letters?.find(({ id }) => id === appendTo(follower, step));

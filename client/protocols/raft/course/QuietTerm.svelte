@@ -17,7 +17,7 @@
    * before its caption does. With no rival, a vote request needn't describe a log.
    */
   const CHALLENGE: Challenge = { plan: { ...RAFT, whom: 'anyone' }, start: [], terms: 1, orders: 1 };
-  /** The first of these that would do something is suggested. Letters may be delivered in any order, but nobody stands against A. */
+  /** The first of these moves that would have an effect is suggested. Letters may be delivered in any order, but A has no rival. */
   const SUGGESTED = ['tA', 'vAB1', 'oA', 'mAB1-1', 'mAC1-1', 'aAB1-1', 'aAC1-1'];
   const CAPTIONS = {
     start: { heading: m.raft_quiet_start_heading, words: m.raft_quiet_start },

@@ -11,7 +11,7 @@
   import { planOf } from '../puzzles/plan.ts';
   import Figure8 from './Figure8.svelte';
 
-  /** A way into the Raft paper: its Figure 8, where our game is simpler, and Paxos for a newcomer to it. */
+  /** An introduction to the Raft paper: its Figure 8, where our game is simpler, and a comparison with Paxos for newcomers. */
   const ROWS = [
     [m.raft_beside_stale, m.raft_beside_stale_raft, m.raft_beside_stale_paxos],
     [m.raft_beside_leader, m.raft_beside_leader_raft, m.raft_beside_leader_paxos],

@@ -38,13 +38,13 @@
   const EQUAL: Each<number> = [200, 200, 200];
   const DOUBLED: Each<number> = [400, 400, 400];
   const TIES_IN_100 = Array.from({ length: 100 }, (_, roll) => rolled(roll)).filter(isSplit).length;
-  /** Half of it shows the wait, and the other half the election in slow motion. */
+  /** The animation's length. Half of it shows the wait, and the other half the election in slow motion. */
   const FILM_MS = 2600;
 
   let act = $state<keyof typeof TASKS>('tie');
   let moves = $state.raw<readonly string[]>([]);
   let waits = $state.raw(EQUAL);
-  /** The terms that nobody won, before the one on the timers. */
+  /** How many terms ended without a winner before the one that the timers show. */
   let wasted = $state(1);
   let hasRun = $state(false);
   let rule = $state<Rule | null>(null);

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import Screen from '../../../learning/puzzles/Screen.svelte';
 
-  /** A page that is played on Raft's board. It has one line: the task, until a move brings news. */
+  /** A page that is played on Raft's board. Its one line of text shows the task, until a move produces something to report. */
   interface Props {
     heading: string;
     line: string;

@@ -1,4 +1,4 @@
-/** The course's pages name their moves, so that a page's place can be stored. */
+/** Replays a game from its move ids. The course's pages keep ids, so that their state can be stored. */
 import { RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { game } from '../../../../shared/protocols/raft/moves.ts';
 import type { Challenge, Position } from '../../../../shared/protocols/raft/position.ts';

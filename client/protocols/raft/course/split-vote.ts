@@ -37,10 +37,10 @@ export function election(term: number, waits: Each<number>): readonly Timed[] {
   ];
 }
 
-/** A winner's other request is still under way, and makes a follower of its addressee. */
+/** Like `played`, but the winner's other vote request stays in transit, and makes its addressee a follower. */
 export const playedOnTime = (moves: readonly string[]): Played => played(moves, { ...UNLIMITED, keepsRequests: true });
 
-/** The waits of the nth roll. */
+/** The random timeouts for the nth roll. */
 export function rolled(roll: number): Each<number> {
   const dice = new Dice(`timeouts ${roll}`);
   const wait = (): number => WAITS.least + dice.below(WAITS.most - WAITS.least + 1);
@@ -50,7 +50,7 @@ export function rolled(roll: number): Each<number> {
 export const leadersIn = ({ generals }: Position): readonly Id[] =>
   GENERALS.filter((id) => generals[id].role === 'leader');
 
-/** Everybody has voted for themselves. */
+/** True if every general has voted for itself. */
 export const isTied = ({ generals }: Position): boolean => GENERALS.every((id) => generals[id].votedFor === id);
 
 /** The moves of this many terms in which all three stood at once. */

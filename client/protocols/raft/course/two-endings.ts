@@ -20,7 +20,7 @@ export const isOffered = (move: string): boolean => !['tA', 'tB', 'oC'].includes
 export const isCommitted = ({ generals: [a] }: Position): boolean => a.route.length > 0;
 export const isFordGone = ({ generals }: Position): boolean => generals.every(({ log }) => termAt(log, 1) === 1);
 
-/** Mill counts as kept only once C has tried its luck with a voter. */
+/** The entry Mill counts as kept only once it is committed and C has asked for a vote. */
 export function endingOf(position: Position): Ending | null {
   const [a, b] = position.generals;
   if (termAt(a.log, 1) !== 1 || termAt(b.log, 1) !== 1) return 'lost';

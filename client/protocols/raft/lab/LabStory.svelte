@@ -11,7 +11,7 @@
   import MoveLines from './MoveLines.svelte';
   import { positionAfter } from './positions.ts';
 
-  /** A game of `check raft`, move by move on the board. */
+  /** Steps through a game from the lab's `check raft` command on the board. */
   let { trial }: { trial: Trial } = $props();
   countInIndexes();
 

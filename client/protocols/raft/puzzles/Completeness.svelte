@@ -8,8 +8,8 @@
   import { FIVE, holdersIn, logsUnder, MAJORITY, RIVAL, votersFor } from './completeness.ts';
 
   /**
-   * Why every leader has a committed entry. The student canvasses for a rival who lacks it, and runs into the majority
-   * that hold it. Then they get the rival a later entry, and the committed one comes along.
+   * Shows why every leader has a committed entry. The student seeks votes for a rival who lacks it, and is stopped by the
+   * majority that holds it. Then they replicate a later entry to the rival, and the committed one comes along.
    */
   let { children }: { children: Snippet } = $props();
 
@@ -45,7 +45,7 @@
     if (isElecting) return m.raft_complete_later();
     return votes.length < asked.length ? m.raft_complete_refused() : m.raft_complete_task();
   });
-  /** The answers to the latest letters. Once an append has gone out, the votes are history. */
+  /** The answers to the latest letters. Once an append has been sent, the votes aren't shown. */
   const answers = $derived(
     FIVE.map((_, id) => {
       if (appends > 0) return id === RIVAL ? isRepaired : undefined;

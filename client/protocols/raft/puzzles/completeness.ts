@@ -5,7 +5,7 @@ import type { Entry, Log } from '../../../../shared/protocols/raft/position.ts';
 
 export const FIVE: readonly string[] = ['A', 'B', 'C', 'D', 'E'];
 export const MAJORITY = 3;
-/** It has the longest log, without the committed entry. */
+/** The general who has the longest log, but lacks the committed entry. */
 export const RIVAL = 3;
 
 const MILL: Entry = { term: 1, step: 1, place: 0, twins: 0 };
@@ -22,7 +22,7 @@ export function votersFor(candidate: number): readonly number[] {
   return LOGS.flatMap((log, id) => (isEligible(RAFT.whom, request, { log, route: [] }) ? id : []));
 }
 
-/** The logs once term 3's leader, if it has one, has got a new entry to the rival. Log Matching brings all before it too. */
+/** The logs after term 3's leader, if any, has replicated a new entry to the rival. Log Matching brings the earlier entries too. */
 export function logsUnder(leader: number | null): readonly Log[] {
   if (leader === null) return LOGS;
   return LOGS.map((log, id) => (id === leader || id === RIVAL ? [...(LOGS[leader] ?? []), LAKE] : log));

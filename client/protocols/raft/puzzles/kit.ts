@@ -21,7 +21,7 @@ import { viewOf } from './view.ts';
 import { highlight, lastTurn, milestone, moveWords, pileWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
-/** Where the armies should end up, then the next thing to bring about, and then the move itself. */
+/** Three hints: where the armies should end up, the next intermediate goal, and the move itself. */
 function hints(challenge: Challenge, position: Position, solution: readonly Move[]): readonly Hint<Types>[] {
   const positions = puzzles.positionsOf(challenge, solution, position);
   const end = positions.at(-1) ?? position;
@@ -61,7 +61,7 @@ function lossWords(challenge: Challenge, positions: readonly Position[]): string
   return m.raft_hint_lost({ move: moveWords(before, move) });
 }
 
-/** Why the buttons for timeouts and orders will run out. */
+/** Describes the limits on timeouts and orders, which explain why their buttons run out. */
 function limitsOf({ terms, orders, entries = 0 }: Challenge, positions: readonly Position[]): string {
   if (orders === undefined) return m.raft_board_entries({ terms, entries });
   return m.raft_board_orders_left({ terms, count: Math.max(0, orders - (positions.at(-1)?.orders.length ?? 0)) });

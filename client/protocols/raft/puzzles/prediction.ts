@@ -27,7 +27,7 @@ function tapped(ids: readonly Id[]): Pick<Prediction, 'options' | 'answer' | 'is
   return { isTapped: true, options: groups.map(namesOf), answer: namesOf(ids) };
 }
 
-/** The options go by length, so that their order says nothing. */
+/** The options are sorted by length, so that their order gives nothing away. */
 function amongLogs(answer: Log, others: readonly Log[]): Pick<Prediction, 'options' | 'answer'> {
   const wordsOf = (log: Log): string => placesIn(log) || m.raft_predict_nothing();
   const logs = [...others, answer].toSorted((a, b) => a.length - b.length);
@@ -157,7 +157,7 @@ function whatIsForgotten(turn: Turn, id: Id): Prediction {
   };
 }
 
-/** Null if the faulty line has no say in this kind of move. */
+/** Null if the faulty line doesn't affect this kind of move. */
 function questionOn(turn: Turn): Prediction | null {
   const { challenge, move } = turn;
   const line = faultyLine(challenge);

@@ -14,7 +14,7 @@ import type { BoardView, LetterBody, LetterView, ServerView } from '../board/vie
 import { knowsCopies } from './plan.ts';
 import { isRefusalMissed, moveWords } from './words.ts';
 
-/** A field appears with the rule that reads it. */
+/** A letter shows a field only if the plan has the rule that reads it. */
 function bodyOf({ plan }: Challenge, { generals }: Position, { kind, from, term, step }: Delivery): LetterBody {
   if (kind === 'request') {
     const { length, lastTerm } = ofTerm(generals[from].requests, term);
@@ -27,7 +27,7 @@ function bodyOf({ plan }: Challenge, { generals }: Position, { kind, from, term,
   return kind === 'march' ? { kind, step, entry } : { kind: 'append', step, entries: [entry], previousTerm };
 }
 
-/** A letter's name says all that its face does. */
+/** A letter's accessible name includes every field that is drawn on it. */
 function labelOf(move: string, body: LetterBody): string {
   if ('lastStep' in body) return m.raft_board_request_label({ move, step: body.lastStep, term: body.lastTerm });
   if (body.kind !== 'append' || body.previousTerm === undefined) return move;
@@ -84,7 +84,7 @@ export function viewOf(challenge: Challenge, positions: readonly Position[]): Bo
     const outage = id === challenge.cutOff ? 'cut-off' : undefined;
     return { name: NAMES[id], role, term, votedFor, log, route, outage, powers };
   });
-  // A leader sends again what didn't fit, so that letter isn't used up.
+  // A leader resends an append after a log mismatch, so that letter doesn't count as delivered.
   const delivered = new Set(
     positions.flatMap(({ last, refusal }) => (last && refusal !== 'mismatch' ? moveId(last) : [])),
   );

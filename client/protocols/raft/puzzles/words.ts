@@ -85,7 +85,7 @@ function commitWords({ challenge: { plan }, before, after }: Turn, id: Id): stri
   ]);
 }
 
-/** What a general has lost, and what it has achieved. */
+/** Describes what a general has lost or achieved in this turn. */
 function changesTo(turn: Turn, id: Id): readonly string[] {
   const { challenge, before, after, move } = turn;
   const [was, now, who] = [before.generals[id], after.generals[id], NAMES[id]];
@@ -210,7 +210,7 @@ function termWords({ before, after }: Turn, letter: Delivery): string {
   return was.role === now.role ? '' : m.raft_turn_steps_down(facts);
 }
 
-/** Why a reply hasn't got its sender any further. */
+/** Explains why the reply to a letter didn't help the letter's sender. */
 function replyWords(turn: Turn, { kind, from, term, step }: Delivery): string {
   const [was, now, who] = [turn.before.generals[from], turn.after.generals[from], NAMES[from]];
   if (turn.after.refusal !== null || kind === 'march') return '';
@@ -274,7 +274,7 @@ export function pileWords(challenge: Challenge, position: Position): string | nu
   return isUnseen ? m.raft_board_sent_idle({ who: NAMES[last.at], count: sent.length }) : null;
 }
 
-/** An election, a march or a loss, if the last move brought one. */
+/** Describes an election, a march or a loss, if the last move caused one. */
 export function milestone(challenge: Challenge, positions: readonly Position[]): string | null {
   const turn = lastTurn(challenge, positions);
   if (turn === null) return null;

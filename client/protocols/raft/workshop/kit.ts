@@ -28,7 +28,7 @@ function notes({ votes, store, commit }: AnyDesign): readonly string[] {
 
 export const task: Task = {
   ...DEMANDS['raft-workshop'],
-  // Their puzzles come after the workshop.
+  // These lines are prefilled, because their puzzles come after the workshop.
   given: ['follow', 'store'],
   answers: [
     {},

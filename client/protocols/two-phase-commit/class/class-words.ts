@@ -1,4 +1,3 @@
-/** What a student's phone says about two-phase commit in a class. */
 import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import type { ClassWords } from '../../../class/model/protocol-parts.ts';

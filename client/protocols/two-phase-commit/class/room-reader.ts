@@ -62,7 +62,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const view = views.get(seat);
       if (view === undefined || view.down || view.ended) return null;
       const task = taskOf(view, scene !== undefined, lastAct, now);
-      // A time-out allows a move, but waiting is as right while a classmate still has a letter to answer.
+      // A timeout allows a move, but waiting is equally right while a classmate still has a letter to answer.
       const isTimeOut = taskOf(view, scene !== undefined, lastAct, view.waitingSince) === null;
       const isAwaited = [...views.values()].some((one) => !one.down && unanswered(one).length > 0);
       return task && isTimeOut && isAwaited ? { ...task, mayWait: true } : task;

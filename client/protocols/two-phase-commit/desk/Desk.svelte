@@ -41,7 +41,7 @@
 
   const cast = castHere();
   const sentHint = sentHintHere();
-  // Another game makes another desk.
+  // A different game creates a new component.
   const { play, past = null } = untrack(() => desk);
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
@@ -57,7 +57,7 @@
   });
   const submission = new Submission({
     props: () => desk,
-    // A lesson's own decision gets no warning.
+    // The referee gives no warning on a decision that the lesson leaves to the player.
     hintsOn: (view, command) => (view.cue?.open === true ? [] : hintsOn(view, command)),
     onsent(command) {
       drafts.clear();
@@ -73,7 +73,7 @@
 
   const letter = $derived(inbox.open);
   const replies = $derived(letter === null ? [] : REPLIES[letter.kind]);
-  /** A scene says whose turn it is. */
+  /** True if a scene dictates whose turn it is. */
   const directed = $derived(Boolean(desk.lesson) && play.view.cue?.task !== 'play');
   const task = $derived(taskOf(play.view, directed));
   const allStamps = $derived(stampsOf(play.view, letter, task, directed));
@@ -221,7 +221,7 @@
       </Row>
       {#if letter !== null && replies.length > 0}
         <Row label={m.desk_reply()}>
-          <!-- Silence would only hold up a scene. -->
+          <!-- "No reply" isn't offered in a scene, which it would only hold up. -->
           {#each directed ? replies : [...replies, null] as kind (kind)}
             <Stamp
               title={kind === null ? m.stamp_silence() : kindWords(kind)}

@@ -1,4 +1,4 @@
-/** What a film of a two-phase commit puzzle dwells on, and what it asks beforehand. */
+/** A two-phase commit puzzle's film: its highlighted moves and its prediction questions. */
 import { decisionIn } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import {
   campIn,

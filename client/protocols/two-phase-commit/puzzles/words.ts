@@ -126,7 +126,7 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
   }
 }
 
-/** What a camp makes of the last move. */
+/** Describes how a camp reacts to the last move. */
 function reactionWords(before: Position, after: Position, camp: number): string {
   if (decisionIn(campIn(before, camp).state) !== null) return m.tpc_puzzle_then_too_late();
   const decision = decisionIn(campIn(after, camp).state);

@@ -13,7 +13,7 @@ import { kindWords } from '../words.ts';
 
 const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];
 
-/** The generals who decided so, each with that move. Those who never decided stand at the end of the game. */
+/** The generals who made this decision, each with the event's `seq`. That is Infinity for those who never decided. */
 const generalsWho = (account: Account, decision: Decision | undefined): readonly Move[] =>
   seatsIn(account)
     .filter((seat) => isAcceptor(seat) && account.decided[seat]?.value === decision)

@@ -11,7 +11,7 @@
   const kept = $derived(ownLessons.find(String(route.params.id ?? '')));
 </script>
 
-<!-- Another tab may have changed it. -->
+<!-- Another tab may have changed the lesson. -->
 <svelte:window onfocus={() => ownLessons.look()} />
 
 <Page title={kept === null ? m.own_lessons_title() : nameOf(kept)}>

@@ -11,7 +11,6 @@
   import PickField from '../../../../learning/lessons/form/PickField.svelte';
   import TextPair from '../../../../learning/lessons/form/TextPair.svelte';
 
-  /** Edits a lesson's texts. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const CITATIONS: readonly (readonly [Citation, string])[] = $derived([

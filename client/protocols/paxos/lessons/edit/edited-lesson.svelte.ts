@@ -131,7 +131,7 @@ export class EditedLesson implements EditableSettings {
     return parsed.success ? parsed.output : otherwise;
   }
 
-  /** One for each army. */
+  /** The officers' preferred times, one for each army. */
   #wishes(count: number): readonly string[] {
     return proposersOf(count).map((_, i) => {
       const wish = this.at(`wishes.${i}`);

@@ -38,7 +38,7 @@ export function newReader(game: WatchedGame): GameReader {
   const referee = game.referee as MarchReferee;
   const header = game.setting as PlayerHeader;
   const { armies, march } = header;
-  // A watcher isn't told the wishes, and no task depends on them.
+  // A watcher isn't told the officers' preferred times, and no task depends on them.
   const views = seatsOf(armies).map((seat) => newView({ ...header, wishes: fortsOf(march).map(() => '') }, seat));
   const orderedAt = fortsOf(march).map(() => 0);
   /** Whether each seat has moved since the players sat down, which is after the vanguard's moves. */
@@ -81,7 +81,8 @@ function taskOf(view: MarchView, lastAct: number, now: number): Task | null {
     since: Math.max(lastAct, from),
     begins: false,
   });
-  // Stalling is one of the turncoat's moves, and nobody has to take over a friend's fort or race for the citadel.
+  // The turncoat has no task, since stalling is one of their moves. Nobody has to take over a friend's fort or race for
+  // the citadel.
   const move = view.isTurncoat ? null : nextMove(view, now, { ...USUAL, takeOver: Infinity, people: [view.seat] });
   if (move === null) return null;
   if (isAcceptor(view.seat)) {

@@ -23,7 +23,7 @@
     onopen?: ((fort: number) => void) | undefined;
     /** True if embedded in a page that has its own heading. */
     within?: boolean;
-    /** What follows the last night is the finale, which comes before the night's own result. */
+    /** True after the last night. The finale is then shown before the night's own result. */
     isLast?: boolean;
     /** What to do next. */
     children?: Snippet;
@@ -34,7 +34,7 @@
   const { treason, longLetters, namesMultiPaxos, nearMiss } = $derived(story);
   const mistakes = $derived(story.charges.filter(({ kind }) => kind === 'mistake'));
 
-  /** The sheet first gives the focus back to its fort. */
+  /** Closes the sheet and waits a tick, so that it first returns the focus to its fort. */
   async function open(fort: number): Promise<void> {
     selected = null;
     await tick();
@@ -76,7 +76,7 @@
     {#each story.footnotes as words (words)}<p class="muted small">{words}</p>{/each}
     {#if longLetters && !namesMultiPaxos}<LongLetters story={longLetters} explains={false} />{/if}
     <TeamStars stars={story.stars} />
-    <!-- The third star tells a single one by itself. -->
+    <!-- A single mistake needs no list, because the third star's text describes it. -->
     {#if mistakes.length > 1}
       <h3 class="heading-3">{m.march_dawn_mistakes()}</h3>
       <ul class="mistakes stack-1 small">

@@ -104,7 +104,7 @@
   .unmasking {
     grid-row: 1 / -1;
   }
-  /* It rises as the army advances. */
+  /* The sun rises as the army advances. */
   .sun {
     position: absolute;
     top: 100%;

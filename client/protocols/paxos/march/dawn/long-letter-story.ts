@@ -8,7 +8,7 @@ import { sentences } from '../../../../ui/words/text.ts';
 
 export interface LongLetterStory extends Pick<LongLetters, 'postage'> {
   readonly title: string;
-  /** What the postage is for. */
+  /** Explains what `postage` counts. */
   readonly basis: string;
   /** Each fort with its leader's army, or 0. Empty if nobody led or duelled. */
   readonly log: readonly { readonly name: string; readonly army: number; readonly isContested: boolean }[];

@@ -33,15 +33,15 @@ export interface NightStory extends Story, Pick<NightAccount, 'taken' | 'goals' 
   readonly halt: string;
   /** The story of the fort at which it stopped, and of a split fort further on. */
   readonly why: readonly string[];
-  /** The little of that which the film has room for. */
+  /** A short form of `why`, for the film. */
   readonly gist: readonly string[];
-  /** Says so if bots made every move. */
+  /** A note that bots made every move. Null otherwise. */
   readonly bots: string | null;
   readonly footnotes: readonly string[];
-  /** The reader's own, if there is one. */
+  /** The reader's own near miss, if there is one. */
   readonly nearMiss: NearMissStory | null;
   readonly longLetters: LongLetterStory | null;
-  /** It is the first night with long letters. */
+  /** True on the first night with long letters. */
   readonly namesMultiPaxos: boolean;
   readonly treason: TreasonStory | null;
 }
@@ -172,7 +172,7 @@ function rescueWords({ account, taker, seqs }: FortAccount, charge: Charge, voic
   return [voice.sentence(say({ who: voice.who(taker) }))];
 }
 
-/** Others get this many phrases, and the reader gets them all. */
+/** The most phrases in another player's credit. The reader's own has no limit. */
 const PHRASES = 3;
 
 /** One for each person, the reader's first. Bots are credited only on a night that they played by themselves. */

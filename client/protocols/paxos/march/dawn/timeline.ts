@@ -1,6 +1,6 @@
 /** The timeline of a night's film. It depends only on the verdict, so every phone shows the same moment. */
 
-/** Milliseconds. A long march quickens its step, so that it takes no longer than `MARCH`. */
+/** Durations in milliseconds. A long march shortens `STEP`, so that it takes no longer than `MARCH`. */
 const [FOG, STEP, MARCH, HALT, SUSPENSE, REVEAL] = [1500, 1300, 9600, 4500, 2000, 5000];
 
 interface Frame {

@@ -7,7 +7,7 @@
   import Ending from '../dawn/Ending.svelte';
   import { storyOf } from '../dawn/story.ts';
 
-  /** A stored night, told as its dawn was. */
+  /** Shows a stored night's result in the same way as at its dawn. */
   interface Props {
     night: { readonly record: NightRecord; readonly index: SessionIndex };
     onopen?: ((fort: number) => void) | undefined;

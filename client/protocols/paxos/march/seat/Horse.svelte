@@ -21,7 +21,7 @@
 </Stamp>
 
 <style>
-  /* It says how a reply travels, and mustn't look like a reply. */
+  /* The switch sets how a reply travels, so it mustn't look like a reply stamp. */
   :global(.controls button.stamp.horse) {
     justify-items: center;
     border-width: 1px;

@@ -131,7 +131,7 @@
     grid-template-columns: minmax(0, 1fr) minmax(0, 2.8fr);
   }
   @media (max-width: 36rem) {
-    /* The slip has room only for the name. Its edge has the army's colour, and the line says what it asks. */
+    /* The slip has room only for the sender's name. Its edge shows the army's colour, and the desk's line says what it asks. */
     .long :global(.sender :is(.badge, .kind)) {
       display: none;
     }

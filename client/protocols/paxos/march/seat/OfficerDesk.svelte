@@ -66,7 +66,7 @@
     }));
   }
 
-  /** An open step that isn't due gains a stamp for the one that is. */
+  /** A stamp that leads to the step that is due, for when another step is open. */
   function leadingTo(step: OfficerStep): Offer {
     const isAgain = step === 'ask' && page.view.proposer.highest > 0;
     const title = isAgain ? m.desk_ask_again() : m.desk_go_to({ step: nameOf(step) });
@@ -74,7 +74,7 @@
   }
 
   const offers = $derived([...stampsOf(turn.step), ...(due !== null && due !== turn.step ? [leadingTo(due)] : [])]);
-  /** The march is an exam, so stamps recede only while no reply has come at all. */
+  /** Whether to de-emphasise the stamps as premature. At the exam level, that happens only while no reply has come at all. */
   const isEarly = $derived.by(() => {
     const { header, received, sent } = page.view;
     if (due === turn.step || turn.step === 'ask') return false;
@@ -115,7 +115,7 @@
   }
   ol {
     position: relative;
-    /* A step never changes its meaning, so it needn't wait for the desk to settle. */
+    /* Above the overlay that blocks taps while the desk changes, because a step's button never changes its meaning. */
     z-index: 1;
     display: grid;
     grid-auto-columns: minmax(min-content, 1fr);

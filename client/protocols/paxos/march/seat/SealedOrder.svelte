@@ -4,7 +4,10 @@
   import Icon from '../../../../ui/parts/Icon.svelte';
   import type { AtDesk } from './at-desk.svelte.ts';
 
-  /** Every officer gets one, and they look alike, so that a glance at a neighbour's screen tells nothing. */
+  /**
+   * An officer's secret order. Every officer gets one, and they look alike, so that a glance at a neighbour's screen
+   * tells nothing.
+   */
   let { at, onread }: { at: AtDesk; onread?: () => void } = $props();
 
   let isOpen = $state(false);

@@ -49,18 +49,18 @@
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
   const desk: DeskProps<MarchView, MarchMove> = $props();
 
-  /** For how long the desk's line gives a piece of news, and the night's briefing. */
+  /** How long the desk's line shows a piece of news, and the night's briefing. */
   const [NEWS_MS, BRIEFING_MS] = [4000, 8000];
 
   const cast = castHere();
   const laptop = new MediaQuery('min-width: 62rem');
-  // Another night makes another seat.
+  // A different night creates a new component.
   const { play } = untrack(() => desk);
   const { march, armies, mission = 1, level } = play.header;
   const isFirstNight = march.night === 'first';
   const isOlder = isFirstEdition(play.header);
   const far = (isAcceptor(play.seat) ? proposersOf : acceptorsOf)(armies);
-  /** What happened before the page opened is neither acted out nor read out. */
+  /** Events from before the page opened are neither animated nor announced. */
   const openedAt = play.view.at;
   const standIn = standInsOf(() => desk.room?.view, play.seat, openedAt, cast);
 
@@ -121,7 +121,7 @@
     });
   });
 
-  // A warning about a move that can no longer be made would hide the reason, and follow the player into the council.
+  // Dismisses any warning when the desk closes. It would hide the reason for closing, and stay on screen in the council.
   $effect(() => {
     if (isClosed) untrack(() => submission.dismiss());
   });
@@ -155,18 +155,18 @@
   const isNewToRole = untrack(() => desk.room?.view?.campaign?.newToRole === true);
   const isNew = $derived(level === 'guided' || (isNewToRole && !hasTakenPart(play.view, openedAt)));
   /**
-   * A new general's first fort doesn't bring every kind of letter, so the referee comes back for the others. An accept that
-   * raises the promise is so rare that it may be new on any night.
+   * A new general's first fort doesn't bring every kind of letter, so the referee's warnings return for the first of each
+   * other kind. An accept that raises the promise is so rare that it may be new on any night.
    */
   const isFirstOfKind = $derived(
     letter !== null && (isNewToRole || letter.n > page.view.notebook.promised) && isNewKind(play.view, page, letter),
   );
-  /** The desk says so, and therefore this mustn't depend on who the turncoat is. */
+  /** Whether the referee warns this player of mistakes. The desk shows this, so it mustn't depend on who the turncoat is. */
   const isWatched: boolean = $derived(
     isNew || isFirstOfKind || (isLong && (march.night === 'raids' || !hasSentLong(play.view))),
   );
   const wasWatched = isNewToRole || march.night === 'road';
-  /** Before the storm, no reply can be lost. */
+  /** The horse protects a reply, and none can be lost before the night of the storm. */
   const hasHorse = !isFirstNight && march.night !== 'road';
   const hasSecret = officer !== null && march.night === 'turncoat' && !isOlder;
   let isSealed = $state(hasSecret && play.view.lastSentAt === 0);
@@ -193,7 +193,7 @@
   );
   const flooded = $derived(floodedAt(play.view, at.now));
 
-  /** The line says that the referee has gone, until the player's next move. A badge shows that it is here. */
+  /** When the referee's warnings stop, the desk's line says so until the player's next move. A badge shows while they are on. */
   const refereeMovedAt = held(
     () => String(isWatched),
     () => play.view.lastSentAt,

@@ -9,7 +9,7 @@
   import { sayWords } from '../words.ts';
   import type { AtDesk } from './at-desk.svelte.ts';
 
-  /** What a player can say to the others about the fort that was open when they reached for it. */
+  /** The signals that a player can send about a fort: the one that was selected when they opened this panel. */
   let { at }: { at: AtDesk } = $props();
 
   const { play, submission, now } = $derived(at);

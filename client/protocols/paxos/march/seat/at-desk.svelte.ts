@@ -5,13 +5,13 @@ import type { Submission } from '../../../../game/seat/submission.svelte.ts';
 import { Ticking } from '../../../../ui/parts/ticking.svelte.ts';
 import { nextFort } from './reading.ts';
 
-/** What the parts of a seat on the march share. */
+/** The state that the components of a seat on the march share. */
 export class AtDesk {
   readonly play: PlayerGame<MarchView, MarchMove>;
   readonly submission: Submission<MarchView, MarchMove>;
   /** The open fort. */
   fort: number;
-  /** The whole screen depends on it, so between events it advances in whole seconds. */
+  /** The game time. The whole screen depends on it, so between events it advances in whole seconds. */
   readonly now: number;
 
   constructor(play: AtDesk['play'], submission: AtDesk['submission'], now: () => number) {

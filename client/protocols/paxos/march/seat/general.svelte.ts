@@ -1,4 +1,4 @@
-/** A general on the march: which of the letters at the gate is on the usual desk, and how its reply travels. */
+/** A general's state on the march: which waiting letter is open on the desk, and how its reply travels. */
 import { untrack } from 'svelte';
 import type { Seat } from '../../../../../shared/engine/game/seats.ts';
 import type { ReplyDraft } from '../../../../../shared/protocols/paxos/answer.ts';
@@ -36,8 +36,9 @@ const byUrgency = (a: Pending, b: Pending): number =>
   Number(isLate(a)) - Number(isLate(b)) || (isLate(a) ? 0 : a.fort - b.fort);
 
 /**
- * The friends' letters in the order in which they would open. One that finds the desk empty keeps it, however urgent the
- * next may be. So a reload, and the instructor's view of this seat, open the letter that the general has been reading.
+ * The friends' letters in the order in which they would open. One that arrives at an empty desk stays first, however
+ * urgent the next may be. So a reload, and the instructor's view of this seat, open the letter that the general has been
+ * reading.
  */
 function inTurn(view: MarchView): readonly Pending[] {
   const letters = envelopesIn(view).filter((one) => !isLate(one));
@@ -49,7 +50,7 @@ export class MarchGeneral {
   /** The pages of the letter on the desk, as they were when it was opened. Only a long letter has more than one. */
   pages = $state.raw<readonly Pending[]>([]);
   readonly open = $derived(this.pages[0] ?? null);
-  /** The general has turned to a fort with no letter, perhaps to resend, so an arrival mustn't take the desk. */
+  /** True if the general has selected a fort with no letter, perhaps to resend. A new letter then doesn't open by itself. */
   isBrowsing = $state(false);
   isSaddled = $state(false);
   readonly #at: AtDesk;
@@ -97,7 +98,7 @@ export class MarchGeneral {
     else this.take(next);
   }
 
-  /** For a newcomer, the vanguard's letters are only counted. */
+  /** The cards for a sender's waiting letters. A newcomer (`isNew`) sees the vanguard's letters, but can't open them. */
   waiting(from: Seat, cast: Cast, isNew: boolean): readonly Pin[] {
     const { view } = this.#at.play;
     const cards = envelopesIn(view)
@@ -129,7 +130,7 @@ export class MarchGeneral {
     );
   }
 
-  /** A letter whose fort has just fallen leaves a card that says so, and that catches a tap that was meant for it. */
+  /** Brief placeholder cards for letters whose fort has just fallen. They say so, and absorb a tap meant for the letter. */
   #overtaken(from: Seat): readonly Pin[] {
     const { play, now } = this.#at;
     return play.view.pages.flatMap(({ fort, order, view }) => {

@@ -40,7 +40,7 @@ export class MarchOfficer {
   readonly turn: OpenStep;
   readonly #at: AtDesk;
   #reminder: object | null = null;
-  /** Whom a new number goes to. */
+  /** The recipients of the next prepare. */
   #to = $state.raw<readonly Acceptor[]>([]);
 
   readonly stage = $derived.by(() => stageAt(this.#at.play.view, this.#page, this.#at.now));
@@ -62,7 +62,7 @@ export class MarchOfficer {
     this.#at = at;
     const { seat } = at.play;
     const { armies } = at.play.header;
-    // Each officer begins with another majority, which spreads the work.
+    // Each officer starts with a different majority, which spreads the work.
     this.#to = acceptorsOf(armies).filter((one) => (armyOf(one) + armies - armyOf(seat)) % armies < quorumOf(armies));
     this.turn = new OpenStep(
       () => [at.fort, this.#page.ballot?.n, this.#page.ballot?.value].join(' '),
@@ -147,7 +147,7 @@ export class MarchOfficer {
     return [{ key: `send ${request.kind} ${request.n}`, look: 'blank', title, caption, label, onpress: send }];
   }
 
-  /** A new number would end a round that is going well. */
+  /** False while the round is going well, since a new number would end it. */
   #isStuck(page: Page): boolean {
     const stage = stageAt(this.#at.play.view, page, this.#at.now);
     return stage === 'refused' || (!page.ballot?.value && stage !== 'propose');
@@ -192,7 +192,7 @@ export class MarchOfficer {
     if (!this.#holdsBack(move, proof.evidence.length, missing)) submission.submit(move);
   }
 
-  /** A tap with too few replies names what is missing. It takes a second one to make that mistake, and at least one reply. */
+  /** Blocks a move with too few replies, and says what is missing. A second tap sends it anyway, given at least one reply. */
   #holdsBack(move: MarchMove, have: number, missing: (counts: { have: number; quorum: number }) => string): boolean {
     const quorum = quorumOf(this.#at.play.header.armies);
     if (have >= quorum || (have > 0 && this.#isReminded)) return false;

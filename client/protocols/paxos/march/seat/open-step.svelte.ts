@@ -1,4 +1,4 @@
-/** Which of an officer's steps is open at a fort. Only the player's own taps change it, and never a letter. */
+/** Which of an officer's steps is open at a fort. Only the player's own taps change it, never an arriving letter. */
 import { held } from '../../../../game/seat/places.svelte.ts';
 
 export type OfficerStep = 'ask' | 'propose' | 'attack';

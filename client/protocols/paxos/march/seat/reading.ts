@@ -78,7 +78,7 @@ function faceOf(view: MarchView, page: Page, holder: Seat | null, now: number): 
   };
 }
 
-/** Whether this player has been through every step since this game time: to an attack, or a general's report and acceptance. */
+/** Whether the player has done every step since this game time: an officer has attacked, or a general has reported and accepted. */
 export function hasTakenPart({ seat, sent, received, pages }: MarchView, since: number): boolean {
   if (!isAcceptor(seat)) return pages.some(({ order }) => order?.by === seat && order.at > since);
   const replies = sent.filter((one) => 're' in one && (received.get(one.re)?.firstAt ?? 0) > since);
@@ -168,15 +168,15 @@ export function letterLine({ header }: MarchView, letter: Letter, cast: Cast): s
 export interface News {
   readonly at: number;
   readonly words: string;
-  /** The screen shows it elsewhere, so it is only for screen readers. */
+  /** True if the news is only for screen readers, because the screen shows it elsewhere. */
   readonly spoken?: true;
-  /** It stays for longer, and comes before any advice. */
+  /** Urgent news stays for longer, and comes before any advice. */
   readonly isUrgent?: boolean;
   readonly cheer?: 'fort' | 'star';
   readonly army?: number;
 }
 
-/** By now, a turncoat's night that has no clock may be going nowhere. */
+/** After this long, a turncoat's night without a time limit may be stalled. */
 export const OVERDUE_MS = 180_000;
 
 /** Oldest first. */

@@ -1,4 +1,4 @@
-/** Keeps a player's name off what a bot did in their seat. A seat's log doesn't say who played, so this goes by the room. */
+/** Attributes a bot's moves to the bot, not to the seat's player. A seat's log doesn't say who played, so this uses the room. */
 import type { Seat } from '../../../../../shared/engine/game/seats.ts';
 import type { RoomView } from '../../../../../shared/wire/room-view.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';

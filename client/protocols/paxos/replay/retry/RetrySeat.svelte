@@ -28,16 +28,16 @@
   /** The player's seat as it was just before one mistake. Nothing is sent: a move is judged here, and drawn once it is right. */
   interface Props {
     task: Task;
-    /** The player has found a right move without being shown it. */
+    /** Called when the player has found a right move without being shown it. */
     onsolved: () => void;
-    /** In the page's menu, above the board, and on the desk once the move has been put right. */
+    /** Snippets for the page's menu, for above the board, and for the desk once the move has been corrected. */
     menu: Snippet;
     top: Snippet;
     next: Snippet;
   }
   let { task, onsolved, menu, top, next }: Props = $props();
 
-  // Another task makes another seat.
+  // A different task creates a new component.
   const { log, mistake, names } = untrack(() => task);
   const { command, remarks } = mistake;
   const solution = solutionFor(log, mistake);
@@ -48,20 +48,20 @@
 
   const live = gameBefore();
   const play = live as unknown as PlayerGame;
-  /** A move is explained by what the player had seen before it. */
+  /** A separate copy of the view from before the move, because explanations use only what the player had seen by then. */
   const { view } = gameBefore() as unknown as PlayerGame;
   const decision = actIn(command, view);
 
   let said = $state.raw<{ words: () => string; isOver: boolean } | null>(null);
 
-  /** At the exam level, the desk gives nothing away unasked. */
+  /** Rebuilds the game up to the mistake. It uses the exam level, at which the desk offers no hints unless asked. */
   function gameBefore(): LivePlayerGame {
     const game = new LivePlayerGame({ ...log.header, level: 'exam' }, log.seat, protocol);
     game.take(log.events.slice(0, mistake.count));
     return game;
   }
 
-  /** The Refuse stamp quotes the notebook, which an earlier mistake may have spoilt. That isn't held against the player. */
+  /** Accepts any refusal where a refusal is right. The stamp quotes the notebook, which an earlier mistake may have spoilt. */
   function meant(move: PlayerCommand): PlayerCommand {
     if (move.type !== 'answer' || solution?.type !== 'answer' || move.re !== solution.re) return move;
     return move.reply?.kind === 'reject' && solution.reply?.kind === 'reject' ? solution : move;
@@ -95,7 +95,7 @@
     moves: solution === null ? [command] : [command, solution],
     // An order without proof is stopped too, although a live game only warns of it.
     hintsOn: (move: PlayerCommand) => wrongIn(view, meant(move)).map((hint) => ({ ...hint, certain: true })),
-    // Where to look, and then what was wrong.
+    // The hints say where to look, and then what was wrong.
     hints: [...(decision ? helpWords(decision.act).slice(0, 1) : []), ...remarks.map(hintWords)],
     show: () => finish(solution ?? 'nothing', () => sentences([solutionWords(), m.retry_shown()])),
     wait: () => attempt('nothing'),

@@ -24,11 +24,11 @@ export interface Task {
   readonly log: PlayerLog;
   readonly names: Names;
   readonly mistake: Mistake;
-  /** Where the log has this mistake, and those that only follow from it. A result for any of them counts. */
+  /** The log positions of this mistake, and of those that only follow from it. A result for any of them counts. */
   readonly counts: readonly number[];
 }
 
-/** Those of every game that this browser has played, newest first. */
+/** The mistakes in every game that this browser has played, newest first. */
 export async function ownTasks(protocols: ReplayProtocols): Promise<readonly Task[]> {
   const tasks: Task[] = [];
   for (const { id, about } of ownOf(await library.list()))

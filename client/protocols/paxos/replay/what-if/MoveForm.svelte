@@ -19,7 +19,7 @@
   import { refusalWords } from '../../../../ui/words/refusals.ts';
   import { letterLabel, pairSign } from '../../words/letters.ts';
 
-  /** Writes any move of one seat, right or wrong. It starts as the correct one. Another position makes another form. */
+  /** A form for any move of one seat, right or wrong, prefilled with the correct one. A different position creates a new form. */
   const props: { analysis: Analysis; board: Board; seat: Seat } = $props();
   const { analysis, board, seat } = untrack(() => ({ ...props }));
 

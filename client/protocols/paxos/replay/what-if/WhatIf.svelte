@@ -26,7 +26,7 @@
   const record = $derived((game.session as FullSession).record as SessionRecord);
   const seats = $derived(seatsIn(game.session).filter((seat) => !cast.offstage(game.setting).includes(seat)));
 
-  // Setting up a board folds the whole game, so it waits for a drag to end.
+  // Building a board replays the whole game, so it waits for a drag to end.
   let rested = 0;
   const seq = $derived.by(() => (head.dragged ? rested : (rested = analysis.seq)));
   const board = $derived(boardAfter(record, seq));

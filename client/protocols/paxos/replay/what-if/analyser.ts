@@ -1,4 +1,4 @@
-/** Paxos's side lines. They need the engine, so a replay loads this file once its picture is up. */
+/** Paxos's side lines. They need the engine, so a replay loads this file only after it has first rendered. */
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import type { GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';

@@ -130,7 +130,7 @@ export function alternativesTo(record: SessionRecord, move: readonly GameEvent[]
     const hold = own.find((one) => one.type === 'diverted' && one.due === null);
     if (hold !== undefined) return [{ after: hold.seq, action: { type: 'deliver', letter: letter.id } }];
     const arrival = own.find(({ type }) => type === 'delivered');
-    // A request's loss is asked about where it is answered.
+    // Only replies get a "what if it were lost" here. A request gets it at the move that answers it.
     return arrival && 're' in letter
       ? [{ after: arrival.seq - 1, action: { type: 'capture', letter: letter.id } }]
       : [];
