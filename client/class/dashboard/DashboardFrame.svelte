@@ -22,7 +22,7 @@
     /** Null until the class has opened. */
     view: DeskView | null;
     address: DashboardAddress;
-    /** The element id of the tab panel. */
+    /** The id of the tab panel. */
     panel: string;
     children: Snippet;
   }

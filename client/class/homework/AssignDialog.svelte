@@ -46,7 +46,6 @@
   interface Props extends DeskProps {
     /** If set, the homework is practice on these concepts, for the students who missed them. */
     diagnosis?: readonly Difficulty[] | undefined;
-    /** The draft to edit or assign. */
     draft?: StoredDraft | undefined;
     /** The instructor has asked to assign the draft, so Enter does that. */
     isDue?: boolean | undefined;

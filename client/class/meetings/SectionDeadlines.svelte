@@ -7,7 +7,6 @@
   import DeadlineField from './DeadlineField.svelte';
   import SectionSelect from './SectionSelect.svelte';
 
-  /** Gives sections their own deadlines for a homework. */
   interface Props {
     model: Pick<ClassModel, 'teach'>;
     sections: readonly Section[];

@@ -1,4 +1,3 @@
-/** Exports the players' moves (acts) as CSV. */
 import type { ActRow, Broken } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { PlayedProtocol } from '../../../../shared/class/protocol.ts';
 import type { Players } from '../../../../shared/wire/wire.ts';
