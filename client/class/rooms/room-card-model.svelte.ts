@@ -78,7 +78,6 @@ export class RoomCardModel {
     this.model = model;
   }
 
-  /** The protocol of the room's game. */
   get protocol(): PlayedProtocol {
     return protocolIn(this.#protocols, this.summary ?? this.#trace.settings);
   }

@@ -11,7 +11,6 @@ import type { StepNotes } from './step-notes.ts';
 
 /** The class at this step, as the dashboard and the projector know it. */
 export interface AtStep<Kind extends StepKind> extends DeskProps {
-  /** The meeting's protocol. */
   readonly protocol: ClassProtocol;
   readonly step: StepOf<Kind>;
 }

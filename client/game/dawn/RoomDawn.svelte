@@ -38,7 +38,6 @@
     game: ReplayedGame<FullSession> | null | undefined;
     /** Gets the headline once it is shown. */
     onresult: (words: string) => void;
-    /** What to do next. */
     next: Snippet;
     /** The details, below the result. */
     children: Snippet<[story: Story]>;

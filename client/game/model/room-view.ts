@@ -45,7 +45,6 @@ export function roleIn({ you, class: ofClass }: RoomView): Role | null {
   return you.role === 'instructor' && ofClass === null ? 'red' : null;
 }
 
-/** The night at which this campaign began. */
 export const firstNightOf = ({ nights, night }: CampaignView): number => nights[0]?.number ?? night;
 
 /** The room is set up for a campaign's night that doesn't follow on from its last game. */

@@ -15,7 +15,6 @@ export interface Message {
   readonly fate: Fate;
 }
 
-/** One message to each replica. */
 export function broadcast(from: number, value: string, fateOf: (to: number) => Fate): readonly Message[] {
   return REPLICAS.map((to) => ({ from, to, value, fate: fateOf(to) }));
 }

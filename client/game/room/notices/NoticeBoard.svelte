@@ -14,7 +14,6 @@
       readonly pending: readonly unknown[];
       readonly view: { stalled: boolean } | null;
     };
-    /** The text shown while there is no connection. */
     offline?: () => string;
     children?: Snippet;
   }

@@ -61,7 +61,6 @@
     background: var(--sunk);
     line-height: 1.45;
     resize: vertical;
-    /* The field grows with its content, if the browser supports that. */
     field-sizing: content;
     max-height: 24rem;
   }
