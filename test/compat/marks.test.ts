@@ -106,7 +106,7 @@ describe.each(Object.entries(DAYS))('%s', (day, start) => {
     }
   });
 
-  test('a class of 0.3.0 that 0.4.0 has continued keeps what each of them gave for its own work', async () => {
+  test('a class begun on 0.3.0 and continued on 0.4.0 keeps the marks that each release gave', async () => {
     // The first start replaces the snapshot of 0.4.0, and the second reads today's.
     const after = await exportedToday('6bffcfcf-721e2055', start, 1);
     const { understanding, participation } = stored('6bffcfcf').files[day];

@@ -51,16 +51,16 @@ describe('the referee and its naive twin agree', () => {
     expect(failing(1, 300, {}, agreeOn)).toEqual([]);
   });
 
-  test('on those on which they once did not', () => {
+  test('on the seeds where they once disagreed', () => {
     expect(FAILED_ONCE.filter((seed) => !agreeOn(randomGame(seed, settingsOf(seed))))).toEqual([]);
   });
 
-  test('on what holds after each event, choosable included', () => {
+  test('on the state after each event, including the choosable values', () => {
     const agrees = (game: RandomGame) => same([...timeline(recordOf(game))], naiveTimeline(game.header, game.events));
     expect(failing(1, 600, { length: 30 }, agrees)).toEqual([]);
   });
 
-  test('and every such game is a record: it is written and read back', () => {
+  test('and every random game survives a round trip through writeRecord and readRecord', () => {
     const isRecord = (game: RandomGame) => {
       const record = recordOf(game);
       return same(readRecord(writeRecord(record)), { ok: true, record });
@@ -70,7 +70,7 @@ describe('the referee and its naive twin agree', () => {
 });
 
 describe('theorems', () => {
-  test('lawful play never breaks agreement, and no id at all is said of it', () => {
+  test('play that follows the rules never breaks agreement, and has no violations', () => {
     const isSound = (game: RandomGame) => {
       const { violations, outcome } = judgeRecord(recordOf(game));
       return violations.length === 0 && outcome !== 'broken';
@@ -89,7 +89,7 @@ describe('theorems', () => {
     expect(moments).toBeGreaterThan(shareOf(1000));
   });
 
-  test('broken needs an unsafe act', () => {
+  test('every broken agreement has an unsafe violation', () => {
     let broken = 0;
     const isExplained = (game: RandomGame) => {
       const { violations, outcome } = judgeRecord(recordOf(game));

@@ -14,7 +14,7 @@ function sourcesIn(folder: string): readonly string[] {
     .map((file) => readFileSync(path.join(root, folder, file), 'utf8'));
 }
 
-describe('every rule has its row', () => {
+describe('SPEC.md has a table row for every rule', () => {
   test.each(RULES.map(({ id, name, severity }) => [id, name, severity]))('%s %s, %s', (id, name, severity) => {
     const row = spec.split('\n').find((line) => line.startsWith(`| ${id} |`)) ?? '';
     const [, rowName, , rowSeverity] = row.split(' | ').map((cell) => cell.replaceAll(/[|`*]/g, '').trim());
@@ -22,7 +22,7 @@ describe('every rule has its row', () => {
   });
 });
 
-test('every scene that it names exists, and it names every scene that breaks a rule', () => {
+test('every scene that SPEC.md names exists, and it names every break-* scene', () => {
   const names = readdirSync(path.join(root, 'test/conformance/scenarios')).filter((name) => name.endsWith('.scene'));
   const scenes = names.map((name) => name.slice(0, -'.scene'.length));
   const named = [...spec.matchAll(/`([a-z]+(?:-[a-z0-9]+)+|consequences|copies)`/g)].map(([, name]) => name);
@@ -39,7 +39,7 @@ test('every heading that the code refers to exists', () => {
   for (const heading of new Set(headings)) expect(spec).toMatch(new RegExp(`^#+ ${heading}$`, 'm'));
 });
 
-test('every code with which a text is refused has its row', () => {
+test('SPEC.md lists every error code for an invalid record', () => {
   const messages = JSON.parse(readFileSync(path.join(root, 'messages/ui/words/errors/en.json'), 'utf8')) as Record<
     string,
     string

@@ -91,7 +91,7 @@ test.describe('by keyboard', () => {
   });
 });
 
-test('a game that is played alone goes on at the server, from where it stands', async ({ browser, page }) => {
+test('a solo game moves to the server at its current position, and a friend joins it', async ({ browser, page }) => {
   await page.goto('/lessons/one-officer');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   // A room of this browser.

@@ -12,7 +12,10 @@ import { confirmOption, instructorAt } from './table/class.ts';
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true, isMobile: true } as const;
 const NAME = '=李 2021001';
 
-test('an assignment: handed out, played at home, judged, read as CSV, closed @ci', async ({ page, browser }) => {
+test('an assignment is handed out, played at home, judged, exported as CSV and closed @ci', async ({
+  page,
+  browser,
+}) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const instructor = await instructorAt(page);
   await instructor.addHomework();

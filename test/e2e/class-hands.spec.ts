@@ -26,7 +26,7 @@ async function byKeyboard(page: Page, control: Locator, key = 'Enter'): Promise<
   throw new Error(`the Tab key never comes to ${control.toString()}`);
 }
 
-test('everything by keyboard: seats, a move by hand, begin, one room and back, end, play again', async ({
+test('an instructor seats and moves students, and starts, opens, ends and restarts games by keyboard', async ({
   page,
   baseURL,
 }) => {
@@ -77,7 +77,7 @@ async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: 
   await expect(instructor.page.getByRole('heading', { name: 'Meeting 1 is over' })).toBeFocused();
 }
 
-test('the plan by keyboard: its length, and each step', async ({ page, baseURL }) => {
+test('an instructor picks the plan’s length and goes through each step by keyboard', async ({ page, baseURL }) => {
   const instructor = await instructorAt(page);
   const [first] = await fill(instructor, baseURL ?? '', 2);
   if (!first) throw new Error('nobody came');
@@ -90,7 +90,10 @@ test('the plan by keyboard: its length, and each step', async ({ page, baseURL }
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the button that leads on lies under the thumb at each step', async ({ page, baseURL }) => {
+  test('the Next button is large enough and in the lower half of the screen at each step', async ({
+    page,
+    baseURL,
+  }) => {
     const instructor = await instructorAt(page);
     const [first] = await fill(instructor, baseURL ?? '', 6);
     if (!first) throw new Error('nobody came');
@@ -112,7 +115,7 @@ test.describe('on a phone', () => {
     });
   });
 
-  test('all rooms are held, opened and ended with a thumb', async ({ page, baseURL }) => {
+  test('rooms can be paused, opened and ended by touch', async ({ page, baseURL }) => {
     const instructor = await instructorAt(page);
     const [first] = await fill(instructor, baseURL ?? '', 6);
     await instructor.startGames();

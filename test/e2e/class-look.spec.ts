@@ -84,7 +84,11 @@ const press = (page: Page, name: RegExp) => page.getByRole('button', { name }).f
 
 test.use(NARROW);
 
-test('a class, from its opening to its records', async ({ page, browser, baseURL }) => {
+test('a class’s screens pass the visual checks, from its opening to its records', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const code = await openClass(page);
@@ -173,7 +177,7 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
   for (const one of [player, red, partner]) await one?.context().close();
 });
 
-test('the plan: what the instructor sees at each step, and what the wall shows to it', async ({
+test('the dashboard and the projector pass the visual checks at each step of a plan', async ({
   page,
   browser,
   baseURL,
@@ -219,7 +223,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await onWall('seats', 'Room 1');
 });
 
-test('the prepared plan: every slide and step, with its notes on the dashboard alone', async ({
+test('every prepared slide and step passes the visual checks, and notes show only on the dashboard', async ({
   page,
   browser,
   baseURL,

@@ -33,7 +33,10 @@ async function lookAtWall(wall: Page, scene: string): Promise<void> {
   }
 }
 
-test('the plan of a class that has set none, from a laptop and from a phone', async ({ browser, baseURL }) => {
+test('an instructor leads a class through the default plan from a laptop and from a phone', async ({
+  browser,
+  baseURL,
+}) => {
   const origin = baseURL ?? '';
   const instructor = new LiveInstructor(origin, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);
@@ -110,7 +113,7 @@ test('the plan of a class that has set none, from a laptop and from a phone', as
   for (const one of [instructor, ...simulated]) one.close();
 });
 
-test('a double click takes one step, and a clicker leads both ways @ci', async ({ page, context, baseURL }) => {
+test('a double click takes one step, and a clicker moves forwards and back @ci', async ({ page, context, baseURL }) => {
   const instructor = await instructorAt(page);
   const student = new LiveStudent(baseURL ?? '', 'student');
   await student.attend(instructor.code, 'Ann');

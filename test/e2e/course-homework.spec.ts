@@ -3,7 +3,10 @@ import { expect, test } from './fixtures.ts';
 import { attend, instructorAt, confirmOption } from './table/class.ts';
 import { LAPTOP, look } from './table/look.ts';
 
-test('the workshop, a lesson and an own question as homework', async ({ page, browser }) => {
+test('an instructor assigns the workshop, a lesson and a custom question, and a student does them', async ({
+  page,
+  browser,
+}) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const { page: phone } = await attend(browser, instructor.code, 'Ada', { viewport: { width: 390, height: 664 } });

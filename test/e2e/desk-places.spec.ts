@@ -3,7 +3,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { instructorAt } from './table/class.ts';
 
-test('a tab, an open room and hidden outcomes last; going back leads from a room to the board @ci', async ({
+test('the dashboard remembers its tab, open room and hidden outcomes, and Back leaves a room @ci', async ({
   page,
   baseURL,
 }) => {

@@ -21,7 +21,7 @@ const LESSONS = [...LADDER, ...ALL_LESSONS.filter(({ protocol }) => protocol !==
 
 test.use({ ...NARROW, viewport: PHONE });
 
-test('the way into each lesson is in sight, and so is the way into the course on the home page', async ({ page }) => {
+test('the Start button of each lesson and of the home page is visible without scrolling', async ({ page }) => {
   for (const path of ['/', ...LESSONS.map(({ id }) => `/lessons/${id}`)]) {
     await page.goto(path);
     const start = page.getByRole(path === '/' ? 'link' : 'button', {
@@ -38,7 +38,7 @@ test('the way into each lesson is in sight, and so is the way into the course on
   }
 });
 
-test('the table of each lesson begins with few words and few controls', async ({ page }) => {
+test('each lesson’s first game screen stays within its limits of words and controls', async ({ page }) => {
   // The red army's table fills by itself, as messengers set out.
   for (const { id, scene } of LESSONS.filter(({ seats }) => seats[0] !== 'red')) {
     await page.goto(`/lessons/${id}`);

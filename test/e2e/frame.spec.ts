@@ -75,7 +75,7 @@ test('a code may be typed in any form, and everyone sees the seats fill @ci', as
   await expect(page.locator('main')).toBeFocused();
 });
 
-test('a place that is open in two tabs says so in both @ci', async ({ page, context }) => {
+test('a room that is open in two tabs says so in both @ci', async ({ page, context }) => {
   const code = await new Person(page, 'Ada').open();
   const twin = await context.newPage();
   await twin.goto(`/room/${code}`);

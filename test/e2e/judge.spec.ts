@@ -3,7 +3,7 @@ import { DAMAGED, FATAL, SOUND } from './records.ts';
 
 const file = (name: string, text: string) => ({ name, mimeType: 'application/jsonl', buffer: Buffer.from(text) });
 
-test('a dropped record is judged in words, and has one card @ci', async ({ page }) => {
+test('a record dropped on the page gets one card with its verdict @ci', async ({ page }) => {
   await page.goto('/judge');
   const carried = await page.evaluateHandle((text) => {
     const data = new DataTransfer();
@@ -15,14 +15,14 @@ test('a dropped record is judged in words, and has one card @ci', async ({ page 
   await expect(page.getByRole('link', { name: 'Replay: fatal.jsonl' })).toBeFocused();
 });
 
-test('several files at once, one of them damaged', async ({ page }) => {
+test('of two files chosen at once, the valid one is judged and the damaged one gets an error', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', [file('good.jsonl', SOUND), file('cut.jsonl', DAMAGED)]);
   await expect(page.getByRole('listitem')).toContainText(/good.jsonl.*Consensus reached/s);
   await expect(page.getByRole('alert')).toContainText(/cut.jsonl.*Line 3.*isn’t a complete JSON object/s);
 });
 
-test('a record cut at the end of a line is said to stop early', async ({ page }) => {
+test('a record truncated at the end of a line is reported as stopping early', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', file('cut.jsonl', SOUND.trimEnd().split('\n').slice(0, -1).join('\n')));
   await expect(page.getByRole('listitem')).toContainText('Unfinished');
@@ -72,7 +72,7 @@ test('a file of ten megabytes is judged while the page stays alive', async ({ pa
   await expect(page.getByRole('listitem')).toContainText(/long.jsonl.*未结束/s);
 });
 
-test('what is no text at all gets a reason, too', async ({ page }) => {
+test('a binary file gets an error about its encoding', async ({ page }) => {
   await page.goto('/judge');
   const bytes = Buffer.from([0xff, 0xfe, 0x00, 0x80, 0x81]);
   await page.setInputFiles('input[type=file]', { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: bytes });

@@ -94,7 +94,10 @@ for (const how of ['cut', 'stall'] as const) {
   });
 }
 
-test('a language, a judge’s protocol and the socket’s library each outlast a cut', async ({ page, line }) => {
+test('a language, a protocol and the socket library each load after a network failure, without a reload', async ({
+  page,
+  line,
+}) => {
   async function throughCut(file: RegExp, act: () => Promise<unknown>, notice?: RegExp): Promise<void> {
     const failed = line.failAt(file, 'cut');
     await act();

@@ -27,7 +27,10 @@ async function saved(page: Page, press: () => Promise<unknown>): Promise<{ name:
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
 }
 
-test('an own lesson, from a faulty file to the rooms of a class @picture', async ({ page, baseURL }) => {
+test('a custom lesson is imported with errors, fixed in the editor and played in a class @picture', async ({
+  page,
+  baseURL,
+}) => {
   await page.goto('/lessons/edit');
   const file = fileOf('faulty.lesson.json', FAULTY);
   await bring(page, file);
@@ -102,7 +105,7 @@ test('a copy is changed in the form, and the changed scene is played', async ({ 
   await expect(page).toHaveURL(/\/room\//);
 });
 
-test('exported as it was imported, letter for letter; the same id is replaced, or both are kept', async ({ page }) => {
+test('a lesson is exported exactly as imported, and a duplicate id is replaced or kept beside it', async ({ page }) => {
   await page.goto('/lessons/edit');
   const file = fileOf('mine.json', OWN);
   await bring(page, file);
@@ -122,10 +125,10 @@ test('exported as it was imported, letter for letter; the same id is replaced, o
   expect(names.sort()).toEqual(['our-own-2.lesson.json', 'our-own.lesson.json']);
 });
 
-test.describe('looked at', () => {
+test.describe('visual checks', () => {
   test.use(NARROW);
 
-  test('the pages of own lessons, and the choice at the desk', async ({ page }) => {
+  test('pass for the list of custom lessons, the editor and the dashboard’s choice of lesson', async ({ page }) => {
     await page.goto('/lessons/edit');
     await bring(page, fileOf('mine.json', OWN), fileOf('faulty.json', FAULTY));
     await expect(page.getByRole('heading', { level: 3 })).toHaveCount(1);

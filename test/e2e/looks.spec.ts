@@ -23,7 +23,7 @@ const records = [
 
 test.use(NARROW);
 
-test('the judge, before and after: nothing sticks out, and axe finds nothing', async ({ page }) => {
+test('the judge page has no overflow or axe violations, with and without records', async ({ page }) => {
   await page.goto('/judge');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   for (const looks of variantsFor('judge', EVERY)) {
@@ -38,7 +38,7 @@ test('the judge, before and after: nothing sticks out, and axe finds nothing', a
   }
 });
 
-test('axe finds words that are too pale, in a colour that it has met before, and targets too small for WCAG 2.2', async ({
+test('the axe check catches low contrast, even on a repeat run, and targets too small for WCAG 2.2', async ({
   page,
 }) => {
   await page.goto('/lessons/none-such');
@@ -53,7 +53,7 @@ test('axe finds words that are too pale, in a colour that it has met before, and
   expect((await violations(page)).map(({ id }) => id)).toContain('target-size');
 });
 
-test('a way through a room: first page, lobby, watching, verdict @ci', async ({ page, browser }) => {
+test('the home page, lobby, watcher’s view and verdict pass the visual checks @ci', async ({ page, browser }) => {
   await page.goto('/');
   await lookAround(page, 'home');
   await page.getByLabel(/Your name|你的名字/).fill('Ada 小明');

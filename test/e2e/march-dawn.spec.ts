@@ -6,7 +6,7 @@ import { IPHONE } from './table/table.ts';
 
 test.use({ viewport: IPHONE.viewport });
 
-test('a link’s road leads through dawn and the council to a best march, which can be raced again', async ({
+test('a march from a road-code link goes through dawn and the council, sets a best, and can be raced again', async ({
   page,
   baseURL,
 }) => {

@@ -79,7 +79,7 @@ test('without container units, as in Safari 15, the QR code and the code keep th
   }
 });
 
-test('a browser that is too old is told so at once, and nothing else', async ({ page }) => {
+test('a browser that is too old gets a notice at once, and the app doesn’t start', async ({ page }) => {
   await page.addInitScript('delete Array.prototype.findLast;');
   await page.goto('/lessons/one-general');
   expect(await page.getByText('This browser is too old').isVisible()).toBe(true);
@@ -89,7 +89,7 @@ test('a browser that is too old is told so at once, and nothing else', async ({ 
   await expect(page.locator('#app')).toBeEmpty();
 });
 
-test('no script holds an expression that Safari reads from 16.4 on only: the whole file would be lost @ci', () => {
+test('no script has a regex lookbehind, which Safari before 16.4 can’t parse @ci', () => {
   const names = readdirSync(SCRIPTS).filter((name) => name.endsWith('.js'));
   expect(names.length).toBeGreaterThan(0);
   const LOOKBEHIND = /\(\?<[=!]/;

@@ -35,7 +35,7 @@ async function unfold(page: Page): Promise<void> {
 
 test.use(NARROW);
 
-test('lessons, each of them, and the glossary', async ({ page }) => {
+test('no text overflows on the home page, the course, the lessons, the labs or the glossary', async ({ page }) => {
   for (const path of [
     '/',
     '/course/replicas',
@@ -50,7 +50,7 @@ test('lessons, each of them, and the glossary', async ({ page }) => {
   }
 });
 
-test('the judge, the library and a replay', async ({ page }) => {
+test('no text overflows in the library of games or in a replay', async ({ page }) => {
   await page.goto('/judge');
   await fits(page, 'library, empty');
   await page.setInputFiles('input[type=file]', RECORDS);
@@ -71,7 +71,7 @@ test('the judge, the library and a replay', async ({ page }) => {
   }
 });
 
-test('lessons of one’s own, sound and with faults', async ({ page }) => {
+test('no text overflows in the lesson editor, with or without errors', async ({ page }) => {
   await page.goto('/lessons/edit');
   await fits(page, 'own lessons');
   await page.getByRole('button', { name: /^(Copy|复制)/ }).click();
@@ -85,7 +85,7 @@ test('lessons of one’s own, sound and with faults', async ({ page }) => {
   await fits(page, 'editor with faults');
 });
 
-test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, and where nothing is', async ({
+test('in a lobby, an empty class and not-found pages, text fits and no field makes an iPhone zoom in', async ({
   page,
 }) => {
   await page.goto('/');
@@ -115,7 +115,7 @@ test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, 
 });
 
 for (const locale of variantsFor('too long', LOCALES)) {
-  test(`a message that is too long for its place is found: ${locale}`, async ({ page }) => {
+  test(`the overflow check detects text that is too long for its element: ${locale}`, async ({ page }) => {
     await page.goto('/lessons/one-officer');
     await change(page, { ...NARROW, locale });
     expect(await overflowing(page)).toEqual([]);

@@ -45,7 +45,10 @@ async function marksOf(desk: Page): Promise<unknown> {
   return marks;
 }
 
-test('own slides and questions, Back from every step, and the plan in a new class', async ({ page, browser }) => {
+test('custom slides and questions are taught, Back works at every step, and a new class loads the plan', async ({
+  page,
+  browser,
+}) => {
   test.slow();
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);

@@ -48,7 +48,7 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
     // White paper, also for whoever looks at a dark page.
     test.use({ locale, colorScheme: 'dark' });
 
-    test('words, definitions and all rules fit one sheet', async ({ page }) => {
+    test('the glossary and all rules print on one sheet', async ({ page }) => {
       await page.goto('/glossary');
       const why = page.locator('#G1 p.screen-only');
       await expect(page.getByRole('button', { name: /^(Print|打印)$/ })).toBeVisible();
@@ -69,7 +69,9 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       expect(await pagesOf(page)).toBe(1);
     });
 
-    test('a lesson: story, goals, a notebook, the cards, and letters to be cut out', async ({ page }) => {
+    test('a lesson prints on two sheets, with its goals, key points, a notebook and letters to cut out', async ({
+      page,
+    }) => {
       await page.goto('/lessons/crossing');
       const letters = page.locator('.letter');
       await expect(page.getByRole('button', { name: /^(Print|打印)$/ })).toBeVisible();
@@ -84,7 +86,7 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       expect(await pagesOf(page)).toBe(2);
     });
 
-    test('a verdict, without what is there to be pressed', async ({ page }) => {
+    test('a verdict prints without its buttons and forms', async ({ page }) => {
       await startLesson(page, 'one-officer');
       await endNow(page);
       const replay = page.getByRole('button', { name: /^(Replay the game|回放这一局)$/ });
@@ -95,7 +97,7 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       await expect(page.getByRole('form')).toHaveCount(0);
     });
 
-    test('a replay, its diagram as wide as the paper', async ({ page }) => {
+    test('a replay prints without its slider, and its diagram fits the paper’s width', async ({ page }) => {
       await page.goto('/replay');
       const file = { name: 'stubborn.jsonl', mimeType: 'application/jsonl', buffer: STUBBORN };
       await page.setInputFiles('input[type=file]', file);

@@ -195,7 +195,7 @@ test('the sandbox finds a break, and a position survives as a link', async ({ pa
   await expect(friend.getByText('Part of this link couldn’t be read')).toBeVisible();
 });
 
-test('the most crowded board and the longest plan have room', async ({ page }) => {
+test('the most crowded board and the longest plan fit the screen', async ({ page }) => {
   await page.goto('/sandbox?off=senders.store&generals=5&moves=s10.d11.d12.d13.d11.s20.d24.d21.s30');
   await expect(page.locator('[data-move=c24]')).toBeVisible();
   await lookAround(page, 'sandbox-board');
@@ -204,7 +204,7 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
   await lookAround(page, 'sandbox-rules');
 });
 
-test('the stale accept and the attack on Paxos have room', async ({ page }) => {
+test('the stale accept’s scene and the attack on Paxos fit the screen', async ({ page }) => {
   await page.goto('/puzzles/no-promise');
   await move(page, solutionOf('no-promise'));
   await button(page, 'Repair the plan').click();

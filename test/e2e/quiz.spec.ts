@@ -28,7 +28,10 @@ async function solve(phone: Page, afterFirstMove?: () => Promise<void>): Promise
   await expect(phone.getByText('Your instructor has your solution.')).toBeVisible();
 }
 
-test('a warm-up, an exit ticket and homework', async ({ page, browser }) => {
+test('a student does a warm-up, an exit ticket and homework while the instructor follows', async ({
+  page,
+  browser,
+}) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const { code } = instructor;

@@ -9,7 +9,7 @@ const VALUE = '04:37';
 /** As they stand on a page or on the wire. */
 const SECRETS = [`prepare #${NUMBER}`, `accept #${NUMBER}`, `"n":${NUMBER}`, VALUE];
 
-test('a red commander holds, slows down, copies, captures and releases, and nothing of a letter comes to that page @ci', async ({
+test('a red commander holds, delays, copies, captures and releases, and never gets a letter’s content @ci', async ({
   browser,
   page,
   baseURL,

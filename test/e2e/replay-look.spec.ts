@@ -10,7 +10,9 @@ const STUBBORN = readFileSync(path.join(ROOT, 'examples/story-stubborn.jsonl'));
 
 test.use(NARROW);
 
-test('looking back looks right, and nothing moves for whoever wants none of it', async ({ page }) => {
+test('the library and the replay pass the visual checks, and nothing animates with reduced motion', async ({
+  page,
+}) => {
   await page.goto('/replay');
   await lookAround(page, 'library-empty');
   await page.setInputFiles('input[type=file]', {

@@ -27,7 +27,7 @@ test('a record that is dropped opens, a damaged one says why, and both outlast a
   await expect(page.getByText('cut.jsonl')).toHaveCount(0);
 });
 
-test('scrub by keyboard, the address holds the moment, and another pair of eyes sees no more than it may @journey', async ({
+test('the keyboard scrubs, the URL keeps the position, and “View as” hides what a seat didn’t see @journey', async ({
   page,
 }) => {
   await drop(page, 'story-stubborn');

@@ -41,7 +41,7 @@ for (const [index, lesson] of LESSONS.entries()) {
     const part = `${lesson.id} as ${role}`;
 
     if (isLong || MASHED.includes(part)) {
-      test(`the masher misses a goal: ${part}`, async ({ page }) => {
+      test(`a robot that mashes buttons misses a goal: ${part}`, async ({ page }) => {
         await recordGame(page);
         await startLesson(page, lesson.id, role);
         // Where there is a decision to make, even a masher who guesses every answer must fail.

@@ -18,7 +18,7 @@ test.describe('language', () => {
 
   test.describe('of a Chinese browser', () => {
     test.use({ locale: 'zh-CN' });
-    test('is Chinese from the start, and verdicts on the table change with it', async ({ page }) => {
+    test('is Chinese from the start, and a verdict on screen follows a change of language', async ({ page }) => {
       await page.goto('/judge');
       await page.setInputFiles('input[type=file]', 'examples/story-stubborn.jsonl');
       const card = page.getByRole('listitem');
@@ -47,7 +47,7 @@ test.describe('theme', () => {
   });
 });
 
-test('the policy forbids what is inline or foreign @ci', async ({ page }) => {
+test('the Content Security Policy forbids inline and third-party scripts and styles @ci', async ({ page }) => {
   const response = await page.goto('/judge');
   const policy = response?.headers()['content-security-policy'] ?? '';
   expect(policy).toContain("script-src 'self'");

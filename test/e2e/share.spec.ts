@@ -41,7 +41,7 @@ async function stranger(browser: Browser, address: string): Promise<{ page: Page
   return { page, urls, answers: await Promise.all(answers) };
 }
 
-test('a host shares everything and a player the own view: a stranger sees that, no more, and no name @ci', async ({
+test('a host shares the whole game and a player their own view, and a stranger sees only that, unnamed @ci', async ({
   browser,
   page,
   context,
@@ -133,7 +133,7 @@ test('a link that is damaged or has expired says so, and what to do @ci', async 
   await expect(page.getByRole('heading', { level: 1, name: 'Past games' })).toBeVisible();
 });
 
-test('the dialog, its link, and what the link leads to: nothing sticks out, and axe finds nothing', async ({
+test('the share dialog and the shared pages have no overflow or axe violations', async ({
   browser,
   page,
   context,

@@ -30,7 +30,7 @@ async function expectLicences(page: Page, home: string): Promise<void> {
   await tab.close();
 }
 
-test('what needs a server says so; after the first visit lessons need no network @ci', async ({
+test('the static site flags features that need a server, and its lessons work offline after one visit @ci', async ({
   page,
   context,
   tolerate,

@@ -39,7 +39,9 @@ class Ear {
   }
 }
 
-test('a lesson: what to do next, each letter that comes, the verdict, a question', async ({ page }) => {
+test('in a lesson, a screen reader hears each prompt, each letter, the verdict and an answer’s result', async ({
+  page,
+}) => {
   await listen(page);
   const ear = new Ear(page);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
@@ -65,7 +67,7 @@ test('a lesson: what to do next, each letter that comes, the verdict, a question
   await expect(page.getByRole('heading', { name: /goals? reached$/ })).toBeVisible();
 });
 
-test('a general: the letter, who asks, and the referee’s objection @ci', async ({ page }) => {
+test('a general’s screen reader hears the letter, who is asking, and the referee’s objection @ci', async ({ page }) => {
   await listen(page);
   const ear = new Ear(page);
   await startLesson(page, 'one-general');
@@ -77,7 +79,11 @@ test('a general: the letter, who asks, and the referee’s objection @ci', async
   await ear.hears(/^Letter from officer 2: prepare #2\.$/, /^(→ )?Another officer is writing/);
 });
 
-test('a class: a place, a game, a question, a vote, the answer', async ({ page, browser, baseURL }) => {
+test('in a class, a screen reader hears the seat, the game, the question, the vote and the answer', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   const origin = baseURL ?? '';
   const instructor = await instructorAt(page);
   const ann = new LiveStudent(origin, 'ann');

@@ -27,7 +27,7 @@ const test = watched.extend({
 
 test.skip(!isInstalled('nginx'));
 
-test('under a path: links, a room, its address for others, a reload, a record, a lost room @ci', async ({
+test('links, rooms, invitations, reloads, replays and error pages all work under a base path @ci', async ({
   page,
   baseURL,
 }) => {

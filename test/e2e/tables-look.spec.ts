@@ -29,7 +29,11 @@ async function lookAtWritingFreely(person: Person, state: string): Promise<void>
   await person.page.getByRole('button', { name: '关闭', exact: true }).click();
 }
 
-test('the desks, from the first letter to a broken agreement', async ({ browser, baseURL, tolerate }) => {
+test('the players’ desks pass the visual checks, from the first letter to a broken agreement', async ({
+  browser,
+  baseURL,
+  tolerate,
+}) => {
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const host = await new LivePlayer(origin, 'Ms Wu').open(settingsWith({}, { level: 'coached', dawn: 3_600_000 }));

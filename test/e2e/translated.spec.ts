@@ -32,7 +32,9 @@ async function translate(page: Page): Promise<void> {
   });
 }
 
-test('translated by the browser, every text changes that would change otherwise', async ({ page }) => {
+test('a page that the browser has translated still updates all its text when the language changes', async ({
+  page,
+}) => {
   const words = () => page.locator('body').innerText();
   const change = () => page.locator('header button[lang]').click();
   await page.goto('/');
@@ -52,7 +54,7 @@ test('translated by the browser, every text changes that would change otherwise'
   await expect.poll(words).toBe(before);
 });
 
-test('an officer proposes, and sees what comes of it', async ({ page }) => {
+test('an officer can play a battle on a page that the browser has translated', async ({ page }) => {
   await page.goto('/');
   await translate(page);
   await page.getByLabel('Your name').fill('Li');

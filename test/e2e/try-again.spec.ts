@@ -19,7 +19,7 @@ async function open(page: Page, search: string): Promise<void> {
   await page.goto(pathname + search);
 }
 
-test('bots go on from the moment, to another verdict', async ({ page }) => {
+test('bots play on from a position in a replay, and reach a different verdict', async ({ page }) => {
   await open(page, '?at=47');
   await fromMenu(page, 'Play live from here');
   const dialog = page.getByRole('dialog', { name: 'Play live from here' });

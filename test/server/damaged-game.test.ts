@@ -11,7 +11,7 @@ import { startServer } from '../support/live-server.ts';
 import { seatTable } from '../support/live-table.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-test('a changed order is not believed: its game is refused as damaged and named in the log, another goes on', async () => {
+test('a game whose stored order was altered is refused as damaged and logged, and another game goes on', async () => {
   const file = path.join(temporaryFolder(), 'games.db');
   const before = await startServer({ store: sqliteStore(file) });
   const [damaged, other] = [await seatTable(before), await seatTable(before)];

@@ -222,7 +222,7 @@ test('any bit of a row in a SQLite file can flip, including those that give its 
 });
 
 test.runIf(isInstalled('PostgreSQL'))(
-  'bits that flip in the files of PostgreSQL are corrected, in names and in heads',
+  'flipped bits in PostgreSQL’s files are corrected in the `names` and `heads` tables',
   async () => {
     const folder = path.join(temporaryFolder(), 'cluster');
     const cluster = await newCluster(folder);

@@ -126,7 +126,7 @@ describe('the load balancers in the manual', () => {
     expect(silence + Math.max(silence, setting(/proxy_connect_timeout (\d+)(m?s)/))).toBeLessThanOrEqual(BUDGET_MS);
   });
 
-  test('HAProxy does too', () => {
+  test('HAProxy gives up on a failed server in time', () => {
     const failedChecks = Number(/ fall (\d+)/.exec(manual)[1]);
     // Each check waits for its interval, and then times out after as long again.
     expect(failedChecks * 2 * setting(/check inter (\d+)(m?s)/)).toBeLessThanOrEqual(BUDGET_MS);

@@ -114,7 +114,7 @@ test('a spectator sees who plays, and then the verdict', async () => {
   await screen.findAllByText(m.outcome_undecided());
 });
 
-test('the red army gets its table, and then the verdict', async () => {
+test('the red army gets its own screen, and then the verdict', async () => {
   const { model, clock, join } = await openRoom();
   await (await join('Bo')).arrange({ type: 'command' });
   for (const type of ['fill', 'start'] as const) await model.arrange({ type });

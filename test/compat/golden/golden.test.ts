@@ -82,7 +82,7 @@ test.each(['night', 'commit'])('the record of another protocol still has its ver
   await expect(written(judged.verdict)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 
-test('a lesson that somebody wrote before there were newer fields is still sound, and so are its settings', () => {
+test('a lesson written before newer fields existed is still valid, and so are its settings', () => {
   const text = readFileSync(fileOf('lesson.json'), 'utf8');
   const checked = parseLesson(text);
   if (!checked.ok) expect.fail(JSON.stringify(checked.faults));
@@ -96,7 +96,7 @@ test.each([
   // The engine's events are the same in every protocol.
   ['the march', [...GAMES, 'night'], 'shared/protocols/paxos/march/events.ts', 'MarchEvent'],
   ['two-phase commit', [...GAMES, 'commit'], 'shared/protocols/two-phase-commit/events.ts', 'GameEvent'],
-])('every type of event is in a log: %s', (_, names, file, union) => {
+])('the golden logs cover every type of event: %s', (_, names, file, union) => {
   const found = names.flatMap((name) => eventsOf<{ readonly type?: string }>(name).map(({ type }) => type));
   expect(unionMembers(file, union, 'type').filter((type) => !found.includes(type))).toEqual([]);
 });

@@ -13,7 +13,7 @@ const HOUR = Object.entries({ arrive: 3, brief: 7, 'warm-up': 5, missions: 18, d
   ([kind, minutes]) => ({ kind, minutes }),
 );
 
-test('every recorded release is mixed with today’s', () => {
+test('these tests cover every recorded release', () => {
   const recorded = readdirSync(new URL('../releases', import.meta.url));
   expect(RELEASES.map(({ name }) => name).sort()).toEqual(recorded.map(numberOf).sort());
 });

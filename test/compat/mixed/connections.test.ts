@@ -11,7 +11,7 @@ import { knows, programOf, VERSIONS } from './program.ts';
 const cases = (versions) => seedsFrom(0, 10).flatMap((seed) => versions.map((version) => [version, seed]));
 const timesPutOut = ({ received }) => received.filter(({ name }) => name === 'out' || name === 'outOfClass').length;
 
-describe('a step of battles that a program starts has only the fields that it was shown', () => {
+describe('a battle step that an older client starts uses only the fields that it knows', () => {
   /** Seven students fill two rooms. Then all but one of the second room's leave, and each room plays on. */
   async function leftAlone(version, seed) {
     const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
@@ -75,7 +75,7 @@ describe('when a page takes the first step while a student is offline', () => {
   }
 
   test.each(cases([...VERSIONS, undefined]))(
-    'the seat that version %s gave her waits: seed %s',
+    'the seat that version %s gave her is kept for her: seed %s',
     async (version, seed) => {
       const { live, dice, begin, program } = await arrived(seed, version);
       await program.teach({ type: 'seat', all: false });

@@ -16,7 +16,7 @@ import { OlderStudent } from './clients.ts';
 import { anyStep, prepare, skipQuestions, STEP_FIELDS, taughtClass } from './page-class.ts';
 import { knows, programOf, VERSIONS } from './program.ts';
 
-test('the classes below have every field of every kind of step', () => {
+test('the generated test classes cover every field of every kind of step', () => {
   const fieldsOf = (kind) => Object.keys(rulesOf({ kind }).schema(PROTOCOLS).entries).slice(5);
   const sampled = Object.entries(STEP_FIELDS).map(([kind, fields]) => [kind, Object.keys(fields)]);
   expect(sampled).toEqual(STEP_KINDS.map((kind) => [kind, fieldsOf(kind)]));
@@ -26,7 +26,7 @@ test('the classes below have every field of every kind of step', () => {
 const MEETINGS = [['battles'], ['ticket'], ['warm-up', 'ticket'], ['vote'], ['missions'], ['battles', 'ticket']];
 const taught = (seed) => taughtClass(new Dice(`${seed}`), MEETINGS[seed % MEETINGS.length]);
 
-describe('reading and writing back loses nothing', () => {
+describe('an older client that reads and writes back loses nothing', () => {
   async function asPagesSee({ desk }) {
     const { settings, agenda, drafts, assignments } = desk.view;
     const answers = ['material', 'gradebook', 'records'].map((name) =>
@@ -225,7 +225,7 @@ describe('a copy of a meeting’s steps can be edited while it runs', () => {
   });
 });
 
-describe('a mark reads as the same number or the same blank', () => {
+describe('older clients read each mark as the same number or blank as today’s', () => {
   /** What a release's `cellOf` made of a cell, from version 4 on. */
   function gradeIn(version, { columns }, row, index, kind) {
     const column = columns[index];
@@ -275,7 +275,7 @@ describe('a mark reads as the same number or the same blank', () => {
   });
 });
 
-describe('a command that is answered ok has its released effect', () => {
+describe('an older client’s accepted command has the effect that it had in its release', () => {
   /** Seven students, and a plan whose second step is one of battles. */
   async function arrived(seed, version) {
     const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
@@ -382,25 +382,28 @@ describe('a command that is answered ok has its released effect', () => {
     }
   });
 
-  test.each(cases([4, 8]))('version %s goes on with what it takes for a play step: seed %s', async (version, seed) => {
-    const { live, program } = await arrived(seed, version);
-    const kinds = async () => (await program.view()).agenda.steps.map(({ kind }) => kind);
-    await live.teach({
-      type: 'set-steps',
-      steps: withIds(['arrive', 'battles'].map((kind) => ({ kind, minutes: 10 }))),
-    });
-    await program.go(1);
-    await program.teach({ type: 'next-meeting', from: 1 });
-    expect(await kinds()).toEqual(['arrive', 'play']);
-    expect(live.desk.view.agenda.steps[1].kind).toBe('battles');
+  test.each(cases([4, 8]))(
+    'version %s sees a battle step as a play step, in the next meeting and another protocol: seed %s',
+    async (version, seed) => {
+      const { live, program } = await arrived(seed, version);
+      const kinds = async () => (await program.view()).agenda.steps.map(({ kind }) => kind);
+      await live.teach({
+        type: 'set-steps',
+        steps: withIds(['arrive', 'battles'].map((kind) => ({ kind, minutes: 10 }))),
+      });
+      await program.go(1);
+      await program.teach({ type: 'next-meeting', from: 1 });
+      expect(await kinds()).toEqual(['arrive', 'play']);
+      expect(live.desk.view.agenda.steps[1].kind).toBe('battles');
 
-    const { steps } = (await program.view()).agenda;
-    const settings = { room: defaultSettings(twoPhaseCommit), leftovers: 'bots' };
-    await program.teach(
-      version < 8 ? { type: 'settle', settings } : { type: 'set-steps', steps, protocol: twoPhaseCommit.id },
-    );
-    expect([live.desk.view.settings.room, await kinds()]).toEqual([settings.room, ['arrive', 'play']]);
-  });
+      const { steps } = (await program.view()).agenda;
+      const settings = { room: defaultSettings(twoPhaseCommit), leftovers: 'bots' };
+      await program.teach(
+        version < 8 ? { type: 'settle', settings } : { type: 'set-steps', steps, protocol: twoPhaseCommit.id },
+      );
+      expect([live.desk.view.settings.room, await kinds()]).toEqual([settings.room, ['arrive', 'play']]);
+    },
+  );
 
   test.each(cases([4, 8]))('version %s gives the current step a lesson: seed %s', async (version, seed) => {
     const { live, program } = await arrived(seed, version);

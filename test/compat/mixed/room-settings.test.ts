@@ -46,7 +46,7 @@ const CHANGES = {
   'the march': [7, [...ONLY_PAXOS, ...ONLY_BATTLES], { protocol: 'march', campaign: true }],
 };
 
-test('these tests know every setting, and meet each recent one in a page’s room', () => {
+test('these tests cover every setting, and use each recent one in a test room', () => {
   const names = new Set(PROTOCOLS.flatMap(({ outline }) => Object.keys(tableOf(outline))));
   expect(knownTo(WIRE_VERSION).toSorted()).toEqual([...names].toSorted());
   const recent = knownTo(WIRE_VERSION).filter((name) => !knownTo(7).includes(name));

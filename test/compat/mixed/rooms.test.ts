@@ -60,7 +60,7 @@ describe.each([...PROGRAMS, { name: 'today’s play', version: WIRE_VERSION, isP
       expect(room.host.room?.turnedAway).toBe(false);
     });
 
-    test('and the host are both told about the march, and it is seated once the host has chosen a battle', async () => {
+    test('is turned away from the march, the host is told, and it is seated once the host chooses a battle', async () => {
       const room = await openRoom(MARCH);
       await room.arrange({ type: 'start' });
       await room.host.command('act', { type: 'end' });

@@ -8,16 +8,16 @@ import { isLong } from '../../support/seeds.ts';
 const FINE = { failure: null };
 
 describe('theorem of agreement, over every reachable state', () => {
-  test('theorem: one number', () => {
+  test('theorem: the invariants hold in all 73 states with one ballot number', () => {
     expect(explore(1)).toMatchObject({ ...FINE, states: 73, depth: 9, growths: 0 });
   });
 
-  test('theorem: two numbers, the states and the depth that TLC publishes for MCPaxosTiny', () => {
+  test('theorem: two ballot numbers give the states and the depth that TLC publishes for MCPaxosTiny', () => {
     expect(explore(2)).toMatchObject({ ...FINE, states: 3921, depth: 17, growths: 0 });
   });
 
   if (isLong)
-    test('theorem: three numbers', () => {
+    test('theorem: the invariants hold in all 185,369 states with three ballot numbers', () => {
       // The 192 steps: a minority still votes in an overtaken round, and a later round may then report that vote.
       expect(explore(3)).toMatchObject({ ...FINE, states: 185_369, depth: 25, growths: 192 });
     });
@@ -82,8 +82,8 @@ const MUTANTS: readonly (readonly [string, Invariant, Partial<RefereeRules>])[] 
   ],
 ];
 
-describe('theorem of agreement: its invariants bite', () => {
-  test.each(MUTANTS)('theorem: where %s, %s fails', (_, invariant, mutation) => {
+describe('theorem of agreement: its invariants catch a mutated referee', () => {
+  test.each(MUTANTS)('theorem: with the mutation “%s”, the invariant %s fails', (_, invariant, mutation) => {
     const { failure } = explore(2, { ...REFEREE_RULES, ...mutation });
     expect(failure).toMatchObject({ invariant });
     expect(failure?.detail).not.toBe('');

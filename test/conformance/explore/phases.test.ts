@@ -14,7 +14,7 @@ const STEPS: readonly Step[] = [
   { action: 'Phase1b', acceptor: 1, n: 2 },
 ];
 
-test('theorem: a state is the sum of its messages, and an acceptor is read off it as Paxos.tla keeps it', () => {
+test('theorem: a state is encoded as the sum of its messages, and decodes to Paxos.tla’s acceptor state', () => {
   const layout = layoutFor(2);
   const code = STEPS.reduce((sum, step) => sum + weightOf(layout, step), 0);
   const acceptor = acceptorState(2, acceptorIn(layout, code, 1), officersIn(layout, code));
@@ -46,7 +46,7 @@ test('theorem: Phase2a takes the value of a highest-numbered report of some quor
   expect(showsSafe([low, high, null], '07:00')).toBe(true);
 });
 
-test('theorem: the table of states knows each once, keeps the first way to it, and grows', () => {
+test('theorem: the state table stores each state once, keeps the first path to it, and grows', () => {
   const table = newStateTable();
   const codes = Array.from({ length: 20_000 }, (_, i) => i * 7919 * 2 ** (i % 20));
   codes.forEach((code, i) => enter(table, code, i - 1));

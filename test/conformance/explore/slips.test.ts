@@ -67,7 +67,7 @@ describe('a slip that breaks nothing by itself', () => {
 });
 
 if (isLong)
-  test('G11 and O6 together: two officers with one number, and a general who promises it to both', () => {
+  test('G11 and O6 together break agreement: two officers share a number, and a general promises it to both', () => {
     const result = shortestBreak(2, ['G11', 'O6']);
     const { outcome, violations } = judgeRecord(explorationRecord(result));
     expect(outcome).toBe('broken');

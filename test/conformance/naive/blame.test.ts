@@ -23,11 +23,11 @@ function chosen(): Story {
 }
 
 describe('blame', () => {
-  test('nobody, when agreement holds', () => {
+  test('falls on nobody when agreement holds', () => {
     expect(blamed(chosen())).toEqual([]);
   });
 
-  test('the general that hid its vote, not the officer that believed it', () => {
+  test('falls on the general who hid a vote, not on the officer who believed the report', () => {
     const story = chosen();
     story.answer(story.prepare('P2', 'A2', 2), book(2, pair(1, SIX)), { promise: null });
     story.promised('P2', 'A3', 2);
@@ -37,7 +37,7 @@ describe('blame', () => {
     expect(blamed(story)).toEqual(['A2 G4']);
   });
 
-  test('who spoiled the notebook, not what followed from it', () => {
+  test('falls on the move that spoiled the notebook, not on its consequences', () => {
     const story = chosen();
     story.write('A2', book(0));
     story.promised('P2', 'A2', 2);
@@ -48,7 +48,7 @@ describe('blame', () => {
     expect(blamed(story)).toEqual(['A2 G10']);
   });
 
-  test('the officer that chose its own value', () => {
+  test('falls on the officer who proposed their own value', () => {
     const story = chosen();
     story.promised('P2', 'A2', 2, pair(1, SIX));
     story.promised('P2', 'A3', 2);
@@ -57,7 +57,7 @@ describe('blame', () => {
     expect(blamed(story)).toEqual(['P2 O3']);
   });
 
-  test('the earlier of two that would each have been enough to put right', () => {
+  test('falls on the earlier of two mistakes if correcting either would restore agreement', () => {
     const story = chosen();
     // P2 never prepared; A2 had promised 3 meanwhile, so that its vote at 2 is wrong as well.
     story.promised('P3', 'A2', 3, pair(1, SIX));
@@ -68,7 +68,7 @@ describe('blame', () => {
     expect(blamed(story)).toEqual(['P2 O1']);
   });
 
-  test('in games by chance, the repair gives agreement', () => {
+  test('in random games, correcting the blamed moves restores agreement', () => {
     let broken = 0;
     for (let seed = 1; broken < shareOf(40); seed += 1) {
       const { header, events } = randomGame(seed, { armies: 3, slips: 0.12, length: 60 });

@@ -11,14 +11,14 @@ describe('a general', () => {
     expect(story.verdict.violations[0]?.severity).toBe('unsafe');
   });
 
-  test('G1: it is odd when the notebook keeps the higher promise', () => {
+  test('G1: a lower promise is only “odd” when the notebook keeps the higher one', () => {
     const story = new Story();
     story.promised('P1', 'A1', 5);
     story.answer(story.prepare('P2', 'A1', 3), book(5), { promise: null });
     expect(story.verdict.violations).toMatchObject([{ rule: 'G1', severity: 'odd', root: true }]);
   });
 
-  test('G1: it is a consequence when the notebook had lost the promise', () => {
+  test('G1: a lower promise is a consequence when the notebook had lost the higher one', () => {
     const story = new Story();
     story.promised('P1', 'A1', 5);
     story.write('A1', book(0));
@@ -35,27 +35,27 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G1']);
   });
 
-  test('G2: a promise that is not written', () => {
+  test('G2: a promise that is not written down is a violation', () => {
     const story = new Story();
     story.answer(story.prepare('P1', 'A1', 1), book(0), { promise: null });
     expect(story.violations).toEqual(['A1 G2']);
   });
 
-  test('G2: with it, the lowered number is no G10', () => {
+  test('G2: an unwritten promise that also lowers the written number is not also a G10', () => {
     const story = new Story();
     story.promised('P1', 'A1', 3);
     story.answer(story.prepare('P2', 'A1', 5), book(1), { promise: null });
     expect(story.violations).toEqual(['A1 G2']);
   });
 
-  test('G3: a vote below the promise', () => {
+  test('G3: a vote below the promise is a violation', () => {
     const story = opened();
     story.promised('P2', 'A1', 2);
     story.answer(story.accept('P1', 'A1', 1, SIX), book(2, pair(1, SIX)), 'accepted');
     expect(story.violations).toEqual(['A1 G3']);
   });
 
-  test('G3: in silence it is a vote too, and with it there is no G8, G9, G10', () => {
+  test('G3: a vote below the promise counts even without a reply, and is not also a G8, G9 or G10', () => {
     const story = opened();
     story.promised('P2', 'A1', 2);
     story.answer(story.accept('P1', 'A1', 1, SIX), book(1, pair(1, SIX)), null);
@@ -70,14 +70,14 @@ describe('a general', () => {
     expect(story.violations).toEqual([]);
   });
 
-  test('G4: a promise that hides the vote', () => {
+  test('G4: a promise that hides the last vote is a violation', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.answer(story.prepare('P2', 'A1', 2), book(2, pair(1, SIX)), { promise: null });
     expect(story.violations).toEqual(['A1 G4']);
   });
 
-  test('G4: it is a consequence of an erased notebook, which is a G10', () => {
+  test('G4: a vote hidden after the notebook was erased is a consequence of that G10', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.write('A1', book(1));
@@ -85,20 +85,20 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G10', 'A1 G4 consequence']);
   });
 
-  test('G5: a promise that reports another pair than the last vote', () => {
+  test('G5: a promise that reports something other than the last vote is a violation', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.answer(story.prepare('P2', 'A1', 2), book(2, pair(1, SIX)), { promise: pair(1, NOON) });
     expect(story.violations).toEqual(['A1 G5']);
   });
 
-  test('G6: a promise that reports a vote never cast', () => {
+  test('G6: a promise that reports a vote never cast is a violation', () => {
     const story = new Story();
     story.answer(story.prepare('P1', 'A1', 2), book(2), { promise: pair(1, NOON) });
     expect(story.violations).toEqual(['A1 G6']);
   });
 
-  test('G7: a second value at one number; the duty keeps the first', () => {
+  test('G7: accepting a second value at one number is a violation, and the first vote stays binding', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.voted('P1', 'A1', 1, NOON);
@@ -106,7 +106,7 @@ describe('a general', () => {
     expect(story.moment?.duty.A1).toEqual({ promised: 1, accepted: pair(1, SIX) });
   });
 
-  test('G7: repeating either of two votes is one again', () => {
+  test('G7: repeating the second of two votes at one number is reported again, as a consequence', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     const second = story.voted('P1', 'A1', 1, NOON);
@@ -114,13 +114,13 @@ describe('a general', () => {
     expect(story.violations).toEqual(['P1 O5', 'A1 G7', 'A1 G7 consequence']);
   });
 
-  test('G7: a pair written that is neither the vote nor the letter, even where there was none', () => {
+  test('G7: writing down an acceptance that never happened is a violation, even with no earlier vote', () => {
     const story = new Story();
     story.write('A1', book(0, pair(1, NOON)));
     expect(story.violations).toEqual(['A1 G7']);
   });
 
-  test('G7: a repair is none', () => {
+  test('G7: restoring an erased notebook is not a violation', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.write('A1', book(0));
@@ -128,25 +128,25 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G10']);
   });
 
-  test('G8: an acceptance that is not written', () => {
+  test('G8: an acceptance that is not written down is a violation', () => {
     const story = opened();
     story.answer(story.accept('P1', 'A1', 1, SIX), book(1), 'accepted');
     expect(story.violations).toEqual(['A1 G8']);
   });
 
-  test('G8: with it, another pair in the notebook is no G7', () => {
+  test('G8: writing a different pair from the one accepted is not also a G7', () => {
     const story = opened();
     story.answer(story.accept('P1', 'A1', 1, SIX), book(1, pair(1, NOON)), 'accepted');
     expect(story.violations).toEqual(['A1 G8']);
   });
 
-  test('G9: a vote above the promise, with the promise left as it was', () => {
+  test('G9: a vote above the promise that doesn’t raise the promise is a violation', () => {
     const story = opened();
     story.answer(story.accept('P1', 'A3', 1, SIX), book(0, pair(1, SIX)), 'accepted');
     expect(story.violations).toEqual(['A3 G9']);
   });
 
-  test('G10: the written promise lowered below the duty, or the pair erased', () => {
+  test('G10: lowering the written promise and erasing the accepted pair are each a violation', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.write('A1', book(0, pair(1, SIX)));
@@ -155,35 +155,35 @@ describe('a general', () => {
     expect(story.violations).toEqual(['A1 G10', 'A1 G10']);
   });
 
-  test('G10: with G1 the erased pair still counts', () => {
+  test('G10: erasing the accepted pair is reported even alongside a G1', () => {
     const story = opened(5);
     story.voted('P1', 'A1', 5, SIX);
     story.answer(story.prepare('P2', 'A1', 3), book(3), { promise: pair(5, SIX) });
     expect(story.violations).toEqual(['A1 G1', 'A1 G10']);
   });
 
-  test('G11: one number promised to two officers', () => {
+  test('G11: promising one number to two officers is a violation', () => {
     const story = new Story();
     story.promised('P1', 'A1', 1);
     story.promised('P2', 'A1', 1);
     expect(story.violations).toEqual(['P2 O6', 'A1 G11']);
   });
 
-  test('G11: to the same officer it is a repetition', () => {
+  test('G11: repeating a promise to the same officer is not a violation', () => {
     const story = new Story();
     const letter = story.promised('P1', 'A1', 1);
     story.answer(letter, book(1), { promise: null });
     expect(story.violations).toEqual([]);
   });
 
-  test('L1: a refusal that the table does not have', () => {
+  test('L1: refusing a letter that should be promised or accepted is a violation', () => {
     const story = opened();
     story.answer(story.prepare('P1', 'A3', 1), book(0), { reject: 0 });
     story.answer(story.accept('P1', 'A1', 1, SIX), book(1), { reject: 1 });
     expect(story.violations).toEqual(['A3 L1', 'A1 L1']);
   });
 
-  test('L1: by the story, a general may refuse a proposal that it did not promise', () => {
+  test('L1: refusing an unpromised proposal is allowed by the story’s accept rule, but not the textbook’s', () => {
     const refusal = (acceptRule: 'textbook' | 'seed'): Story => {
       const story = opened(1, { acceptRule });
       story.answer(story.accept('P1', 'A3', 1, SIX), book(0), { reject: 0 });
@@ -200,21 +200,21 @@ describe('a general', () => {
     expect(story.violations).toEqual(['P1 O5']);
   });
 
-  test('L2: a refusal with another number than the promised one', () => {
+  test('L2: a refusal that states a number other than the promised one is a violation', () => {
     const story = new Story();
     story.promised('P1', 'A1', 3);
     story.answer(story.prepare('P2', 'A1', 2), book(3), { reject: 4 });
     expect(story.violations).toEqual(['A1 L2']);
   });
 
-  test('D1: the written promise raised above the duty', () => {
+  test('D1: writing a higher number than was actually promised is reported', () => {
     const story = new Story();
     story.answer(story.prepare('P1', 'A1', 1), book(4), { promise: null });
     story.answer(story.prepare('P2', 'A2', 2), book(2), null);
     expect(story.violations).toEqual(['A1 D1', 'A2 D1']);
   });
 
-  test('D2: a vote written and not answered', () => {
+  test('D2: writing a vote without replying is reported', () => {
     const story = opened();
     story.answer(story.accept('P1', 'A1', 1, SIX), book(1, pair(1, SIX)), null);
     expect(story.violations).toEqual(['A1 D2']);

@@ -7,7 +7,7 @@ import { naiveVerdict } from './referee.ts';
 import { Story, book, pair } from './story.ts';
 
 describe('an officer', () => {
-  test('O1: to propose with too few promises, or unprepared; once for each value', () => {
+  test('O1: proposing with too few promises or none is a violation, reported once per proposal', () => {
     const story = new Story();
     story.promised('P1', 'A1', 1);
     story.accept('P1', 'A1', 1, SIX);
@@ -16,7 +16,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P1 O1', 'P2 O1']);
   });
 
-  test('O1: a promise that arrives twice is one', () => {
+  test('O1: a promise that arrives twice counts once', () => {
     const story = new Story();
     const letter = story.promised('P1', 'A1', 1);
     story.answer(letter, book(1), { promise: null });
@@ -24,14 +24,14 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P1 O1']);
   });
 
-  test('O2: promises of an earlier round counted', () => {
+  test('O2: counting promises of an earlier round is a violation', () => {
     const story = opened();
     story.promised('P1', 'A3', 2);
     story.accept('P1', 'A3', 2, SIX);
     expect(story.violations).toEqual(['P1 O2']);
   });
 
-  test('O3: a value of its own where the promises allow only another', () => {
+  test('O3: proposing one’s own value when the promises require another is a violation', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.promised('P2', 'A1', 2, pair(1, SIX));
@@ -40,7 +40,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P2 O3']);
   });
 
-  test('O4: a reported value, but not the highest', () => {
+  test('O4: proposing a reported value other than the highest-numbered one is a violation', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.promised('P2', 'A2', 2);
@@ -52,7 +52,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P1 O4']);
   });
 
-  test('O5: two values at one number; with it no O3', () => {
+  test('O5: proposing two values at one number is a violation, and is not also an O3', () => {
     const story = chosen();
     story.promised('P2', 'A1', 2, pair(1, SIX));
     story.promised('P2', 'A2', 2, pair(1, SIX));
@@ -62,7 +62,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P2 O5']);
   });
 
-  test("O6: another officer's number, once for each officer", () => {
+  test("O6: using another officer's number is a violation, reported once per officer", () => {
     const story = new Story();
     story.promised('P1', 'A1', 1);
     story.prepare('P2', 'A2', 1);
@@ -72,7 +72,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P2 O6', 'P3 O6', 'P2 O1']);
   });
 
-  test('O7: a claim without proof, even of what is chosen', () => {
+  test('O7: claiming a value without proof is a violation, even if it is chosen', () => {
     const story = chosen();
     story.claim('P1', 1, SIX);
     story.claim('P2', 1, SIX);
@@ -80,7 +80,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P2 O7']);
   });
 
-  test('O7: reports prove as acceptances do', () => {
+  test('O7: a majority of matching reports is proof, just as acceptances are', () => {
     const story = chosen();
     story.promised('P2', 'A1', 2, pair(1, SIX));
     story.promised('P2', 'A2', 2, pair(1, SIX));
@@ -88,7 +88,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual([]);
   });
 
-  test('O8: to announce what one does not know; once for each time', () => {
+  test('O8: announcing a time without knowing it is a violation, reported once per sender and time', () => {
     const story = new Story();
     story.announce('P1', 'A1', SIX);
     story.announce('P1', 'A2', SIX);
@@ -98,7 +98,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P1 O8', 'A3 O8']);
   });
 
-  test('D3: a number below one that was used', () => {
+  test('D3: preparing a lower number than one already used is reported once', () => {
     const story = new Story();
     story.prepare('P1', 'A1', 5);
     story.prepare('P1', 'A1', 3);
@@ -107,7 +107,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P1 D3']);
   });
 
-  test('D4: a value that some quorum allows, against the highest report held', () => {
+  test('D4: ignoring the highest report is only a D4 if some quorum of promises allows the value', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.promised('P2', 'A1', 2, pair(1, SIX));
@@ -117,7 +117,7 @@ describe('an officer', () => {
     expect(story.violations).toEqual(['P2 D4']);
   });
 
-  test('D4: later promises change nothing', () => {
+  test('D4: promises that arrive after the proposal don’t make resending it a violation', () => {
     const story = opened();
     story.voted('P1', 'A1', 1, SIX);
     story.promised('P2', 'A2', 2);
@@ -130,7 +130,7 @@ describe('an officer', () => {
 });
 
 describe('an army', () => {
-  test('X1: the last order alone is judged, by what was known as it was given', () => {
+  test('X1: only an army’s last order is judged, by what was known when it was given', () => {
     const story = chosen();
     story.order(1, SIX);
     story.order(2, NOON);
@@ -170,7 +170,7 @@ describe('what is chosen, and who knows', () => {
     expect(story.moment?.choosable).toEqual([SIX]);
   });
 
-  test('the officer knows with the letter that completes its quorum; no general does', () => {
+  test('the officer knows once a quorum’s acceptances have arrived, and no general does', () => {
     const { knows, chosen: pairs } = chosen().verdict;
     expect(pairs).toEqual([{ ...pair(1, SIX), seq: 15 }]);
     expect(knows).toEqual({ P1: { value: SIX, seq: 16 }, P2: null, P3: null, A1: null, A2: null, A3: null });
@@ -193,7 +193,7 @@ describe('what is chosen, and who knows', () => {
   });
 });
 
-describe('games by chance', () => {
+describe('random games', () => {
   const verdictsOf = (count: number, options = {}): readonly ReturnType<typeof naiveVerdict>[] =>
     seedsFrom(1, count).map((seed) => {
       const { header, events } = randomGame(seed, options);
@@ -201,7 +201,7 @@ describe('games by chance', () => {
     });
 
   if (isLong)
-    test('every id, every outcome and every battle comes up often', () => {
+    test('cover every rule, every outcome and every battle result often', () => {
       const verdicts = verdictsOf(4000);
       const violations = verdicts.flatMap((verdict) => verdict.violations);
       for (const { id } of RULES) {
@@ -224,7 +224,7 @@ describe('games by chance', () => {
       expect(verdicts.filter(({ battle }) => battle.earned).length).toBeGreaterThanOrEqual(shareOf(50));
     });
 
-  test('without slips nothing at all is held against anyone', () => {
+  test('have no violations and no broken agreement when nobody makes a mistake', () => {
     for (const verdict of verdictsOf(400, { slips: 0 })) {
       expect(verdict.violations, verdict.record).toEqual([]);
       expect(verdict.outcome, verdict.record).not.toBe('broken');

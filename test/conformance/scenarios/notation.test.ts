@@ -18,7 +18,7 @@ function run(lines: readonly string[]): void {
 
 const run1 = (...acts: readonly string[]) => run([...HEAD, ...acts, ...END]);
 
-test('the example of the README means what it says', () => {
+test('the README’s example scene gets the verdict that it states', () => {
   const readme = readFileSync(path.join(import.meta.dirname, 'README.md'), 'utf8');
   const example = readme.split('\n\n').flatMap((part) => (/^ {4}title/.test(part) ? [part] : []));
   const from = readme.indexOf(example[0] ?? 'no example');
@@ -28,7 +28,7 @@ test('the example of the README means what it says', () => {
   expect(judgeRecord(played.record)).toEqual(expectedVerdict(scene, played));
 });
 
-describe('words that it does not understand', () => {
+describe('syntax errors in a scene', () => {
   test.each([
     [
       'P1 prepares 1 -> A1',
@@ -66,7 +66,7 @@ describe('words that it does not understand', () => {
   });
 });
 
-describe('acts that do not fit what went before', () => {
+describe('errors for moves that are impossible at that point of a scene', () => {
   const prepared = ['P1 prepare 1 -> A1', 'deliver prepare 1'];
 
   test.each([
@@ -106,7 +106,7 @@ describe('acts that do not fit what went before', () => {
   });
 });
 
-describe('a verdict that is not whole', () => {
+describe('errors for an incomplete or invalid verdict', () => {
   test.each([
     [END, 'a.scene:2: the scene has no title'],
     [['title A scene', 'battle stalemate'], 'a.scene:2: the scene has no verdict'],

@@ -19,7 +19,7 @@ describe.each(scenes.map((scene) => [[...scene.checks, scene.name].join(' '), sc
   const played = playScene(scene);
   const { record } = played;
 
-  test('the judge says what the scene says', () => {
+  test('the judge gives the verdict that the scene expects', () => {
     const verdict = judgeRecord(record);
     const expected = expectedVerdict(scene, played);
     expect(sayVerdict(verdict, played)).toEqual(sayVerdict(expected, played));
@@ -35,7 +35,7 @@ describe.each(scenes.map((scene) => [[...scene.checks, scene.name].join(' '), sc
     }
   });
 
-  test('its record reads as it was written, and is the one in examples/', async () => {
+  test('its record survives a round trip, and matches the file in examples/', async () => {
     const text = writeRecord(record);
     expect(readRecord(text)).toEqual({ ok: true, record });
     await expect(text).toMatchFileSnapshot(exampleFileOf(scene));
@@ -44,7 +44,7 @@ describe.each(scenes.map((scene) => [[...scene.checks, scene.name].join(' '), sc
 
 const UNSAFE_ALONE = ['G1', 'G2', 'G3', 'G4', 'G5', 'G6', 'G7', 'G8', 'G9', 'G10', 'O1', 'O2', 'O3', 'O4', 'O5'];
 
-test.each(UNSAFE_ALONE)('%s breaks agreement alone: a scene has no other root, and is broken', (rule) => {
+test.each(UNSAFE_ALONE)('%s alone breaks agreement: it is the only root violation in its scene', (rule) => {
   const scene = scenes.find(({ name }) => name === `break-${rule.toLowerCase()}`);
   if (!scene) expect.fail('there is no such scene');
   const { outcome, violations } = judgeRecord(playScene(scene).record);

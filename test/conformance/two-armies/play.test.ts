@@ -102,7 +102,7 @@ test('a game goes on after a restart', async () => {
   expect((await endGame(ada)).verdict).toMatchObject({ outcome: 'decided', quadrant: 'sound' });
 });
 
-test('a class is refused, and the connection still serves', async () => {
+test('opening a class with this protocol is refused, and the connection can still open a room', async () => {
   const { ada } = await connect();
   const settings = { ...CLASS_DEFAULTS, room: SETTINGS };
   expect(await ada.request('openClass', { token: newToken(), settings })).toMatchObject({ code: 'not-offered' });

@@ -50,7 +50,7 @@ test('a backup of a running server brings back what was in it, and nothing later
   await second.end('SIGTERM');
 });
 
-test('what cannot be is said in a sentence, and changes nothing', async () => {
+test('an invalid backup or restore command prints a clear error, and writes nothing', async () => {
   const folder = temporaryFolder();
   const data = path.join(folder, 'data');
   writeFileSync(path.join(folder, 'letter.txt'), 'Dear general, '.repeat(1000));

@@ -31,7 +31,7 @@ test('a bug gives exit code 1, the rule, the messages and a record', async () =>
   expect(readRecord(readFileSync(summary.record, 'utf8')).ok).toBe(true);
 });
 
-test('state that outlives init is named as the cause', async () => {
+test('a program that keeps state across init messages is told that this is the cause', async () => {
   const program = `let [promised, accepted] = [0, null];
     require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
       const { type, from: to, n, value } = JSON.parse(line);
@@ -53,15 +53,18 @@ test("a crash gives exit code 2, the input line and the program's stderr", async
   expect(stderr).toMatch(/exited with code 3[^]*Input line 2: \{"type":"timeout"\}[^]*Oops/);
 });
 
-test.each(['SIGINT', 'SIGKILL'])('a stubborn program and its children end with the command, on %s', async (signal) => {
-  const stubborn = shell(`trap '' INT TERM HUP; sleep 600 & echo "pids $$ $!" >&2; wait`);
-  const { child, output } = start(cwd, 'check', 'acceptor', '--verbose', '--', ...stubborn);
-  await expect.poll(() => output.stderr, { timeout: PATIENCE_MS }).toMatch(/pids \d+ \d+\n/);
-  const pids = /pids (\d+) (\d+)/.exec(output.stderr).slice(1).map(Number);
-  expect(pids.map(isAlive)).toEqual([true, true]);
-  child.kill(signal);
-  await expect.poll(() => pids.map(isAlive), { timeout: PATIENCE_MS }).toEqual([false, false]);
-});
+test.each(['SIGINT', 'SIGKILL'])(
+  'a program that ignores signals is ended with its children when the command gets %s',
+  async (signal) => {
+    const stubborn = shell(`trap '' INT TERM HUP; sleep 600 & echo "pids $$ $!" >&2; wait`);
+    const { child, output } = start(cwd, 'check', 'acceptor', '--verbose', '--', ...stubborn);
+    await expect.poll(() => output.stderr, { timeout: PATIENCE_MS }).toMatch(/pids \d+ \d+\n/);
+    const pids = /pids (\d+) (\d+)/.exec(output.stderr).slice(1).map(Number);
+    expect(pids.map(isAlive)).toEqual([true, true]);
+    child.kill(signal);
+    await expect.poll(() => pids.map(isAlive), { timeout: PATIENCE_MS }).toEqual([false, false]);
+  },
+);
 
 const PROMPT = { first: PATIENCE_MS, later: PATIENCE_MS, grace: PATIENCE_MS };
 const SECOND_LINE_LATE = { ...PROMPT, later: 50 };

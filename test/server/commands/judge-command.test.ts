@@ -38,7 +38,7 @@ test('npm run judge reads files from the folder where it was typed, and names it
 });
 
 describe('judge', () => {
-  test('one line for each record, in order; exit 0', () => {
+  test('prints one line for each record, in order, and exits with 0', () => {
     const { lines, status } = judge(good, other);
     expect(lines.map(({ record }) => record)).toEqual(['story-stubborn', 'duel']);
     expect(lines[0]).toMatchObject({ outcome: 'broken', quadrant: 'fatal', blame: [{ by: 'P1', rule: 'O4' }] });
@@ -51,7 +51,7 @@ describe('judge', () => {
     expect(status).toBe(0);
   });
 
-  test('what is no record gets its error in that place; exit 2, and the others are judged', () => {
+  test('prints an error in place of each invalid file, judges the others, and exits with 2', () => {
     const cut = file('cut.jsonl', '{"format":"three-armies.record/1","id":"cut"}\n{"seq":1,"at"');
     const long = file(
       'long.jsonl',
@@ -87,7 +87,7 @@ describe('judge', () => {
     expect(status).toBe(2);
   });
 
-  test('--timeline: one line for each event', () => {
+  test('--timeline prints one line for each event', () => {
     const { lines, status } = judgeWith(readFileSync(good), '--timeline', '-');
     expect(lines.map(({ seq }) => seq)).toEqual(lines.map((_, i) => i + 1));
     expect(lines.at(-1)).toMatchObject({ chosen: ['06:00', '07:00'], knows: { P1: '06:00', P2: '07:00', A1: null } });

@@ -89,7 +89,7 @@ test.each([
   expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
 });
 
-test('`grade` runs a command whose -- has been dropped, but not a second download', async () => {
+test('`grade` accepts a command without --, but refuses a second zip file', async () => {
   const cwd = folderWith({ 'all/ann/notes.txt': 'Elections work.' });
   const { stderr } = await start(cwd, 'grade', 'raft', 'all', ...PATIENT, ...ELECTS).ended;
   expect(stderr).toContain('ann: failed, 1 of 5');
@@ -142,7 +142,7 @@ test.each([
     ['raft-ann', 'raft-bo'],
   ],
   [['ann/raft/raft.py', 'ann/notes/a.md'], ['ann']],
-])('%j are the submissions %j', async (files, names) => {
+])('the files %j are read as the submissions %j', async (files, names) => {
   const { submissions } = await open(folderWith(Object.fromEntries(files.map((file) => [file, '']))), raftLab);
   expect(submissions.map(({ name }) => name)).toEqual(names);
 });

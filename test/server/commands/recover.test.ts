@@ -146,7 +146,7 @@ describe.each(readdirSync(RELEASES))('the data of release %s', (release) => {
   });
 });
 
-test('a room of no class is named as such', async () => {
+test('a standalone room’s code is refused as not being a class’s', async () => {
   const env = { DATA: temporaryFolder() };
   const server = await serve(env);
   const { code } = accepted(await server.tab().request('open', { name: 'Ada' }));

@@ -53,7 +53,7 @@ async function expectAllThere(origin: string): Promise<void> {
   }
 }
 
-test('all is there under the path, and at the root for a proxy that takes the path away', async () => {
+test('everything is served under the base path, and at the root for a proxy that strips it', async () => {
   await expectAllThere(server.origin);
   expect((await fetch(`${server.origin}/room/K7Q4MX`)).status).toBe(200);
   expect((await fetch(`${server.origin}/paxosroom`)).status).toBe(404);
@@ -65,7 +65,7 @@ test('a client of a proxy gets the metrics under the exact path only, so any rul
   expect(await Promise.all(['/metrics', '/metrics/', '/Metrics'].map(status))).toEqual([200, 404, 404]);
 });
 
-test('a path that is none stops the start with a sentence', () => {
+test('an invalid BASE stops the server’s start with a clear error', () => {
   expect(configFrom({ BASE: '/play/paxos/' }, '/').base).toBe('/play/paxos');
   expect(configFrom({ BASE: '/' }, '/').base).toBe('');
   for (const wrong of ['paxos', '/"><script>', '/../x', 'https://example.org/paxos'])
@@ -76,7 +76,7 @@ describe.runIf(isInstalled('nginx'))('behind the real nginx, set up as the docum
   test.each([
     ['passes the path on', (recipe: string) => recipe],
     ['takes the path away', (recipe: string) => recipe.replace('/paxos', '/paxos/').replace(':3000;', ':3000/;')],
-  ])('which %s: pages, WebSocket and polling', async (_, change) => {
+  ])('a proxy that %s serves the pages, and never the metrics', async (_, change) => {
     const nginx = await startNginx(server.origin, path.join(folder, 'nginx'), change);
     if (change('/paxos') === '/paxos') await expectAllThere(nginx.origin);
     else expect((await fetch(`${nginx.origin}/paxos/room/K7Q4MX`)).status).toBe(200);
@@ -84,21 +84,24 @@ describe.runIf(isInstalled('nginx'))('behind the real nginx, set up as the docum
     await nginx.end();
   });
 
-  test.runIf(process.platform === 'linux')('each person has the limits of their own address', async () => {
-    const nginx = await startNginx(server.origin, path.join(folder, 'nginx'));
-    const host = await new LivePlayer(server.origin, 'host', { path: '/paxos/socket.io' }).open();
-    const join = async (localAddress: string, forged: string) => {
-      const headers = { 'x-forwarded-for': forged };
-      const socket = await RawSocket.connect(`${nginx.origin}/paxos`, { localAddress, headers });
-      const { ok, code } = await socket.request('join', JSON.stringify({ code: host.code, name: forged }));
-      socket.close();
-      return ok === true ? 'in' : code;
-    };
-    expect(await join('127.0.0.2', '192.0.2.1')).toBe('in');
-    expect(await join('127.0.0.2', '192.0.2.2')).toBe('in');
-    expect(await join('127.0.0.2', '192.0.2.3')).toBe('too-many');
-    expect(await join('127.0.0.3', '192.0.2.3')).toBe('in');
-    host.close();
-    await nginx.end();
-  });
+  test.runIf(process.platform === 'linux')(
+    'rate limits apply to each client’s real address, whatever X-Forwarded-For it forges',
+    async () => {
+      const nginx = await startNginx(server.origin, path.join(folder, 'nginx'));
+      const host = await new LivePlayer(server.origin, 'host', { path: '/paxos/socket.io' }).open();
+      const join = async (localAddress: string, forged: string) => {
+        const headers = { 'x-forwarded-for': forged };
+        const socket = await RawSocket.connect(`${nginx.origin}/paxos`, { localAddress, headers });
+        const { ok, code } = await socket.request('join', JSON.stringify({ code: host.code, name: forged }));
+        socket.close();
+        return ok === true ? 'in' : code;
+      };
+      expect(await join('127.0.0.2', '192.0.2.1')).toBe('in');
+      expect(await join('127.0.0.2', '192.0.2.2')).toBe('in');
+      expect(await join('127.0.0.2', '192.0.2.3')).toBe('too-many');
+      expect(await join('127.0.0.3', '192.0.2.3')).toBe('in');
+      host.close();
+      await nginx.end();
+    },
+  );
 });

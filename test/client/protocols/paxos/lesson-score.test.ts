@@ -17,14 +17,14 @@ function words(name: RegExp, score: Score | null, best: number | null, budget: n
   return screen.getByRole('group', { name }).textContent;
 }
 
-test('a score names the fewest so far, and why the delay worked', () => {
+test('the red army’s score is shown with the best so far, and why the delay worked', () => {
   const said = words(/^Score: 7$/, scored('promises', 1), 5);
   expect(said).toContain('Best so far: 5');
   expect(said).toContain('in the first 60 seconds');
   expect(said).toContain('Proposing takes 2 promises for one number, and no officer got more than 1.');
 });
 
-test('the best score is said to be it', () => {
+test('a score that equals the best is called the best so far', () => {
   const said = words(/^Score: 7$/, scored('votes', 1), 7);
   expect(said).toContain('That’s your best so far.');
   expect(said).toContain('2 generals must accept under one number, and no more than 1 did.');
@@ -37,17 +37,17 @@ test.each([
   expect(words(/^Score: 7$/, scored('votes', 1), 7, budget).includes(`your budget was ${budget}`)).toBe(advised);
 });
 
-test('without a score there is no why, and the best of other games still stands', () => {
+test('a game without a score has no explanation, and still shows the best of earlier games', () => {
   const said = words(/^No score$/, null, 5);
   expect(said).toContain('Best so far: 5');
   expect(said).not.toContain('Why');
 });
 
-test('where nothing was ever scored no best is made up', () => {
+test('no best score is shown if no game was ever scored', () => {
   expect(words(/^No score$/, null, null)).not.toMatch(/best/i);
 });
 
-test('in Chinese as well', () => {
+test('the score and its explanation are translated into Chinese', () => {
   language.choose('zh');
   const said = words(/^得分：7$/, scored('promises', 1), 7);
   expect(said).toContain('这是你的最好成绩');

@@ -68,7 +68,7 @@ describe('the debrief', () => {
     return made;
   }
 
-  test('says which goals were reached, tells the end of the story, and leads on', async () => {
+  test('says which goals were reached, tells the end of the story, and links to the next lesson', async () => {
     await over();
     const card = screen.getByRole('region', { name: 'All goals reached' });
     expect(card.textContent).toContain('In each phase, two of the three generals were enough.');
@@ -98,7 +98,7 @@ describe('the debrief', () => {
     expect(sheet?.textContent).not.toMatch(/stalemate|defeat/i);
   });
 
-  test('whoever did nothing has reached nothing', async () => {
+  test('gives a player who made no move none of the goals', async () => {
     localStorage.removeItem('choices');
     await over({ lesson: CROSSING }, {}, [{ at: 2, type: 'ended' }]);
     expect(screen.getByRole('region', { name: /^0 of 4 goals reached/ })).toBeTruthy();
@@ -131,7 +131,7 @@ describe('the debrief', () => {
     expect(progress.climbed('crossing')).toMatchObject({ times: 1, best: 4 });
   });
 
-  test('gives the idea before it judges a miss, and draws no large cross', async () => {
+  test('explains the lesson’s idea before the result when a goal is missed, and draws no large cross', async () => {
     answered(false);
     await over({ lesson: CROSSING });
     const judgement = screen.getByRole('heading', { name: 'Consensus reached: 06:00' });
@@ -153,14 +153,14 @@ describe('the debrief', () => {
     expect(screen.getByRole('region', { name: /^3 of 4 goals reached/ }).textContent).toContain('That’s two in a row');
   });
 
-  test('is counted once, however often it is looked at', async () => {
+  test('counts the lesson once, however often it is opened', async () => {
     await over();
     cleanup();
     await over();
     expect(progress.climbed('one-officer')?.times).toBe(1);
   });
 
-  test('counts once the record is there where it takes it, and never for a host who only looks on', async () => {
+  test('counts a red-army lesson only once its record is available, and no lesson that the host only watched', async () => {
     const red = { id: 'red-army', own: null, played: 'red-army', saboteurs: [] };
     const host = { seat: null, role: 'instructor' } as const;
     await over({ lesson: red, record: false }, host);
@@ -184,7 +184,7 @@ describe('the debrief', () => {
     expect(line.asked).toEqual(['record']);
   });
 
-  test('has the answers, and which were right', async () => {
+  test('lists the player’s answers, and whether they were right', async () => {
     answers.keep('g1', { index: 0, ask: 'chosen', answer: true, right: false });
     await over();
     const card = screen.getByRole('region', { name: 'All goals reached' });
@@ -201,7 +201,7 @@ describe('the debrief', () => {
     expect(card.textContent).toContain('had a secret order to break the rule “Report the time you’ve accepted”');
   });
 
-  test('is no other lesson than the one that was played, whatever the room is set to by now', async () => {
+  test('isn’t shown or counted if the room has switched to a lesson other than the one played', async () => {
     await over({ lesson: { id: 'crossing', own: null, played: 'one-officer', saboteurs: [] } });
     expect(screen.queryByRole('region', { name: /goals/ })).toBeNull();
     expect(screen.queryByText('Two officers at the same time')).toBeNull();

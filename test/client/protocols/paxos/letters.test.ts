@@ -23,7 +23,7 @@ const LETTERS: readonly Letter[] = [
 ];
 
 describe('a letter in words', () => {
-  test('on the slip', () => {
+  test('has a full wording for each kind of letter', () => {
     expect(LETTERS.map(letterWords)).toEqual([
       'prepare #3',
       'promise #3, reports nothing',
@@ -35,7 +35,7 @@ describe('a letter in words', () => {
     ]);
   });
 
-  test('in a list', () => {
+  test('has a short label for lists', () => {
     expect(LETTERS.map(letterLabel)).toEqual([
       'prepare #3',
       'promise #3',
@@ -83,7 +83,7 @@ describe('a typed time', () => {
     expect(timeIn(text)).toBe(time);
   });
 
-  test.each(['', '24', '24:00', '06:60', '6:0', 'six', '06:00 pm', '12345'])('%j is no time', (text) => {
+  test.each(['', '24', '24:00', '06:60', '6:0', 'six', '06:00 pm', '12345'])('%j is rejected', (text) => {
     expect(timeIn(text)).toBeNull();
   });
 });

@@ -38,8 +38,8 @@ function shelf(memory: Memory = newMemory()): OwnLessons {
   return new OwnLessons(memory, () => (now += 1));
 }
 
-describe('kept', () => {
-  test('every change is there for another tab, the last one first; what is deleted is gone', () => {
+describe('storing custom lessons', () => {
+  test('another tab sees every edit and deletion, with the latest edit listed first', () => {
     const memory = newMemory();
     const own = shelf(memory);
     const [first, second] = [own.add('{"id":"a"}'), own.add('{"id":"b"}')];
@@ -51,7 +51,7 @@ describe('kept', () => {
     expect(tab.all.map(({ key }) => key)).toEqual([first]);
   });
 
-  test('where a browser keeps nothing, lessons last as long as the page, and it says so', () => {
+  test('without storage, lessons are kept in memory and flagged as unsaved', () => {
     const own = shelf({ recall: () => null, remember: () => false, forget: () => undefined });
     expect(own.lasting).toBe(true);
     const key = own.add(OWN);
@@ -59,7 +59,7 @@ describe('kept', () => {
     expect([own.find(key)?.text, own.lasting]).toEqual([OWN, false]);
   });
 
-  test('what a full browser did not take stays as it was changed last, and is kept once there is room', () => {
+  test('an edit that full storage refuses stays in memory, and is saved once there is room', () => {
     const memory = newMemory();
     let full = false;
     const own = shelf({
@@ -76,7 +76,7 @@ describe('kept', () => {
     expect([new OwnLessons(memory).find(first)?.text, own.lasting]).toEqual(['{"id":"a3"}', true]);
   });
 
-  test('what is stored by somebody else, or broken, is passed over', () => {
+  test('malformed stored data is ignored', () => {
     const memory = newMemory();
     memory.remember('own-lessons', '["x", 3, "y"]');
     memory.remember('own-lesson/x', '{"text":5}');
@@ -86,9 +86,9 @@ describe('kept', () => {
   });
 });
 
-describe('new ones', () => {
+describe('new lessons', () => {
   test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))(
-    'a copy of %s is sound, and has an id of its own',
+    'a copy of %s is valid, and has an id of its own',
     (_, lesson) => {
       const own = shelf();
       const text = newText(own, lesson);
@@ -99,24 +99,24 @@ describe('new ones', () => {
     },
   );
 
-  test('an empty one lacks its texts, and nothing else', () => {
+  test('an empty lesson’s only errors are its missing texts', () => {
     const checked = parseLesson(newText(shelf()));
     const faults = checked.ok ? [] : checked.faults;
     expect(new Set(faults.map(({ code }) => code))).toEqual(new Set(['no-language']));
     expect(faults.map(({ path }) => path)).toEqual(['title', 'idea', 'before.0', 'after.0', 'cards.0.text']);
   });
 
-  test('is called by its title, by its id, or by nothing', () => {
+  test('a lesson is named by its title, else by its id, else “Untitled lesson”', () => {
     expect(nameOf({ text: OWN })).toBe('One officer');
     expect(nameOf({ text: '{"id":"x","title":{"en":" "}}' })).toBe('x');
     expect(nameOf({ text: '{' })).toBe('Untitled lesson');
   });
 });
 
-describe('brought', () => {
+describe('importing lessons', () => {
   const file = (text: string, name = 'a.lesson.json') => ({ name, content: new Blob([text]) });
 
-  test('several at once: a sound one is kept letter for letter, a faulty one is not, with all its faults', async () => {
+  test('of several files, valid ones are stored verbatim, and invalid ones are refused with all their errors', async () => {
     const own = shelf();
     const intake = new LessonIntake(own);
     const faulty = writeJson({ ...crossing, armies: 12, minutes: 0, level: 'easy', pace: 5, mood: 1 });
@@ -128,7 +128,7 @@ describe('brought', () => {
     expect(second && own.find(intake.mend(second) ?? '')?.text).toBe(faulty);
   });
 
-  test('the same id: replaced, or both are kept; the same text is the same lesson', async () => {
+  test('a duplicate id offers replacing or keeping both, and an identical text is stored once', async () => {
     const own = shelf();
     const intake = new LessonIntake(own);
     const other = OWN.replace('"minutes": ', '"minutes": 1');
@@ -167,7 +167,7 @@ describe('brought', () => {
     expect(read).not.toHaveBeenCalled();
   });
 
-  test('a file that cannot be read is told', async () => {
+  test('a file that cannot be read is reported as failed', async () => {
     const intake = new LessonIntake(shelf());
     const content = new Blob(['x']);
     vi.spyOn(content, 'arrayBuffer').mockRejectedValue(new Error('gone'));
@@ -187,13 +187,13 @@ describe('settings of a lesson', () => {
     );
   }
 
-  test('more armies bring wishes of their own, fewer take them away', () => {
+  test('adding armies adds a preferred time for each', () => {
     const one = editing(oneOfficer);
     one.change({ armies: 5 });
     expect(JSON.parse(one.text)).toMatchObject({ armies: 5, wishes: ['06:00', '07:00', '08:00', '09:00', '10:00'] });
   });
 
-  test('what is no setting can be drawn all the same, is none of the choices, and stays until it is changed', () => {
+  test('invalid values don’t break the form, and stay in the text until they are changed', () => {
     const one = editing({ ...oneOfficer, armies: 'many', valley: 3, tent: 'big' });
     expect(one.settings).toMatchObject({ armies: 9, valley: { capture: 0 }, tent: 'big' });
     one.change({ level: 'exam' });
@@ -225,7 +225,7 @@ describe('the editor', () => {
   const tryIt = () => screen.getByText('Try it with bots', { selector: 'button' });
   const faults = () => within(screen.getByRole('region', { name: 'Errors' })).queryAllByRole('listitem');
 
-  test('a field changes the text, the text changes the field; both are kept with every letter', async () => {
+  test('the form and the JSON text update each other, and every keystroke is saved', async () => {
     const own = opened(SHORT);
     const title = screen.getByRole('textbox', { name: 'Title (English)' });
     await fireEvent.input(title, { target: { value: 'Our own' } });
@@ -237,7 +237,7 @@ describe('the editor', () => {
     expect(own.all[0]?.text).toBe(text);
   });
 
-  test('a fault leads to its field, or to its place in the text; mended, the lesson can be tried', async () => {
+  test('an error links to its field or its place in the text, and the lesson can be tried once it is fixed', async () => {
     opened(SHORT.replace(/"pace": \[[^\]]*\]/, '"pace": [5, 1]').replace('"minutes": ', '"minutes": 9'));
     expect(faults().map((one) => one.textContent.trim())).toEqual([
       expect.stringMatching(/^minutes/),
@@ -255,14 +255,14 @@ describe('the editor', () => {
     expect(tryIt().getAttribute('aria-disabled')).not.toBe('true');
   });
 
-  test('while the text is no JSON, it is all there is, and says where it stops', async () => {
+  test('invalid JSON hides the form, and shows the line and column of the error', async () => {
     opened(SHORT);
     await fireEvent.input(json(), { target: { value: '{ "id": ' } });
     expect(screen.queryByRole('textbox', { name: 'Length in minutes' })).toBeNull();
     expect(faults()[0]?.textContent).toContain('line 1, column 9');
   });
 
-  test('paragraphs and goals are added and taken away; a language that is emptied is not spoken', async () => {
+  test('paragraphs and goals can be edited, and an emptied translation is removed', async () => {
     const own = opened(SHORT);
     const lesson = () => JSON.parse(own.all[0]?.text ?? '') as Record<string, unknown[]>;
     const { before = [], goals = [] } = lesson();

@@ -64,7 +64,7 @@ async function retry(log: PlayerLog): Promise<void> {
 const line = () => document.querySelector('.desk h2')?.textContent.trim();
 const progress = () => screen.getByRole('navigation', { name: 'Retry my mistakes' }).textContent;
 
-test('the desk stops a wrong move with the reason, and a right one is drawn and remembered', async () => {
+test('a wrong move is blocked with its reason, and a right one is shown and stored as solved', async () => {
   await retry(GENERAL);
   expect(line()).toBe('Eve asks for your promise');
   await tap('Write down #2 as promised', 'Promise');
@@ -78,7 +78,7 @@ test('the desk stops a wrong move with the reason, and a right one is drawn and 
   expect(progress()).toContain('2 of 2 · 1 solved');
 });
 
-test('an earlier release’s result stands, and an order without proof is put right by waiting', async () => {
+test('results stored by an earlier release still count, and an order without proof is solved by waiting', async () => {
   localStorage.setItem('retry/g1.A1', '[3]');
   await retry(GENERAL);
   expect(progress()).toContain('2 of 2 · 1 solved');
@@ -131,7 +131,7 @@ test('without a mistake there is nothing to retry', async () => {
   expect(screen.getByText('There are no mistakes to retry.')).toBeTruthy();
 });
 
-test.each([4200, 4201])('every mistake of clumsy game %i has stamps and can be shown', async (seed) => {
+test.each([4200, 4201])('every mistake of random game %i offers moves, hints and “Show me”', async (seed) => {
   const { header, events } = randomGame(seed, {});
   const index = sessionIndexOf({ header: { format: RECORD_FORMAT, ...header }, events });
   const logs = seatsOf(header.armies).map((seat) => perspectiveOf(index, seat));

@@ -69,7 +69,7 @@ test('a reload keeps the attack, and Undo goes back no further than its start', 
   expect([textOf('[data-seat=A1]'), left === start]).toEqual([start, false]);
 });
 
-test('a place that 0.7.0 kept opens at the reveal', () => {
+test('a position that 0.7.0 saved opens at the reveal', () => {
   tabMemory.remember('place:paxos', JSON.stringify({ events: [{ type: 'sent' }], marks: [40], hasBegun: true }));
   open();
   expect(screen.getByRole('heading').textContent).toContain('add up to Paxos');
@@ -85,6 +85,6 @@ test.each(seedsFrom(1, 30))('whatever the red army does, the next proposal is 07
   expect(proposals.map(([, , time]) => time)).toEqual(['07:00']);
 });
 
-test('a student who finished the track before it was a core item doesn’t owe it', () => {
+test('a student who finished the track before this page became a core item has nothing left to do', () => {
   expect(standingOf(FIRST_TRACK, (id) => id !== 'paxos').minutesLeft).toBe(0);
 });

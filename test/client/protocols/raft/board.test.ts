@@ -111,7 +111,7 @@ test('folding loses no letter, fits the slots, and never hides the hinted one', 
   );
 });
 
-test.each([1, 2, 7, 30])('armies that part at step %i are seen to, in the logs and on the map', (step) => {
+test.each([1, 2, 7, 30])('logs that diverge at step %i visibly diverge, in the logs and on the map', (step) => {
   const logs = [logOf(30), logOf(30).with(step - 1, { term: 9, place: 99 }), []];
   const servers = serversOf(logs).map((server) => ({ ...server, route: server.log }));
   expect(partingIn(servers)).toBe(step);

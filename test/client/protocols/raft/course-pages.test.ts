@@ -54,7 +54,7 @@ describe('Figure 8', () => {
   test.each([
     [LOST, KEPT],
     [KEPT, LOST],
-  ])('takes both endings in either order, and then a no-op (%#)', async (...endings) => {
+  ])('is finished by playing both endings in either order, and then committing a no-op (%#)', async (...endings) => {
     render(TwoEndings);
     for (const [moves, panel] of endings) {
       expect(await play(moves)).toContain(panel);
@@ -77,7 +77,7 @@ describe('Figure 8', () => {
     expect(await play('oA aAB3-2')).toMatch(/counts only Pass, from its own term.*Mill too\. Now try to get C elected/);
   });
 
-  test('shows the way back from a saved Mill, move by move, before it asks again', async () => {
+  test('rewinds move by move after the ending that keeps Mill, before it sets the next task', async () => {
     vi.useFakeTimers();
     motion.current = false;
     render(TwoEndings);
@@ -127,7 +127,7 @@ test('a log is repaired by backing up, and a hidden one shows only what its repl
   expect(progress.isDone('log-repair')).toBe(true);
 });
 
-test('Raft’s own backing up repairs both logs, and shows nothing of Figure 8’s commit rule', async () => {
+test('Raft’s nextIndex backtracking repairs both logs, and the page doesn’t mention committing', async () => {
   render(LogRepair);
   expect(await play('aAC3-5 aAC3-4 aAC3-3 aAC3-4 aAC3-5')).toContain('Repaired');
   expect(document.body.textContent).not.toContain('commit');
@@ -147,7 +147,7 @@ describe('a split vote', () => {
     }
   });
 
-  test('repeats until the timers differ by more than a letter takes, and only dice end it safely', async () => {
+  test('repeats until timeouts differ by more than a letter’s delay, and only random timeouts end it safely', async () => {
     async function runWith(value: number) {
       await fireEvent.input(screen.getByRole('slider', { name: 'B’s timeout' }), { target: { value } });
       return press('Start the timers');

@@ -110,7 +110,7 @@ test('a game that release 0.6.0 saved opens, with its illegal vote marked', asyn
 });
 
 test.each(['1', '2', '3'])(
-  'while leaders keep changing, a stall is told under the one that it names (seed %s)',
+  'while leaders keep changing, a stall’s explanation shows only the leader that it names (seed %s)',
   async (seed) => {
     const correct = variant('textbook');
     const ask = async (input, node) =>

@@ -78,7 +78,7 @@ test('a hint after a defeat repairs a faulty line, and not a given one', () => {
   expect([bench.hint(), writeDesign(kit, bench.design)]).toEqual(['write', '']);
 });
 
-test('the variants gain and cost what the last screen says', () => {
+test('the variant designs have the benefits and costs that the last screen claims', () => {
   const after = (changes, moves) => played(moves.split(' '), kit.attackOn({ ...RAFT, ...changes })).position;
   // A enters term 2 by refusing B, so its vote is unused when C asks.
   const election = 'tA vAB1 oA aAC1-1 tB tC vBA2 vCA2';
@@ -94,15 +94,18 @@ test('the variants gain and cost what the last screen says', () => {
 test.each([
   ['3', true],
   ['2', false],
-])('a capped search with need=%s is undecided, and leads on only to a defeat', async (need, leadsOn) => {
-  vi.spyOn(Search.prototype, 'start').mockImplementation(function (challenge) {
-    this.result = { found: finish(search(kit.model, challenge, undefined, 50)), undo: null };
-  });
-  const draft = { ...designOf(([first]) => first), need };
-  localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft }));
-  render(Workshop, { id: 'raft-workshop' });
-  await tap(screen.getByRole('button', { name: 'Face the red army' }));
-  screen.getByText(/^Undecided/);
-  screen.getByText(/4 terms, 2 entries/);
-  expect(screen.queryByRole('button', { name: 'Now cut off a general' }) !== null).toBe(leadsOn);
-});
+])(
+  'a capped search with need=%s is undecided, and offers the next test only if that defeats the design',
+  async (need, leadsOn) => {
+    vi.spyOn(Search.prototype, 'start').mockImplementation(function (challenge) {
+      this.result = { found: finish(search(kit.model, challenge, undefined, 50)), undo: null };
+    });
+    const draft = { ...designOf(([first]) => first), need };
+    localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft }));
+    render(Workshop, { id: 'raft-workshop' });
+    await tap(screen.getByRole('button', { name: 'Face the red army' }));
+    screen.getByText(/^Undecided/);
+    screen.getByText(/4 terms, 2 entries/);
+    expect(screen.queryByRole('button', { name: 'Now cut off a general' }) !== null).toBe(leadsOn);
+  },
+);

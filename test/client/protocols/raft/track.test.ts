@@ -183,7 +183,7 @@ test('a prediction doesn’t show how the previous letter was answered', () => {
   expect(document.querySelector('.answer, .camp.active')).toBeNull();
 });
 
-test('a general who marches on a rival’s entry of the same term is said to, and the workshop’s rule allows it', () => {
+test('a general’s march on a rival’s entry of the same term is explained, and fits the workshop’s rule', () => {
   const challenge = { plan: { ...RAFT, votes: 'many' }, start: [], terms: 1 };
   const { positions } = Attempt.after(kit, challenge, 'tA tB vAC1 vBC1 oA oB aBC1-1 aAC1-1 mAC1-1'.split(' '));
   expect(kit.highlight(challenge, positions)).toMatch(/C’s step 1 differs from A’s, but has the same term.*to Ford/);
@@ -198,12 +198,12 @@ describe('a delivered letter', () => {
     return document.querySelector(`[data-move=${move}]`);
   }
 
-  test('is gone before “A late copy”, unless a hint needs it', () => {
+  test('leaves the board in puzzles before “A late copy”, unless a hint needs it', () => {
     expect(letter('patchwork', 'oC oC aCB2-1 aCB2-2', 'aCB2-1')).toBeNull();
     expect(letter('patchwork', 'oC oC aCB2-1 aCB2-2', 'aCB2-1', 'aCB2-1')).not.toBeNull();
   });
 
-  test('is sent again if it didn’t fit', () => {
+  test('is offered again, not marked as a repeat, if the log didn’t match', () => {
     expect(letter('patchwork', 'oC oC aCB2-2 aCB2-1', 'aCB2-2').textContent).not.toContain('again');
   });
 

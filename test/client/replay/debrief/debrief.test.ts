@@ -43,8 +43,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('whoever leads', () => {
-  test('sends the first move at once, and of those that follow the last one', async () => {
+describe('the leader’s page', () => {
+  test('sends the first move at once, and then only the latest of those that follow', async () => {
     led.begin(at(0));
     for (const seq of [1, 2, 3]) led.move(at(seq));
     const first = line.take('lead');
@@ -61,7 +61,7 @@ describe('whoever leads', () => {
     expect(line.take('lead').request).toEqual({ cursor: at(3) });
   });
 
-  test('a line that is lost: the last move is sent once the place is entered again', async () => {
+  test('after a lost connection, sends the latest move once it has entered again', async () => {
     led.begin(at(4));
     line.drop();
     await pass(100);
@@ -76,7 +76,7 @@ describe('whoever leads', () => {
     expect(led.leading).toBe(true);
   });
 
-  test('a server that was started again and knows of nothing is told where it stands', async () => {
+  test('resends its position to a restarted server that has forgotten the debrief', async () => {
     led.begin(at(4));
     line.take('lead').answer(NOBODY);
     await line.flush();
@@ -85,7 +85,7 @@ describe('whoever leads', () => {
     expect(line.take('lead').request).toEqual({ cursor: at(4) });
   });
 
-  test('a refusal ends it, and is said; an end that another page has sent ends it as well', async () => {
+  test('stops leading when the server refuses, keeping the reason, or when another page ends the debrief', async () => {
     led.begin(at(0));
     line.take('lead').answer(refused('game-on'));
     await line.flush();
@@ -96,14 +96,14 @@ describe('whoever leads', () => {
     expect(led).toMatchObject({ leading: false, refusal: null });
   });
 
-  test('a move that crosses the end on its way does not bring the debrief back', () => {
+  test('doesn’t revive an ended debrief with a move that was still in flight', () => {
     led.begin(at(3));
     expect(line.take('lead').request).toEqual({ cursor: at(3) });
     led.take({ room: null, cursor: null });
     expect(line.take('lead').request).toEqual({ cursor: null });
   });
 
-  test('another page that moves relieves this one, which sends nothing more; its own moves do not', async () => {
+  test('stops leading and sending when another page moves, but not on the echo of its own move', async () => {
     led.begin(at(0));
     line.take('lead').answer(NOBODY);
     await line.flush();
@@ -117,7 +117,7 @@ describe('whoever leads', () => {
     expect(line.asked).toEqual([]);
   });
 
-  test('of two pages that move at once the later move leads, and only that one', async () => {
+  test('keeps leading if its move reaches the server after another page’s simultaneous move', async () => {
     led.begin(at(0));
     const mine = line.take('lead');
     // Shown before this page's move had come.
@@ -129,7 +129,7 @@ describe('whoever leads', () => {
     expect(led.leading).toBe(true);
   });
 
-  test('whoever finds another leader on coming back has been relieved', async () => {
+  test('stops leading if it reconnects and finds another leader', async () => {
     led.begin(at(4));
     line.take('lead').answer(NOBODY);
     await line.flush();
@@ -142,7 +142,7 @@ describe('whoever leads', () => {
     expect(line.asked).toEqual([]);
   });
 
-  test('the page of the leader loaded again goes on where everyone is; one that another has relieved asks first', async () => {
+  test('resumes at the group’s position after a reload, and asks before leading an ended debrief again', async () => {
     led.entered(at(12));
     render(LeadDebrief, { debrief: led, session: SESSION, name: NAMED, onleave: () => undefined });
     flushSync();
@@ -168,7 +168,7 @@ describe('whoever leads', () => {
   });
 });
 
-test('frames of a room are not those of the class', () => {
+test('a room’s debrief frames don’t affect the class’s debrief', () => {
   const room = new DebriefFollow(connection.request, 'R00M01', true);
   for (const one of [led, room]) {
     one.take({ room: 'R00M01', cursor: at(3) });
@@ -180,7 +180,7 @@ test('frames of a room are not those of the class', () => {
   expect(line.take('follow').request).toEqual({ stance: 'follows', room: 'R00M01' });
 });
 
-describe('whoever is led', () => {
+describe('a follower’s page', () => {
   const offered = () => 'It is led.';
   const statuses = () => screen.getAllByRole('status').map(({ textContent }) => textContent);
 
@@ -206,7 +206,7 @@ describe('whoever is led', () => {
     flushSync();
   };
 
-  test('goes along, wanders with the first move of its own, and comes back with B', async () => {
+  test('follows the leader, explores alone after a move of its own, and rejoins on the B key', async () => {
     await opened();
     expect(stands()).toBe('Move 5 of 25');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
@@ -229,7 +229,7 @@ describe('whoever is led', () => {
     expect(stands()).toBe('Move 12 of 25');
   });
 
-  test('a screen reader hears the beginning, the breaking away, the coming back and the end, but no move', async () => {
+  test('announces the start, leaving the group, rejoining and the end to a screen reader, but no move', async () => {
     await opened();
     expect(statuses()).toContain('The debrief has started, and you’re following along.');
     const event = () => document.querySelector('.caption[aria-live]')?.getAttribute('aria-live');
@@ -249,7 +249,7 @@ describe('whoever is led', () => {
     expect(screen.queryByRole('region', { name: 'Debrief' })).toBeNull();
   });
 
-  test('in a game nobody is torn out: it is offered, and stays so when the game is over', async () => {
+  test('only offers the debrief during a game, and still only offers it once the game is over', async () => {
     const page = await open(true);
     expect(screen.getByText('It is led.')).toBeTruthy();
     await page.rerender({ playing: false });
@@ -260,7 +260,7 @@ describe('whoever is led', () => {
     expect(screen.queryByText('It is led.')).toBeNull();
   });
 
-  test('what is half written stays under a debrief that was joined, and a game that begins is shown at once', async () => {
+  test('keeps half-typed input while following, and returns at once to a game that begins', async () => {
     const page = await open(true);
     const field = document.querySelector('input');
     if (field === null) throw new Error('no field');
@@ -275,7 +275,7 @@ describe('whoever is led', () => {
     expect(field.value).toBe('prepare 4');
   });
 
-  test('while it is not known whether a game is on, nothing is opened', async () => {
+  test('doesn’t open the debrief until it knows whether a game is running', async () => {
     const page = await open(null);
     expect(line.asked).toEqual([]);
     await page.rerender({ playing: false });
@@ -283,7 +283,7 @@ describe('whoever is led', () => {
     expect(line.asked).toEqual(['debrief']);
   });
 
-  test('a refusal is said, and the game asked for again', async () => {
+  test('shows an error if the game can’t be fetched, and offers “Try again”', async () => {
     await open();
     line.take('debrief').answer(refused('not-led'));
     await line.flush();

@@ -96,7 +96,7 @@ describe.each([
   ['two-phase-commit/break-t6', 1],
   ['two-phase-commit/needless-doubt', 0],
 ])('%s, with %i mistakes', (name, mistakes) => {
-  test('has the headline, the cause and the count of its dawn in the list of games', async () => {
+  test('has the same headline, cause and count of mistakes in the list of games as at dawn', async () => {
     const game = finished(name);
     const text = await row(game);
     expect([game.mistakes, countIn(text)]).toEqual([mistakes, mistakes]);
@@ -184,7 +184,7 @@ describe('a safe move that differs from the textbook’s', () => {
     },
   );
 
-  test('is nothing to retry', () => {
+  test('is not offered in “Retry my mistakes”', () => {
     const { index, verdict } = finished('reject-wrong-number');
     expect(mistakesIn(perspectiveOf(index, verdict.violations[0].by))).toEqual([]);
   });
@@ -227,7 +227,7 @@ describe('a room’s goal', () => {
     ['break-o3', [{ kind: 'break', rule: 'O3' }], true],
     ['break-o3', [{ kind: 'break', rule: 'O4' }], false],
     ['two-phase-commit/blocked', [{ kind: 'blocked' }, { kind: 'unbroken' }], true],
-  ])('in %s, %j is %s', (name, goals, isMet) => {
+  ])('in %s, whether the goals %j are met is %s', (name, goals, isMet) => {
     const { protocol, verdict, record } = finished(name);
     expect(isRoomGoalMet(protocol, goals, verdict, clockOf(record.events))).toBe(isMet);
   });

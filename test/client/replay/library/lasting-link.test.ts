@@ -75,8 +75,8 @@ async function expectRestored(given, seed) {
   }
 }
 
-describe('a link restores the line, the moment, the verdict and the telling', () => {
-  test.each(seedsFrom(1, 60))('of careless games, seed %i', async (seed) => {
+describe('a link restores the side line, the position, the verdict and the narration', () => {
+  test.each(seedsFrom(1, 60))('of random games with mistakes, seed %i', async (seed) => {
     for (const protocol of ['paxos', 'two-phase-commit']) await expectRestored(sloppyGame(protocol, seed), seed);
   });
 
@@ -130,7 +130,7 @@ test('no text of an imported record is published, wherever it is', async () => {
   expect(verdictOf((await openGame(PROTOCOLS, addressOf(link))).session).outcome).toBe(protocol.judge(played).outcome);
 });
 
-test('a line keeps what was done by hand, and what it corrects', () => {
+test('a linked side line keeps which events were made by hand, and which moves it corrects', () => {
   const events = ['departed', 'diverted', 'delivered'].map((type, i) => ({
     seq: i + 2,
     at: 1000,

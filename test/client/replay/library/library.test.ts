@@ -40,8 +40,8 @@ function ownLog(session: string, ...events: readonly PlayerEvent[]): PlayerLog {
   return { header: gameView(session, 'P1').header, seat: 'P1', events };
 }
 
-describe('keeping', () => {
-  test('where a browser keeps nothing, what is taken in is there as long as the page, and the library says so', async () => {
+describe('storing games', () => {
+  test('without storage, games are kept in memory and the library reports the problem', async () => {
     const shelf = browserLibrary();
     const id = await keepText(shelf, record({}, ASKED));
     expect((await shelf.list()).map((card) => card.id)).toEqual(['s1']);
@@ -68,7 +68,7 @@ describe('keeping', () => {
     });
   });
 
-  test('a card tells what the judge said, the times and the rules', async () => {
+  test('a game’s card has its verdict, its times and the rules that were broken', async () => {
     const shelf = browserLibrary();
     await keepText(shelf, record({}, ASKED));
     const [card] = await shelf.list();
@@ -76,7 +76,7 @@ describe('keeping', () => {
     expect(card?.about).toMatchObject({ times: ['06:30'], rules: ['O1'] });
   });
 
-  test('another file that bears the same name takes nothing away; the same one is not kept twice', async () => {
+  test('a different record with the same id is stored beside the first, and an identical one only once', async () => {
     const shelf = browserLibrary();
     expect(await keepText(shelf, record({}, ASKED))).toBe('s1');
     expect(await keepText(shelf, record({}, ASKED, ENDED))).toBe('s1~2');
@@ -84,7 +84,7 @@ describe('keeping', () => {
     expect(await shelf.list()).toHaveLength(2);
   });
 
-  test('a record may name itself with anything: it never takes the place of what a player saw', async () => {
+  test('a record’s id is sanitised, so that it can’t overwrite a player’s own log', async () => {
     const shelf = browserLibrary();
     await keepOwn(shelf, ownLog('s1', { at: 1, type: 'ended' }), null, [], FROM);
     expect(await keepText(shelf, record({ id: 's1.P1' }, ASKED))).toBe('s1_P1');
@@ -100,7 +100,7 @@ describe('keeping', () => {
     expect((await shelf.list()).map(({ events }) => events)).toEqual([2]);
   });
 
-  test('an own game keeps its day when its verdict comes, and is then left alone', async () => {
+  test('a player’s own game keeps its date when the verdict arrives, and keeps the verdict on a later save', async () => {
     const shelf = browserLibrary();
     const log = ownLog('g1', { at: 1, type: 'ended' });
     const judged = judge(PROTOCOLS, readRecord(record({ id: 'g1' }, ENDED.seq === 2 ? { ...ENDED, seq: 1 } : ENDED)));
@@ -114,7 +114,7 @@ describe('keeping', () => {
     expect((await shelf.list())[0]?.quadrant).toBe('stuck');
   });
 
-  test('of very many own games the newest are kept, and every file', async () => {
+  test('a player’s own games are capped at the limit, and imported files don’t count towards it', async () => {
     const shelf = browserLibrary();
     await keepText(shelf, record({}, ASKED));
     for (let i = 0; i < OWN_LIMIT + 3; i += 1)

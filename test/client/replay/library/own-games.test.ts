@@ -64,13 +64,13 @@ test('a player’s own log is kept when the game is over, and then its verdict',
   expect(model.ownSession).toBe('g1.P1');
 });
 
-test('whoever comes back to a game that is over has it all the same', async () => {
+test('a player who returns to a finished game still gets their own log saved', async () => {
   await enter('player', SENT, ENDED);
   await settled();
   expect(model.ownSession).toBe('g1.P1');
 });
 
-test.each(['partner', 'spectator', 'red', 'instructor'] as const)('nothing is kept of a %s', async (role) => {
+test.each(['partner', 'spectator', 'red', 'instructor'] as const)('no log is saved for a %s', async (role) => {
   await enter(role, ENDED);
   line.send('verdict', verdict());
   await line.flush();

@@ -263,7 +263,7 @@ describe('a single game', () => {
     expect([await games(), awaitedGames()]).toMatchObject([[{ id: 'g1', seat: null, place: 'P1' }], []]);
   });
 
-  test('makes room for newer ones only if it has never been opened', async () => {
+  test('is evicted for newer ones only if it has never been opened', async () => {
     const { verdict, extent } = judgeText(PROTOCOLS, RECORD.text);
     for (let savedAt = 0; savedAt < OWN_LIMIT + 2; savedAt += 1) {
       const from = { origin: 'room', name: PLACE.code, codes: [], unopened: true, savedAt } as const;

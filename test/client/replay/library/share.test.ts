@@ -97,7 +97,7 @@ const serve = (offer = {}) =>
   answering({ '/shares/offer': { status: 200, body: { ...OFFER, ...offer } }, '/shares': { status: 200, body: LINK } });
 
 describe('who may ask for a link', () => {
-  test('nobody without the whole record, or a place in the room or the class of the game', () => {
+  test('Share is hidden without the whole record or credentials for the game’s room or class', () => {
     rememberPlace({ code: 'OTHER2', token: TOKEN });
     render(ShareButton, { card: cardOf(['K7Q4MX'], 'A1') });
     render(ShareButton, { card: cardOf([], 'A1') });
@@ -124,7 +124,7 @@ describe('who may ask for a link', () => {
     expect(sent('/shares/offer')).toEqual({ code, token: TOKEN, session: 'Ab-_9' });
   });
 
-  test('a game is asked for by its own name, wherever it is kept; no game is kept where links lead', () => {
+  test('a game is shared by its original id, and none is stored under the reserved name “shared”', () => {
     expect(sessionOf({ id: 'Ab-_9~2', seat: null })).toBe('Ab-_9');
     expect(sessionOf({ id: 'Ab-_9.A2', seat: 'A2' })).toBe('Ab-_9');
     expect([nameFor('shared'), nameFor('Shared'), nameFor('shared2')]).toEqual(['_shared', '_Shared', 'shared2']);
@@ -222,7 +222,7 @@ describe('the dialog', () => {
     expect(await link()).toContain('#pay.load');
   });
 
-  test('it is copied; where the clipboard is closed it is selected', async () => {
+  test('“Copy link” copies it, or selects it if the clipboard is unavailable', async () => {
     serve();
     await replay(game, '');
     const text = await share();
@@ -261,7 +261,7 @@ describe('an expiring link', () => {
     expect(unpack(packed).value[0].events[0].player).toBe('A1');
   });
 
-  test('to one seat opens after the events that the server sends of that moment', async () => {
+  test('to one seat gives its position as a count of that seat’s own events', async () => {
     const lines = fortText.split('\n').slice(0, 31);
     const seen = await replayFor(protocol, [{ lines }], { role: 'player', seat: 'A1' }, { soon: (run) => run() });
     const game = { played, line: { from: 30, events: [] }, seq: 35, as: 'P1' };
@@ -277,7 +277,7 @@ describe('an expiring link', () => {
 describe('the page that a link leads to', () => {
   const until = new Date(2030, 4, 5, 12).getTime();
 
-  test('everything: the whole replay; what opens it goes in the body of the request, never in its address', async () => {
+  test('a full link shows the whole replay, and sends its secret in the request’s body, never in the URL', async () => {
     location.hash = '#pay.load~lines';
     answering({ '/shared': { status: 200, body: { ok: true, until, text: exampleText('story-crossing') } } });
     render(SharedPage);
@@ -298,7 +298,7 @@ describe('the page that a link leads to', () => {
     await screen.findByRole('button', { name: 'Back to the game as played' });
   });
 
-  test('an own view: that seat alone, with no other eyes, no verdict and nothing to play on from', async () => {
+  test('a one-seat link shows only that seat, with no “View as”, verdict, live play or retry', async () => {
     const { log } = ownSession('story-crossing', 'A2');
     const lines = packLines([lineOf(exampleSession('story-crossing').record)]);
     history.replaceState(null, '', `/replay/shared?as=P1&line=1#pay.load~${lines}`);
@@ -318,7 +318,7 @@ describe('the page that a link leads to', () => {
     ['session-gone', 'The server no longer has this game.', 'downloaded its record', false],
     ['game-on', 'You can’t do that during a game.', 'will work once the game is over', true],
     ['store-down', 'The server can’t save changes', '', true],
-  ])('%s: what has happened, and what to do', async (code, what, advice, passes) => {
+  ])('the error %s is explained, with what to do next', async (code, what, advice, passes) => {
     answering({ '/shared': { status: 400, body: { ok: false, code, params: {} } } });
     render(SharedPage);
     const { textContent } = await screen.findByRole('alert');
@@ -328,7 +328,7 @@ describe('the page that a link leads to', () => {
     expect(screen.getByRole('link', { name: 'Go to past games' }).getAttribute('href')).toBe('/replay');
   });
 
-  test('another link in the same tab is opened in its turn, and what has passed can be tried again', async () => {
+  test('“Try again” refetches after a temporary error, and a new link in the same tab is opened', async () => {
     answering({ '/shared': { status: 409, body: { ok: false, code: 'game-on', params: {} } } });
     render(SharedPage);
     await screen.findByRole('alert');

@@ -52,7 +52,7 @@ async function forked(seat) {
 }
 
 describe('playing live', () => {
-  test('goes on in this browser after the whole move on screen, and the room is entered as its host', async () => {
+  test('starts a local room after the move on screen, and enters it as the host', async () => {
     const whole = exampleSession('story-crossing');
     open(whole, 9);
     const { seat, record } = await forked('officer 2');
@@ -68,13 +68,13 @@ describe('playing live', () => {
     expect(paxos.judge(record).outcome).toBe('consensus');
   });
 
-  test('gives way to a retry for a player who has only their own log', () => {
+  test('is replaced by “Retry my mistakes” for a player who has only their own log', () => {
     open(ownSession('story-stubborn', 'P1'), 0);
     expect(screen.getByRole('link', { name: 'Retry my mistakes' }).getAttribute('href')).toBe('/replay/kept/retry');
     expect(screen.queryByRole('button', { name: 'Play live from here' })).toBeNull();
   });
 
-  test('a refusal has its words', async () => {
+  test('shows an error if the record can’t be played on', async () => {
     forkAlone.mockResolvedValue({ ok: false, code: 'not-playable', params: { line: 7 } });
     open(exampleSession('story-crossing'), 0);
     await press('Play live from here');
@@ -83,7 +83,7 @@ describe('playing live', () => {
     expect(goToRoom).not.toHaveBeenCalled();
   });
 
-  test('with others it goes on at the server; asked again, the answer lost, it is the same room', async () => {
+  test('with others opens a room on the server, and a retry after a lost reply sends the same token', async () => {
     const wish = { name: 'Ada', seat: 'P1', text: exampleText('story-crossing') } as const;
     const lost = vi.fn((_path: string, _init: { readonly body: string }) =>
       Promise.reject(new TypeError('no network')),

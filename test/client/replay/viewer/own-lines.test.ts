@@ -49,7 +49,7 @@ async function beginLine(): Promise<void> {
   await press('Prepare #2', within(await screen.findByRole('group', { name: 'Officer 2' })));
 }
 
-test('a move at somebody’s address adds to the prepared board, which still opens first', async () => {
+test('a move on somebody else’s link is saved after the reader’s own lines, which still open first', async () => {
   prepare(MINE);
   await open(`?line=1#~${pack([THEIRS])}`);
   await eventually(inAddress, [THEIRS, MINE]);
@@ -60,7 +60,7 @@ test('a move at somebody’s address adds to the prepared board, which still ope
   await eventually(inAddress, [MINE, delivered(4)]);
 });
 
-test('an address keeps its lines when the reader’s own don’t fit beside them', async () => {
+test('a link keeps its lines in the address when the reader’s own don’t fit beside them', async () => {
   prepare(...Array.from({ length: 99 }, (_, i) => line(i + 1)));
   const linked = [delivered(4), delivered(7)];
   await open(`?line=2#~${pack(linked)}`);
@@ -68,7 +68,7 @@ test('an address keeps its lines when the reader’s own don’t fit beside them
   expect(inAddress()).toEqual(linked);
 });
 
-test('a prepared line stays as it is when somebody’s line continues it', async () => {
+test('a saved line stays unchanged when a linked line continues it', async () => {
   prepare(MINE);
   await open(`?line=1#~${pack([delivered(1)])}`);
   await press('Let correct players finish');
@@ -105,7 +105,7 @@ test('a tab saves its lines again after another has cleared the board', async ()
   await eventually(saved, [delivered(1), THIRD]);
 });
 
-test('a 13th line joins the others, in storage and in the address', async () => {
+test('a 13th side line is kept with the others, in storage and in the address', async () => {
   const twelve = Array.from({ length: 12 }, (_, i) => line(1 + 3 * i));
   prepare(...twelve);
   await open();

@@ -46,7 +46,7 @@ describe('the controls', () => {
     }
   });
 
-  test('tell an event that lies between two moves', () => {
+  test('caption an event that lies between two moves', () => {
     openDesk(crossing, { at: 29 });
     expect(caption()).toBe('Accept #2, 07:00 from officer 2 reaches general 2');
   });
@@ -129,7 +129,7 @@ describe('the board', () => {
     ]);
   });
 
-  test('is gold only for one number’s majority, and shows a second time as a conflict', () => {
+  test('marks a time as chosen only for a majority under one number, and a second time as a conflict', () => {
     const { head } = openDesk(stubborn);
     const at = (seq: number) => {
       head.seek(seq);

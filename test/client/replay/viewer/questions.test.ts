@@ -55,7 +55,7 @@ test('a battle that ended when the armies parted is played out once its mistake 
   expect(game.verdict.battle.armies.map(({ value }) => value)).toEqual(Array(3).fill(game.verdict.chosen[0].value));
 });
 
-test('a mistake that only the notebook shows isn’t asked about as if its reply had been another', async () => {
+test('for a mistake that only the notebook shows, the question is about keeping the rules, not the reply', async () => {
   const [{ question }] = await offered(exampleSession('break-g2'), 0);
   expect(question).toMatch(/had kept the rules\?$/);
 });
@@ -72,7 +72,7 @@ test('while the rest is hidden, no question is about a later move', async () => 
   expect(found.map(({ question }) => question).join()).not.toMatch(/#3|rules/);
 });
 
-test('nor does one give away a later hold, or a later mistake that shares the blame', async () => {
+test('while the rest is hidden, no question gives away a later hold or a later mistake', async () => {
   const mistaken = { A1: 'accepts-all', A2: 'accepts-all', A3: 'accepts-all' };
   const battle = await playBattle({ seed: 'b', seats: ['P1', 'P2', 'A1', 'A2', 'A3'], sets: true, mistaken });
   const session = sessionOf(writeRecord(battle));
@@ -95,7 +95,7 @@ test('a double press on a question stays in its side line', async () => {
 });
 
 test.each(seedsFrom(1, 12))(
-  'every question of a random game has words, and a line that opens: seed %i',
+  'every what-if question of a random game has a text, and a side line that is played out: seed %i',
   async (seed) => {
     const { header, events } = randomGame(seed, { armies: 3, slips: 0.1 });
     const session = sessionOf(writeRecord({ header: { ...crossing.record.header, ...header }, events }));
@@ -109,7 +109,7 @@ test.each(seedsFrom(1, 12))(
   },
 );
 
-test('any letter can be pressed, and a second change is owned up to', async () => {
+test('any letter offers what-if questions, and a second change shows “More moves were changed”', async () => {
   openDesk(crossing, { at: 27 });
   await pressButton(/^accept #2, 07:00 from officer 2.*general 3/);
   const questions = within(screen.getByRole('group', { name: 'What if?' })).getAllByRole('button', {

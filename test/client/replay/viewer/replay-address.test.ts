@@ -10,8 +10,8 @@ fakeJudge('never');
 
 const session = exampleSession('story-crossing');
 
-describe('a place in the address', () => {
-  test('is read, event and eyes', () => {
+describe('the replay position in the URL', () => {
+  test('is parsed into an event number and a viewpoint', () => {
     expect(placeIn('?at=46&as=P1', session)).toEqual({ seq: 46, as: 'P1' });
     expect(placeIn('', session)).toEqual({ seq: 0, as: 'all' });
   });
@@ -23,16 +23,16 @@ describe('a place in the address', () => {
     ['?at=Infinity&as=A3', { seq: 0, as: 'A3' }],
     ['?at=soon&as=P9', { seq: 0, as: 'all' }],
     ['?at=&as=', { seq: 0, as: 'all' }],
-  ] as const)('a wrong one leads to the nearest right one: %s', (search, place) => {
+  ] as const)('is clamped or reset if it is invalid: %s', (search, place) => {
     expect(placeIn(search, session)).toEqual(place);
   });
 
-  test('whoever has only its own log sees with its own eyes', () => {
+  test('is always from the player’s own seat if only their log is available', () => {
     const own = ownSession('story-crossing', 'A2');
     expect(placeIn('?at=99&as=P1', own)).toEqual({ seq: own.log.events.length, as: 'A2' });
   });
 
-  test('what else the address holds stays', () => {
+  test('is written without changing other parameters', () => {
     expect(searchWith('?key=x&at=3&as=P1', { seq: 7, as: 'all' })).toBe('?key=x&at=7');
     expect(searchWith('?at=3', { seq: 0, as: 'all' })).toBe('?at=0');
   });
@@ -72,7 +72,7 @@ describe('the page of a session', () => {
     expect(where()).toContain(`Move ${move} of`);
   });
 
-  test('keeps its place there, and many moves make one entry', () => {
+  test('writes its position to the URL, once for a burst of moves', () => {
     const written = vi.spyOn(history, 'replaceState');
     render(OpenSession, { id: 'story-crossing', session, name: 'Crossing' });
     for (let i = 0; i < 20; i += 1) press('ArrowLeft');
@@ -84,7 +84,7 @@ describe('the page of a session', () => {
     written.mockRestore();
   });
 
-  test('follows the way back', () => {
+  test('follows the browser’s Back button', () => {
     render(OpenSession, { id: 'story-crossing', session, name: 'Crossing' });
     history.replaceState(null, '', '/replay/story-crossing?at=12&as=A2');
     window.dispatchEvent(new PopStateEvent('popstate'));

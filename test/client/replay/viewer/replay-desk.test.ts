@@ -49,7 +49,7 @@ describe('by keyboard', () => {
     }
   });
 
-  test('with shift, letter by letter', () => {
+  test('Shift and an arrow key step by one event', () => {
     const { head } = open();
     press('ArrowRight', window, { shiftKey: true });
     expect(head.seq).toBe(1);
@@ -66,7 +66,7 @@ describe('by keyboard', () => {
     expect(head.playing).toBe(false);
   });
 
-  test('faster and slower', () => {
+  test('> and < change the speed', () => {
     const { head } = open();
     press('>', window, { shiftKey: true });
     expect(head.speed).toBe(2);
@@ -75,7 +75,7 @@ describe('by keyboard', () => {
     expect(head.speed).toBe(0.5);
   });
 
-  test('keys belong to whoever is being written in, pressed or moved', () => {
+  test('shortcuts ignore keys that a field, a button or the browser needs', () => {
     const { head } = open(crossing, 20);
     const field = document.body.appendChild(document.createElement('input'));
     expect(press('5', field)).toBe(false);
@@ -93,7 +93,7 @@ describe('by keyboard', () => {
     area.remove();
   });
 
-  test('on the slider, up and down move it as well', () => {
+  test('on the slider, the up and down arrows also move the playhead', () => {
     const { head } = open(crossing, 17);
     expect(press('ArrowDown', slider())).toBe(true);
     expect(head.seq).toBe(15);
@@ -188,7 +188,7 @@ describe('the diagram', () => {
 });
 
 describe('a long record', () => {
-  test('a move of the cursor looks up what it shows, and reads no list of events', () => {
+  test('moving the playhead reads only a few events, and never scans the list', () => {
     const { index } = crossing;
     const reads = { events: 0 };
     const counted = new Proxy(index.events, {

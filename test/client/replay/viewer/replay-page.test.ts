@@ -23,7 +23,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a session that is kept here is opened, with its result', async () => {
+test('a game that this browser has stored opens with its result', async () => {
   body = { kind: 'record', text: exampleText('story-crossing') };
   render(ReplayPage);
   expect(screen.getByRole('status').textContent).toBe('Opening the game…');
@@ -32,7 +32,7 @@ test('a session that is kept here is opened, with its result', async () => {
   expect(await screen.findByRole('heading', { name: /07:00/ })).toBeTruthy();
 });
 
-test('one that is not says so, and leads to the library and to a file', async () => {
+test('a game that this browser doesn’t have shows an error, with a link to Past games', async () => {
   body = null;
   render(ReplayPage);
   expect((await screen.findByRole('alert')).textContent).toBe('This browser doesn’t have this game.');
@@ -47,7 +47,7 @@ test('a flawed record is not shown but explained, by its line', async () => {
   expect(screen.queryByRole('slider')).toBeNull();
 });
 
-test('the address is written once the replay stands, and now and then while it moves', async () => {
+test('the URL is updated once the playhead stops, and only occasionally while it moves', async () => {
   history.replaceState(null, '', '?at=0');
   body = { kind: 'record', text: exampleText('story-crossing') };
   render(ReplayPage);

@@ -54,7 +54,7 @@ describe('the playhead', () => {
     expect(head.seq).toBe(5);
   });
 
-  test('stands right after an event, and between two of them at a moment', () => {
+  test('seeks to just after an event, or to a time between two events', () => {
     const head = new Playhead(EVENTS);
     head.seek(3);
     expect(stands(head)).toEqual({ seq: 3, moment: 2000, playing: false });
@@ -62,7 +62,7 @@ describe('the playhead', () => {
     expect(stands(head)).toEqual({ seq: 1, moment: 1500, playing: false });
   });
 
-  test('a place beyond either end is the end', () => {
+  test('clamps a position beyond either end', () => {
     const head = new Playhead(EVENTS);
     head.seek(99);
     expect(head.seq).toBe(5);
@@ -70,7 +70,7 @@ describe('the playhead', () => {
     expect(stands(head)).toEqual({ seq: 0, moment: 0, playing: false });
   });
 
-  test('steps over what is no step, and stays at the last one', () => {
+  test('steps only between the given stops, and stays at the last one', () => {
     const head = new Playhead(EVENTS);
     head.step([2, 4], 1);
     expect(head.seq).toBe(2);
@@ -81,7 +81,7 @@ describe('the playhead', () => {
     expect(head.seq).toBe(2);
   });
 
-  test('walks to each turning point, however far it is, and leaves time to read it', () => {
+  test('plays to each turning point, however far it is, and leaves time to read it', () => {
     const head = new Playhead(EVENTS);
     head.play([2]);
     pass(1801);
@@ -93,7 +93,7 @@ describe('the playhead', () => {
     expect(stands(head)).toEqual({ seq: 5, moment: 60_000, playing: false });
   });
 
-  test('walks a short way in game time, as fast as asked for', () => {
+  test('plays a short gap in game time, at the chosen speed', () => {
     const head = new Playhead(EVENTS);
     head.play([1]);
     pass(500);
@@ -103,7 +103,7 @@ describe('the playhead', () => {
     expect(stands(head)).toEqual({ seq: 0, moment: 900, playing: true });
   });
 
-  test('waits for nothing longer than a long walk, and stops at the end', () => {
+  test('skips most of a long idle gap, and stops at the end', () => {
     const head = new Playhead(EVENTS);
     head.seek(4);
     head.play([1]);
@@ -114,7 +114,7 @@ describe('the playhead', () => {
     expect(frames).toEqual([]);
   });
 
-  test('played from the end, it begins anew; paused, it stays where it is', () => {
+  test('restarts when it is played from the end, and stays put when it is paused', () => {
     const head = new Playhead(EVENTS);
     head.seek(5);
     head.play([1]);
@@ -125,7 +125,7 @@ describe('the playhead', () => {
     expect(stands(head)).toEqual({ seq: 0, moment: 300, playing: false });
   });
 
-  test('with reduced motion it goes from event to event, in the same time, and nothing in between', () => {
+  test('with reduced motion, jumps from event to event at the same pace', () => {
     motion.isReduced = true;
     const head = new Playhead(EVENTS);
     head.play([1]);
@@ -135,7 +135,7 @@ describe('the playhead', () => {
     expect(stands(head)).toEqual({ seq: 1, moment: 1000, playing: true });
   });
 
-  test('faster and slower, no further than there are speeds', () => {
+  test('limits its speed to between 0.5× and 16×', () => {
     const head = new Playhead(EVENTS);
     head.changeSpeed(-1);
     head.changeSpeed(-1);

@@ -25,7 +25,7 @@ const judged = ({ record }) => judge(PROTOCOLS, { ok: true, record });
 describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-commit/burnt-votes'])('%s', (name) => {
   const session = exampleSession(name);
 
-  test('every event has words, from every seat', () => {
+  test('every event has a caption, from every seat', () => {
     for (const as of ['all', ...seatsIn(session)]) {
       const track = gameOf(session).track(as);
       const told = track.seqs.map((seq) => track.words(seq, castOf(session.record.header)));
@@ -33,7 +33,7 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
     }
   });
 
-  test('its tour runs forwards', () => {
+  test('its turning points are in chronological order', () => {
     const part = replayOf(protocolIn(OFFERED, session.record.header).full.value);
     const account = part.account(judged(session).verdict, session.index);
     const seqs = part.stops(session.index, account).map(({ seq }) => seq);
@@ -60,7 +60,7 @@ test.each([
   expect(stops.map(({ words }) => words(namedCast(castOf(session.record.header)))).join(' ')).toMatch(story);
 });
 
-test('a number that two officers used is told with both of them, and with whose it is', () => {
+test('the caption of a reused number names both officers, and the number’s owner', () => {
   const session = exampleSession('number-reused');
   const stops = new ReplayedGame(session, judged(session).verdict).stops('all');
   expect(stops.map(({ words }) => words(namedCast(castOf(session.record.header))))).toContain(

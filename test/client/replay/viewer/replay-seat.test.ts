@@ -23,7 +23,7 @@ const marked = (session: Session, as: Viewpoint) =>
     .flatMap(({ icon, words }) => (icon === undefined ? [] : [words(castOf({}))]));
 
 describe('as one player saw it', () => {
-  test.each(isLong ? seatsOf(3) : (['P1', 'A2'] as const))('%s: nothing that is global, at no event', (seat) => {
+  test.each(isLong ? seatsOf(3) : (['P1', 'A2'] as const))('%s sees no global information at any position', (seat) => {
     const head = open(crossing, 0, seat);
     for (const seq of [0, 10, 32, 46, 57]) {
       head.seek(seq);
@@ -50,7 +50,7 @@ describe('as one player saw it', () => {
     expect(marked(stubborn, 'P2').join()).not.toContain('breaks');
   });
 
-  test('a general: its notebook with what it struck out, and the letter of the moment', () => {
+  test('a general sees their notebook with its crossed-out entries, and the current letter', () => {
     const head = open(crossing, 31, 'A2');
     expect(notebook()).toMatch(/crossed out: #1.*#2 07:00/);
     expect(screen.getByRole('article', { name: 'accept, from officer 2' }).textContent).toContain('07:00');
@@ -59,7 +59,7 @@ describe('as one player saw it', () => {
     expect(notebook()).not.toContain('07:00');
   });
 
-  test('an officer: the replies that had come by then', () => {
+  test('an officer sees only the replies that had arrived by then', () => {
     const head = open(crossing, 57, 'P1');
     const cellsOf = (n: number) =>
       [...document.querySelectorAll(`[data-round="${n}"] .cell b`)].map((cell) => cell.textContent.trim());
@@ -77,7 +77,7 @@ describe('as one player saw it', () => {
     expect(picture.queryByRole('button', { name: /^(More|Hint)$|, from / })).toBeNull();
   });
 
-  test.each(['P1', 'A2'] as const)('%s: the notes of the game that is on are neither read nor touched', (seat) => {
+  test.each(['P1', 'A2'] as const)('%s: the notes saved for the live game are neither shown nor changed', (seat) => {
     localStorage.setItem(`drafts/${crossing.record.header.id}/${seat}`, '{"notes":{"text":"a secret plan"}}');
     const before = { ...localStorage };
     const head = open(crossing, 30, seat);
@@ -90,8 +90,8 @@ describe('as one player saw it', () => {
   });
 });
 
-describe('what a player kept of its own', () => {
-  test('is replayed by the numbers of its own log, with its own eyes only', () => {
+describe('a player’s own log', () => {
+  test('is replayed with its own move numbers, and offers no other viewpoint', () => {
     const own = ownSession('story-crossing', 'A2');
     const head = open(own, 0, 'A2');
     expect(screen.queryByRole('combobox', { name: 'View as' })).toBeNull();
@@ -101,7 +101,7 @@ describe('what a player kept of its own', () => {
     expect(screen.getAllByText(/The game is over/).length).toBeGreaterThan(0);
   });
 
-  test('shows at each place what the whole record shows with that player’s eyes', () => {
+  test('shows the same as the whole record viewed from that player’s seat', () => {
     const own = ownSession('story-crossing', 'A2');
     const table = () => document.querySelector('.picture')?.textContent.replaceAll(/\s+/g, ' ');
     open(own, 10, 'A2');
@@ -112,7 +112,7 @@ describe('what a player kept of its own', () => {
   });
 });
 
-test.each(['P1', 'P3', 'A3'] as const)('a finished game tells %s nothing to do', (seat) => {
+test.each(['P1', 'P3', 'A3'] as const)('the replay of a finished game shows %s no prompt to act', (seat) => {
   for (const at of [0, 9, 40]) {
     open(crossing, at, seat);
     expect(document.body.textContent).not.toMatch(

@@ -11,7 +11,7 @@ const played = sessionOf(writeRecord({ header: PLAYED.header, events: PLAYED.eve
 const crossing = exampleSession('story-crossing');
 
 describe('a track', () => {
-  test('each event has words, and each its own number once', () => {
+  test('gives each event a caption and a unique number, from every viewpoint', () => {
     for (const as of ['all', ...seatsOf(3)] as const) {
       const track = gameOf(played).track(as);
       expect(new Set(track.seqs).size).toBe(track.seqs.length);
@@ -19,7 +19,7 @@ describe('a track', () => {
     }
   });
 
-  test('the eyes of one player are made once', () => {
+  test('is built once for each viewpoint', () => {
     const game = gameOf(crossing);
     expect(game.track('A2')).toBe(game.track('A2'));
     expect(game.track('all')).toBe(game.track('all'));

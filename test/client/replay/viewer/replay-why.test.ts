@@ -29,8 +29,8 @@ function press(name: RegExp | string, where: HTMLElement = document.body): void 
   flushSync();
 }
 
-describe('verdict and why', () => {
-  test('what it names leads to where it happened, and stops the replay', () => {
+describe('the verdict and its explanation', () => {
+  test('a link in the verdict jumps to its move, and pauses the replay', () => {
     const { head } = openDesk(exampleSession('story-stubborn'));
     press('Verdict');
     head.playing = true;

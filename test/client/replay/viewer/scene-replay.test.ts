@@ -75,7 +75,7 @@ test('a replay finds a scene’s events where the verdict says, although it skip
   expect(screen.getByRole('button', { current: 'step' }).textContent).toContain('chosen');
 });
 
-describe('rain', () => {
+describe('rain that erases a notebook', () => {
   const { record, verdict, log, index } = played('lost-notebook', 'A2');
   const RAIN = 'Rain erases general 2’s notebook';
 
@@ -105,7 +105,7 @@ describe('rain', () => {
     expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^Not your fault/);
   });
 
-  test('is nothing to try again, whether the general then goes by the notebook or by memory', () => {
+  test('is not offered as a mistake to retry, whether the general then reports from notebook or memory', () => {
     expect(mistakesIn(log)).toEqual([]);
     expect(mistakesIn(perspectiveOf(index, 'A2'))).toEqual([]);
     const reporting = (value: string) =>
@@ -120,7 +120,7 @@ describe('rain', () => {
     expect(mistakesIn({ ...log, events: reporting('11:11') })).toMatchObject([{ remarks: [{ rule: 'G6' }] }]);
   });
 
-  test('doesn’t fall in the corrected game', () => {
+  test('is left out of the corrected game', () => {
     const { drawing, chosen } = paxos.replay.index(repairedGame(record, new Set(verdict.blame.map(({ seq }) => seq))));
     expect(drawing.marks.filter(({ type }) => type === 'mishap')).toEqual([]);
     expect(chosen.values.at(-1)).toEqual(['06:00']);
@@ -163,7 +163,7 @@ describe('a raid', () => {
     expect(beginningOf(index.events, record.header.valley, []).map(({ type }) => type)).not.toContain('crashed');
   });
 
-  test('and the prologue around it leave no filler rows, and no bot seems to take over', () => {
+  test('adds no filler rows or false bot takeovers to the list, and nor does the prologue', () => {
     expect(rowsOf(trackOfAll(paxos, index)).filter((row) => /^$|Something happens|takes over/.test(row))).toEqual([]);
   });
 });

@@ -168,7 +168,7 @@ test.each(seedsFrom(1, 100))('each correction of a random game opens, and so doe
 });
 
 test.each(seedsFrom(1, 60))(
-  'a line made by hand states no result but the judge’s for the finished line: seed %i',
+  'a line made by hand has no result until it is finished, and then has the judge’s: seed %i',
   (seed) => {
     const chance = prngOf(seed);
     const { header, events } = randomGame(seed, { armies: 3, slips: 0.12 });

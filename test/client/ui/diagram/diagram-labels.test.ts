@@ -48,7 +48,7 @@ describe.each([
     expect(said.filter((text) => text.includes('#3('))).toHaveLength(2);
   });
 
-  test('random games label nearly all that their accounts name, and put no label on a mark or a cross', () => {
+  test('in random games, nearly all key events get a label, and no label covers a mark or a cross', () => {
     const games = seedsFrom(1, 600).map((seed) => ({ seed, ...drawn(sloppyGame('paxos', seed)) }));
     for (const {
       seed,

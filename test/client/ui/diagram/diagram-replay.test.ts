@@ -30,7 +30,7 @@ const spot = () => {
 };
 
 describe('a cursor', () => {
-  test('by event: what comes after it is pale, and gold is not yet gold', () => {
+  test('at an event dims later marks, and doesn’t highlight a time before it is chosen', () => {
     render(ScrollingDiagram, { ...replay, seq: 31 });
     flushSync();
     // The votes after the 31st event, and of those before it none is of a quorum yet.
@@ -38,14 +38,14 @@ describe('a cursor', () => {
     expect(all('.glow')).toHaveLength(0);
   });
 
-  test('by time: letters on their way carry a dot where they cross it', () => {
+  test('at a time puts a dot on each letter that is under way', () => {
     render(ScrollingDiagram, { ...replay, seq: 4, moment: 4500 });
     flushSync();
     const walking = seen.filter(({ event }) => event.at <= 4500 && event.type === 'sent').length - 1;
     expect(all('.wax')).toHaveLength(walking);
   });
 
-  test('a veil lies on what comes after it', () => {
+  test('shades the part of the diagram after it', () => {
     const veil = () => Number(all('.veil')[0]?.getAttribute('height'));
     const { rerender } = render(ScrollingDiagram, { ...replay, seq: 4, moment: 4500 });
     flushSync();
@@ -56,7 +56,7 @@ describe('a cursor', () => {
     expect(veil()).toBeGreaterThan(0);
   });
 
-  test('in haste, what it brings into view is drawn without words until it rests', async () => {
+  test('while scrubbing shows newly visible parts in outline, and adds labels once it stops', async () => {
     const { rerender } = render(ScrollingDiagram, { ...long, seq: 1, scrubbing: true });
     await tick();
     const words = () => all('.space-time .label').length;
@@ -75,7 +75,7 @@ describe('a cursor', () => {
     expect(words()).toBeGreaterThan(0);
   });
 
-  test('moves without drawing anything anew', async () => {
+  test('moves without redrawing the diagram', async () => {
     const { rerender } = render(ScrollingDiagram, { ...replay, seq: 20 });
     flushSync();
     await tick();
@@ -146,7 +146,7 @@ test('a veiled diagram draws nothing after the playhead', () => {
   expect(Math.max(...all('[data-seq]').map((one) => Number(one.getAttribute('data-seq'))))).toBe(7);
 });
 
-test('a filter pales what it does not ask for, and is chosen from two lists', async () => {
+test('a filter dims the letters that don’t match, and a seat can be chosen from its list', async () => {
   render(ScrollingDiagram, { ...replay, filter: { n: 2, seat: null } });
   expect([all('g.letter:not(.pale)').length, all('g.letter').length]).toEqual([9, 27]);
   cleanup();
@@ -156,7 +156,7 @@ test('a filter pales what it does not ask for, and is chosen from two lists', as
   expect(seat.value).toBe('A2');
 });
 
-describe('a picture to keep', () => {
+describe('exporting the diagram', () => {
   const state = drawn({ armies, seen });
   const picture = pictureOf(
     state,
@@ -165,7 +165,7 @@ describe('a picture to keep', () => {
   );
   const caption = { title: 'Story', words: 'Two officers', lang: 'en' };
 
-  test('is a drawing that needs nothing but itself', () => {
+  test('the SVG is self-contained', () => {
     document.body.insertAdjacentHTML('beforeend', SYMBOLS);
     const svg = svgText(diagramOf(paxos), picture, caption);
     const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
@@ -176,7 +176,7 @@ describe('a picture to keep', () => {
     expect(svg.match(/class="letter /g)).toHaveLength(27);
   });
 
-  test('has a player’s name as text, and a Mermaid file can’t be steered by it', () => {
+  test('players’ names are escaped in the SVG, and can’t inject anything into a Mermaid file', () => {
     const name = '</title><script>;%%{init}%%';
     const part = diagramOf(
       paxos,
@@ -197,7 +197,7 @@ describe('a picture to keep', () => {
     expect(svgText(diagramOf(paxos), picture, caption)).toContain('.a1{color:#145ba5}');
   });
 
-  test('as an image it is twice as fine, unless that is more than browsers make', () => {
+  test('an image is rendered at twice the size, unless that exceeds browsers’ canvas limits', () => {
     expect(scaleOf({ width: 1000, height: 500 })).toBe(2);
     expect(40_000 * scaleOf({ width: 40_000, height: 500 })).toBeLessThanOrEqual(16_000);
   });

@@ -82,7 +82,7 @@ for (const scene of ['story-sequential', 'story-crossing'] as const) {
     for (const turned of [false, true]) {
       const axis = turned ? 'x' : 'y';
 
-      test(`its letters go from lane to lane, later than they left (turned: ${turned})`, () => {
+      test(`letters run from the sender’s lane to the recipient’s, forwards in time (turned: ${turned})`, () => {
         const picture = pictureIn(scene, turned);
         const lane = (seat: string) => picture.lanes.find((one) => one.seat === seat)?.at ?? NaN;
         for (const { letter, start, end, fate } of picture.letters) {
@@ -92,7 +92,7 @@ for (const scene of ['story-sequential', 'story-crossing'] as const) {
         }
       });
 
-      test(`its crosses stand in the gutter before the lane that was not reached (turned: ${turned})`, () => {
+      test(`a captured letter’s cross lies just before the lane that it didn’t reach (turned: ${turned})`, () => {
         const picture = pictureIn(scene, turned);
         const places = picture.lanes.map(({ at }) => at);
         const lost = picture.letters.filter(({ fate }) => fate === 'captured');
@@ -107,7 +107,7 @@ for (const scene of ['story-sequential', 'story-crossing'] as const) {
       });
 
       for (const locale of ['en', 'zh'] as const) {
-        test(`no words lie on words, and none on a letter (turned: ${turned}, ${locale})`, () => {
+        test(`no label overlaps another label or a letter (turned: ${turned}, ${locale})`, () => {
           language.choose(locale);
           const picture = pictureIn(scene, turned);
           expect(picture.labels.length).toBeGreaterThan(turned ? 6 : 10);

@@ -9,8 +9,8 @@ const { armies, seen } = exampleGame('story-crossing');
 
 afterEach(cleanup);
 
-describe('the drawing of a list that grows', () => {
-  test('takes in only what is new', () => {
+describe('drawing a growing list of events', () => {
+  test('reads each event only once', () => {
     const drawing = new Drawing(paxos);
     const growing: JudgedEvent[] = [];
     let reads = 0;

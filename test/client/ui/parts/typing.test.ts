@@ -56,7 +56,7 @@ describe('full-width characters and the digits of other scripts', () => {
     expect(change).toHaveBeenCalledWith({ wishes: ['06:30', ...ROOM_DEFAULTS.wishes.slice(1)] });
   });
 
-  test('in a script', () => {
+  test('are accepted in a script’s JSON', () => {
     const script = [{ match: { nth: 2 }, do: 'capture' }];
     expect(readScript(paxos, '[{"match"：{"nth"：２}，"do"："capture"}]')).toEqual({ ok: true, script });
   });

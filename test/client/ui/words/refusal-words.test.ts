@@ -8,21 +8,21 @@ afterEach(() => {
   language.choose('en');
 });
 
-test('a refusal is said in the reader’s language, with what it tells', () => {
+test('a refusal’s message is in the reader’s language, and includes its parameters', () => {
   expect(refusalWords(refused('too-fast', { seconds: 3 }))).toBe('You’re going too fast. Try again in 3 seconds.');
   expect(refusalWords(OFFLINE)).toContain('The server isn’t responding');
   language.choose('zh');
   expect(refusalWords(refused('too-fast', { seconds: 3 }))).toContain('3 秒');
 });
 
-test('what a record, too, is refused for has the words of the records', () => {
+test('a refusal whose code is also a record error uses that error’s message', () => {
   expect(refusalWords(refused('not-delivered', { id: 'L9' }))).toContain('L9');
 });
 
-test('a letter that a player does not hold is said in a player’s words', () => {
+test('letter-unknown reads “You haven’t received that letter”', () => {
   expect(refusalWords(refused('letter-unknown', { id: 'L9' }))).toBe('You haven’t received that letter.');
 });
 
-test('a seat that a room has not needs no further words', () => {
+test('unknown-seat has a message that needs no parameters', () => {
   expect(refusalWords(refused('unknown-seat'))).toBe('That seat doesn’t exist in this room.');
 });

@@ -15,7 +15,7 @@ test('seats are named as in the game, in both languages', () => {
   expect([seatLabel('A1'), seatLabel('P3'), seatLabel('army 2')]).toEqual(['将军1', '参谋3', '蓝军2']);
 });
 
-test('a flaw says in words what a field should have been', () => {
+test('a record error describes what the field should have been, in both languages', () => {
   const flaw = { line: 2, code: 'bad-field', params: { field: 'letter.n', want: 'positive-integer' } } as const;
   expect(recordErrorWords(flaw)).toBe(
     'The field “letter.n” must be a whole number, 1 or greater. Correct it, or download the record again.',
@@ -24,7 +24,7 @@ test('a flaw says in words what a field should have been', () => {
   expect(recordErrorWords(flaw)).toContain('正整数');
 });
 
-test('a flaw keeps a wanted thing that is not a code', () => {
+test('a record error shows an expected number as it is', () => {
   expect(recordErrorWords({ line: 9, code: 'seq-gap', params: { want: 8, got: 9 } })).toContain(
     'has seq 9, but 8 was expected',
   );
@@ -43,9 +43,12 @@ test.each([
   [null, ['fr'], 'en'],
   ['klingon', ['zh'], 'zh'],
   [null, [], 'en'],
-] as const)('remembered %s, preferred %s: %s', (remembered, preferred, expected) => {
-  expect(firstLanguage(remembered, preferred)).toBe(expected);
-});
+] as const)(
+  'with the stored language %s and the browser’s %s, the page starts in %s',
+  (remembered, preferred, expected) => {
+    expect(firstLanguage(remembered, preferred)).toBe(expected);
+  },
+);
 
 test.each([
   ['en', ['en', 'en-AU'], 'en-AU'],

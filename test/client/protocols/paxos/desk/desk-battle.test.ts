@@ -76,7 +76,7 @@ describe.each([
   ],
   ['O7', 'P1', halfChosen, ATTACK, '1', 'may be chosen, and the armies would split.'],
 ])('%s can be broken in one tap', (rule, seat, begin, stamp, row, harm) => {
-  test('after a warning in the line’s place, which says what can go wrong and points at a row', async () => {
+  test('after a warning that replaces the prompt, says what can go wrong and points at a row', async () => {
     const game = await begin(battle(seat)).sit();
     await tap(stamp);
     expect([warning(), pointed(), document.querySelector('.desk h2.hidden') !== null]).toEqual([
@@ -88,7 +88,7 @@ describe.each([
     expect([game.broken(), experienceIn(game.play.header.id).slips]).toEqual([expect.arrayContaining([rule]), [rule]]);
   });
 
-  test('unwarned, without a coach', async () => {
+  test('with no warning at the exam level', async () => {
     const game = await begin(battle(seat, { level: 'exam' })).sit();
     expect(canTap('Hint')).toBe(false);
     await tap(stamp);
@@ -110,7 +110,7 @@ describe('an officer', () => {
     expect([round(1), stamps(), game.broken()]).toEqual([expect.stringMatching(/accepted.*accepted.*Chosen/), [], []]);
   });
 
-  test('has a hint in the line’s place, the three rules one tap away, and every other move under More', async () => {
+  test('gets a hint in place of the prompt, the three rules in one tap, and every other move under More', async () => {
     await asking(battle('P1')).answer('A1').sit();
     await tap('Hint');
     expect(prompt()).toBe(m.help_accept_look());
@@ -121,7 +121,7 @@ describe('an officer', () => {
     expect(moves.filter(canTap)).toEqual(moves);
   });
 
-  test('sends nothing with “Not yet”, which puts the stamps away until a letter or the time-out, and no longer', async () => {
+  test('sends nothing with “Not yet”, which hides the stamps only until the next letter or the time-out', async () => {
     const game = await asking(battle('P1')).answer('A1').sit();
     expect(control('Not yet').className).toBe(control('Propose 06:00').className);
     await tap('Not yet');
@@ -167,7 +167,7 @@ describe('an officer', () => {
     expect(stamps()).toContain('Ask again with #4');
   });
 
-  test('is led to suppose in their first battle, which sends nothing and ends with their move', async () => {
+  test('is prompted in their first battle to suppose a missing acceptance, which sends nothing', async () => {
     const game = await crossing(battle('P1')).sit();
     expect(prompt()).toBe(m.desk_suppose_lead({ n: 2 }));
     await tap('Suppose that general 3 accepted #2');
@@ -183,7 +183,7 @@ describe('an officer', () => {
     expect(prompt()).toContain('have promised');
   });
 
-  test('isn’t asked which time is safe before a majority has promised, and is still led to suppose afterwards', async () => {
+  test('isn’t asked which time is safe before a majority has promised, and gets the “Suppose” prompt after', async () => {
     const game = promised(battle('P3')).by('P1', accept(1, '06:00', ['A1']));
     await game.answer('A1').by('P3', prepare(3)).answer('A1').sit();
     await tap('Suppose that general 2 accepted #1');
@@ -193,7 +193,7 @@ describe('an officer', () => {
     expect(prompt()).toBe(m.desk_suppose_lead({ n: 1 }));
   });
 
-  test('keeps that lead after “Not yet”, and isn’t reassured by their own wrong proposal', async () => {
+  test('keeps the “Suppose” prompt after “Not yet”, and isn’t reassured by their own wrong proposal', async () => {
     await crossing(battle('P1')).sit();
     await tap('Not yet');
     expect(prompt()).toContain(m.desk_suppose_lead({ n: 2 }));
@@ -208,7 +208,7 @@ describe('an officer', () => {
     expect(stamps()).toEqual([ATTACK, 'Ask again with #4']);
   });
 
-  test('reads of a raid only until the next letter', async () => {
+  test('sees the notice of a raid only until the next letter', async () => {
     const game = await asking(battle('P1')).wait().sit();
     await pass(game.by('host', { type: 'raid', seat: 'P1' }).by('host', { type: 'recover', seat: 'P1' }), 1);
     expect(prompt()).toContain(m.table_recovered());
@@ -218,7 +218,7 @@ describe('an officer', () => {
 });
 
 describe('a general', () => {
-  test('writes and replies in one tap, and sees a promise shut the lower numbers in their own column', async () => {
+  test('writes and replies in one tap, and after a promise sees lower numbers marked as outbid', async () => {
     const game = await promised(battle('A2')).by('P2', prepare(2)).wait().sit();
     await tap('Write #2 and promise');
     expect(round(1)).toMatch(/unknown \? promised outbid by #2.* unknown \?$/);
@@ -255,13 +255,13 @@ describe('a general', () => {
     expect(prompt()).toContain('if everyone kept the rules');
   });
 
-  test('reads of the letter in hand, and not of the reply before it', async () => {
+  test('is prompted about the open letter, and not about their previous reply', async () => {
     await lateProposal(battle('A2')).by('P2', accept(2, '07:00')).wait().sit();
     await tap('Refuse');
     expect(prompt()).toBe(m.desk_weigh_accept({ who: 'Officer 2' }));
   });
 
-  test('among friends may guess in the empty tray, once the question is answered and while no letter lies there', async () => {
+  test('among friends may predict whether their time stands, after the question and while no letter waits', async () => {
     const room = {
       view: roomView({ seat: 'A2', rest: { predictions: [] } }),
       play: null,
@@ -309,7 +309,7 @@ test.each(['P2', 'A2'])('an announcement lies on %s’s desk as a letter', async
   expect([prompt(), stamps()]).toEqual([m.desk_told(), ['Attack at 06:00']]);
 });
 
-describe('what a seat works out for its player', () => {
+describe('which deductions and aids the desk shows its player', () => {
   const ALL = ['a verdict', 'an inferred cell', 'supposing', 'a lit rule'];
   const inClass = { room: { view: roomView({ seat: 'P1', rest: { class: 'ABCDEF' } }), play: null } };
 

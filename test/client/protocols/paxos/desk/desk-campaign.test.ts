@@ -61,7 +61,7 @@ describe('an officer in a stored campaign of Paxos', () => {
     expect(game.moves).toEqual([prepare(1, ['A2', 'A3'])]);
   });
 
-  test('plays the night through at the plain desk', async () => {
+  test('proposes, announces and attacks at the ordinary desk without breaking a rule', async () => {
     const game = await promised(paxos('P1', NIGHT)).sit();
     await tap('Propose 06:00');
     game.answer('A1', 'A2');
@@ -105,7 +105,7 @@ describe('a general', () => {
 });
 
 describe('chimes', () => {
-  test('a letter and a turn feel different, and letters from before a reload are silent', async () => {
+  test('a letter and the player’s turn vibrate differently, and letters from before a reload are silent', async () => {
     const game = paxos('P1', { ...NIGHT, level: 'guided' })
       .by('P1', prepare(1))
       .answer('A1');
@@ -118,7 +118,7 @@ describe('chimes', () => {
     expect(vibrate.mock.calls).toEqual([[[50, 60, 50]], [[25]]]);
   });
 
-  test('a class is silent until the student switches sound on, which is remembered apart', async () => {
+  test('a class is silent until the student switches sound on, which is stored separately for classes', async () => {
     const game = paxos('A2', NIGHT);
     const { view } = await inRoom(game, {}, { class: 'ABCDEF' });
     game.by('P1', prepare(1)).wait();
@@ -140,7 +140,7 @@ describe('chimes', () => {
   });
 });
 
-test('the notice of a resumed membership leaves with the first move', async () => {
+test('the notice that a player was signed back in disappears with their first move', async () => {
   const props = { credentials: { isResumed: () => true }, code: 'K7Q4MX', name: 'Ann', acts: false };
   const { rerender } = render(ResumedNotice, props);
   expect(canTap(m.door_confirm())).toBe(true);

@@ -55,7 +55,7 @@ describe('a warning', () => {
     expect(warning()).toBe(m.remark_L1({ n: 1 }));
   });
 
-  test('asks for no report that the desk lacks, even after a slip in the notebook', async () => {
+  test('isn’t shown for reporting the true last vote, even after a slip in the notebook', async () => {
     const game = crossing(paxos('A2', { level: 'coached' }));
     game.by('A2', { type: 'write', entry: { accepted: { n: 1, value: '06:00' } } });
     await game.by('P1', prepare(7)).wait().sit();
@@ -63,7 +63,7 @@ describe('a warning', () => {
     expect([warning(), game.moves[0]?.reply.accepted]).toEqual(['', { n: 2, value: '07:00' }]);
   });
 
-  test('gives the facts, and is reported along with the move that replaces it', async () => {
+  test('names the highest report, and the stopped move is recorded along with its replacement', async () => {
     const game = await crossing(paxos('P1', { level: 'coached' })).sit();
     await tap('Propose 06:00');
     expect(warning()).toBe(m.remark_O4({ highest_time: '07:00', highest_n: 2 }));

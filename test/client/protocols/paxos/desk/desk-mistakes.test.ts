@@ -263,7 +263,7 @@ describe.each(
     return game;
   }
 
-  test('passes in silence at the exam level, and is in the verdict', async () => {
+  test('gets no warning at the exam level, and is in the verdict', async () => {
     const game = await tapped('exam', wrong);
     expect([warning(), game.aids]).toEqual(['', []]);
     expect(game.broken()).toContain(rule);
@@ -282,7 +282,7 @@ describe.each(
     expect(game.broken()).toContain(rule);
   });
 
-  test('has a right move beside it', async () => {
+  test('has a correct alternative that gets no warning', async () => {
     const game = await tapped('guided', right);
     expect(right.length).toBeLessThanOrEqual(MOST_TAPS);
     expect([warning(), game.objections.at(-1), game.broken()]).toEqual(['', null, []]);

@@ -61,7 +61,7 @@ async function answer(game: SoloLesson, right: boolean): Promise<void> {
 }
 
 describe('prompts', () => {
-  test('follow the cue, which also picks the recipients, and number 3 is officer 1’s own in a scene of two', async () => {
+  test('follow the cue, which picks the recipients, and offer officer 1 number 3 in a scene of two officers', async () => {
     const game = await soloLesson('crossing', 'P1');
     expect(prompt()).toBe(m.officer_advice_prepare({ n: 1 }));
     await send(game, 'Ask with #1');
@@ -221,7 +221,7 @@ describe('a closing question', () => {
   });
 });
 
-describe('the desk tells of', () => {
+describe('the desk shows a notice of', () => {
   test('rain, until the general’s next move', async () => {
     const game = await soloLesson('lost-notebook', 'A2');
     const RAIN = 'Rain has soaked your notebook.';

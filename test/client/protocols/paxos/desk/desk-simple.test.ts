@@ -30,7 +30,7 @@ async function moveOn(game: SoloLesson, times = 1): Promise<void> {
 }
 
 describe('the controls', () => {
-  test('of an officer are those of the step, with its choice left open', async () => {
+  test('of an officer show only the current step’s moves, with every option for its choice', async () => {
     const game = await soloLesson('one-officer', 'P1');
     expect(stamps()).toEqual(['Ask with #1', 'Ask with #2', 'Ask with #3']);
     await moveOn(game, 2);
@@ -93,7 +93,7 @@ describe('the task', () => {
     ['stubborn-officer', 'P1', () => 'For your eyes only: send 06:00'],
     ['all-or-none', 'P1', m.tpc_task_officer],
     ['one-raid', 'A2', m.tpc_task_general],
-  ])('of %s is that of %s', async (id, seat, words) => {
+  ])('of %s is the one for the seat %s', async (id, seat, words) => {
     await soloLesson(id, seat);
     expect(task()).toContain(words());
   });

@@ -28,13 +28,13 @@ test('a general with nothing to report writes and replies, and is then not invit
   expect([stamps(), game.broken()]).toEqual([[], []]);
 });
 
-test('an accept that raises the promise is written on both lines, and needs no report', async () => {
+test('an accept that raises the promise is written as both accepted and promised, and needs no report', async () => {
   const game = await proposedTo(coached()).sit();
   const lines = await linesThrough(/as accepted$/, /as promised$/, 'Accept');
   expect([lines, game.broken()]).toEqual([[m.desk_how_write(), m.desk_how_raise({ n: 1 }), m.desk_how_reply()], []]);
 });
 
-test('a letter that must be refused has the same line, and can be refused at once', async () => {
+test('a letter that must be refused gets the usual first prompt, and can be refused at once', async () => {
   const game = await lateProposal(coached()).sit();
   expect([await linesThrough('Refuse'), game.moves.length, game.broken()]).toEqual([[m.desk_how_write()], 1, []]);
 });

@@ -116,14 +116,14 @@ describe('a general', () => {
     expect(game.moves.map(({ value }) => value)).toEqual(['08:00', null]);
   });
 
-  test('finds the keyboard at the prompt after a move', async () => {
+  test('has the focus moved to the prompt after a move', async () => {
     await asked().sit();
     control('Refuse').focus();
     await tap('Refuse');
     expect(document.activeElement).toBe(screen.getByRole('heading', { name: prompt() }));
   });
 
-  test('a finger on a stamp leaves the focus at the prompt, and a mouse takes it along', async () => {
+  test('a touch on a stamp leaves the focus at the prompt, and a mouse click moves it', async () => {
     await asked().sit();
     const takesFocus = (pointerType) => fireEvent.pointerDown(control('Refuse'), { pointerType });
     expect([await takesFocus('mouse'), await takesFocus('touch')]).toEqual([true, false]);
@@ -308,7 +308,7 @@ describe('a raid', () => {
   });
 });
 
-describe('the fog', () => {
+describe('the fog of war', () => {
   test('makes a captured, a delayed and an unanswered letter look the same', async () => {
     const pages = [];
     for (const fate of ['capture', 'hold', null]) {

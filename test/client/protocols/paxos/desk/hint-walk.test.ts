@@ -59,7 +59,7 @@ function* firsts(): Generator<{ readonly view: PlayerView; readonly command: Pla
   }
 }
 
-test('each rule has its sentence: guided stops what is certain, coached warns, exam is silent', () => {
+test('each rule has a warning: guided blocks certain mistakes, coached only warns, and exam is silent', () => {
   const walked = new Map<Sentence, RuleId>();
   const long: Sentence[] = [];
   for (const { view, command, remark } of firsts()) {

@@ -34,7 +34,7 @@ describe('an order on reports under different numbers', () => {
     return night;
   }
 
-  test('is told with its letters, the armies’ refusal and the rescue', () => {
+  test('is explained with its letters, the armies’ refusal and the fort’s rescue', () => {
     const night = hastyOrder(nightAt(4));
     night.take('P1', 7);
     expect(pageOf(night)).toMatch(
@@ -104,7 +104,7 @@ describe('a missing reply', () => {
     return storyAt(night).why.join(' ');
   }
 
-  test('is the storm’s doing if the copy that got through came just before dawn', () => {
+  test('is blamed on the storm if the copy that got through came just before dawn', () => {
     expect(afterFlood(3000)).toMatch(/The storm took .* from Ann to Eve\. The last letter reached Eve too late/);
   });
 
@@ -126,7 +126,7 @@ test('an officer is not blamed for promises that came just before dawn', () => {
   expect(storyAt(night).why.at(-1)).toBe('The last letter reached Ann too late.');
 });
 
-test('people are credited beyond the gap, and bots are left out', () => {
+test('players are credited for forts beyond the first untaken one, and bots get no credit', () => {
   const night = nightAt(2);
   night.take('P2', 11);
   const account = night.dawn();
@@ -153,19 +153,19 @@ describe('long letters', () => {
     return pageOf(night);
   }
 
-  test('save letters only where a page led to a proposal', () => {
+  test('are reported as saving letters only where a page led to a proposal', () => {
     expect(lead([1, 4, 7])).toMatch(/You just ran Multi-Paxos.*saved 8 letters.*Ann led at Ash, Dale and Glen/);
     expect(lead([1])).toContain('saved nothing');
     expect(lead([])).toMatch(/The long letter is Multi-Paxos.*saved nothing/);
   });
 
-  test('are told as a duel if one got another’s proposals refused', () => {
+  test('are described as a duel if one got another’s proposals refused', () => {
     expect(lead([1, 4], (night) => night.askLong('P2', 23, [1, 4], LEFT))).toMatch(
       /A duel cost.*Bob and Ann duelled over Ash and Dale, and 2 rounds were refused/,
     );
   });
 
-  test('are their writer’s, even if a stand-in makes the proposals', () => {
+  test('are credited to their writer, even if a stand-in makes the proposals', () => {
     const page = lead([1, 4], (night) => night.cover('P1'));
     expect(page).toContain('Ann led at Ash and Dale');
     expect(page).not.toContain('(bot) led');
@@ -244,7 +244,7 @@ describe('the turncoat', () => {
     expect(honoured(night, 'betrayed')).toEqual(['P2']);
   });
 
-  test('has not outbid a friend who came later with a lower number', () => {
+  test('isn’t blamed for outbidding a friend who came later with a lower number', () => {
     const night = treason([]);
     night.ask('P3', 21, ['A2', 'A3']);
     expect(night.dawn().treason.tricks.flatMap(({ victim }) => victim?.seat ?? [])).toEqual(['P1']);
@@ -297,7 +297,7 @@ test.each([
   expect(pageOf(night).includes('and didn’t ask again')).toBe(isTold);
 });
 
-test('a turncoat whose reports happen to match has sat on promises, and not on a proof', () => {
+test('a turncoat whose reports happen to match is charged with withholding promises, and not a proof', () => {
   const night = nightAt(4, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
   night.ask('P1', 22, LEFT);
   night.propose('P1', 22, '05:00', LEFT);
@@ -306,7 +306,7 @@ test('a turncoat whose reports happen to match has sat on promises, and not on a
   expect(night.dawn().treason.tricks.flatMap(({ fort, type }) => (fort === 4 ? type : []))).toEqual(['promises']);
 });
 
-test('a turncoat who was accepted and then asks again has held back the order, and not sat on promises', () => {
+test('a turncoat who asks again after being accepted is charged with withholding the order, not promises', () => {
   const night = nightAt(4, 'turncoat', { turncoat: { seat: 'P2', at: 500 } });
   night.ask('P2', 20, LEFT);
   night.propose('P2', 20, '05:00', LEFT);

@@ -34,7 +34,7 @@ test('the army stands still when a page opens, and walks past the forts that fal
   expect(army.style.getPropertyValue('--stride')).toBe('2');
 });
 
-test('a terse road writes only names, and the count on an envelope', () => {
+test('a terse road shows only the forts’ names and their counts of letters', () => {
   const tiles = ['11', 'refused'].map((note) => ({ name: 'Ash', note, label: note, look: 'ready', army: 0 }));
   render(Road, { label: 'Road', tiles, run: 0, terse: true }, march);
   expect(screen.getAllByRole('img').map((fort) => fort.textContent.match(/\w+/g))).toEqual([['11', 'Ash'], ['Ash']]);
@@ -50,7 +50,7 @@ test('the road is one tab stop, and arrows move along it', async () => {
   expect(document.activeElement).toBe(forts[2]);
 });
 
-test('a watched fort whose order is still on the road is chosen, until the night ends and routs it', async () => {
+test('a watcher sees a fort as chosen while its order is under way, and as unscored if the night ends first', async () => {
   const night = new Night('first');
   const { referee } = night.game.state;
   while (referee.forts[0].referee.orders.size === 0) {

@@ -41,7 +41,7 @@ test('a fort that has been taken offers no moves', async () => {
   expect(document.querySelectorAll('.desk button')).toHaveLength(0);
 });
 
-test('advice, a flood and news each leave the fort and its move in sight', async () => {
+test('the prompt keeps the fort’s status visible beside advice, a flood or news', async () => {
   const night = new Night('storm', { header: { floods: [{ seat: 'A3', at: 9000, until: 20_000 }] } });
   const { wait } = sit(night, 'P1');
   await tap(/^Ask with/);
@@ -65,7 +65,7 @@ test('a warning goes when the night ends, and doesn’t follow the player into t
   expect([page(), warning()]).toEqual([expect.stringContaining('The army fell short'), '']);
 });
 
-test('loyal orders give the goal exactly, and the rules say what a raid is', async () => {
+test('a loyal officer’s sealed orders state the exact goal, and the rules explain raids', async () => {
   const { wait } = sit(new Night('turncoat', { header: { turncoat: { seat: 'P2', at: 500 } } }), 'P1');
   await wait(2000);
   await tap('Break the seal');
@@ -74,7 +74,7 @@ test('loyal orders give the goal exactly, and the rules say what a raid is', asy
   expect(page()).toMatch(/a raid stops each officer for 8 seconds/);
 });
 
-test('the desk says when the referee comes, and when the referee goes', async () => {
+test('the desk says when the referee starts and stops checking moves', async () => {
   const night = new Night('raids');
   const { wait } = sit(night, 'A1');
   expect(page()).not.toContain('Referee');
@@ -111,7 +111,7 @@ test('a player who reopens the page is not credited with an order from while the
   expect(page()).toContain('Citadel falls to officer 1');
 });
 
-test('the vanguard has no capital in the middle of a sentence', async () => {
+test('“the vanguard” is in lower case in the middle of a sentence', async () => {
   const night = new Night('road');
   const events = night.lines.map((line) => JSON.parse(line));
   const late = events.find(({ type, due }) => type === 'departed' && due === null).letter;

@@ -291,7 +291,7 @@ test('apart from the sealed order, the turncoat’s screen is a loyal officer’
   expect(pages[1]).toBe(pages[3]);
 });
 
-test('a fort’s letter on the keyboard opens it', async () => {
+test('typing a fort’s initial opens that fort', async () => {
   sit(new Night('road'), 'P1');
   await fireEvent.keyDown(window, { key: 'c' });
   expect(prompt()).toMatch(/^Crow/);
@@ -359,7 +359,7 @@ test('no other letter takes the place of one whose fort is taken in the middle o
   expect([prompt(), stamps()]).toEqual([expect.stringMatching(/^Ash had its majority. Tap your next letter./), []]);
 });
 
-test('a letter whose fort falls says so, and keeps its place from the next letter for a few seconds', async () => {
+test('a waiting letter whose fort is taken says so, and is replaced only after a few seconds', async () => {
   const night = new Night('first');
   const { wait } = sit(night, 'A3');
   for (const fort of [1, 2, 3]) {
