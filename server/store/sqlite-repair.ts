@@ -156,6 +156,8 @@ function allOf<T>(
         if (isIntact(row)) found.set(JSON.stringify(row), row);
         else whole = false;
       }
+      // A damaged pointer can lead to another intact row, so a row may be missing without any error.
+      whole &&= db.pragma(`quick_check(${table})`, { simple: true }) === 'ok';
     } catch {
       whole = false;
     }

@@ -107,3 +107,21 @@ test('a head whose columns have shifted is not taken for an old one without a ch
     await store.close();
   }
 });
+
+test('a stream survives when the pointer to its head is damaged and leads to another head', async () => {
+  const file = path.join(temporaryFolder(), 'games.db');
+  const { store: first, db } = openWithConnection(file);
+  await grow(first, STREAMS, 0);
+  const page = db.prepare("SELECT pageno FROM dbstat WHERE name = 'heads'").pluck().get();
+  const size = db.pragma('page_size', { simple: true });
+  await first.close();
+
+  // A leaf page has a header of eight bytes, and then two bytes that point to each row.
+  const [bytes, pointers] = [readFileSync(file), (page - 1) * size + 8];
+  bytes.copy(bytes, pointers + 2 * 5, pointers, pointers + 2);
+  writeFileSync(file, bytes);
+  expect(repairFile(file)?.incomplete).toEqual([]);
+  const store = sqliteStore(file);
+  expect([...(await store.lengths(STREAMS)).keys()]).toEqual(STREAMS);
+  await store.close();
+});
