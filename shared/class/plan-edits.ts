@@ -1,7 +1,4 @@
-/**
- * Merges concurrent edits of a plan. An instructor may edit it on two devices at once, and neither edit may silently undo
- * the other.
- */
+/** Merges concurrent edits of a plan, such as from an instructor's two devices, so that neither silently undoes the other. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Agenda, Step as BareStep } from './model/plan.ts';

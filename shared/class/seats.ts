@@ -164,10 +164,7 @@ export function move(outline: Outline, state: ClassState, student: Student, plac
   return done(...promoted(state, student, place), { type: 'placed', student, place });
 }
 
-/**
- * A placement by the instructor, which automatic seating respects: the student isn't given a bot's seat or moved to
- * another room.
- */
+/** A placement by the instructor. Automatic seating won't give the student a bot's seat or move them to another room. */
 export function placedByHand(student: Student, place: SeatPlace | null): ClassEvent {
   return { type: 'placed', student, place, byHand: true };
 }

@@ -1,7 +1,6 @@
 /**
- * Moves finished work out of a class's state into a shelf: a separate cache for each meeting and assignment, which is
- * loaded only when details are requested. Unfinished homework stays in the state, because a deadline can always be
- * extended.
+ * Moves finished work from a class's state to shelves: one cache for each meeting and assignment, loaded only when
+ * details are requested. Unfinished homework stays in the state, because a deadline can always be extended.
  */
 import type { Outlined } from '../engine/game/outline.ts';
 import { withCurrentKeys } from './state/answer-keys.ts';
@@ -43,10 +42,7 @@ export function settledIn(protocols: Outlined, state: ClassState, scope: Scope):
   return { work, quizzes: new Map(quizzes) };
 }
 
-/**
- * Whether a sitting is too recent to shelve. Once false, it stays false even if a section holds an earlier meeting,
- * because a lost shelf is rebuilt by this rule.
- */
+/** Whether a sitting is too recent to shelve. Once false, it must stay false, because a lost shelf is rebuilt by this rule. */
 function isRecent(state: ClassState, sitting: number): boolean {
   return sitting === state.meeting || sittingOf(state, sitting).meeting >= lastMeeting(state) - 1;
 }
@@ -134,10 +130,7 @@ function summaryOf(
   return { understanding: grade, answered: done, right };
 }
 
-/**
- * Merges shelved and unshelved work. Both can exist, because an unreadable game is marked late, and an excuse can come at
- * any time.
- */
+/** Merges shelved and unshelved work. Both can exist, as an unreadable game is marked later and an excuse can come at any time. */
 function joined(shelved: Work | undefined, own: Work): Work {
   if (shelved === undefined) return own;
   const done = Object.entries(shelved.activities).filter(([, tookPart]) => tookPart);

@@ -36,10 +36,7 @@ export function withMisses(
   return misses.length === 0 ? event : { ...event, misses: Object.fromEntries(misses) };
 }
 
-/**
- * The event that flags a miss as `late` after the student's answer was refused. Null if there is no such miss, or it is
- * flagged.
- */
+/** The event that flags a miss as `late` after an answer was refused. Null if there is no such miss, or it is already flagged. */
 export function lateMiss(
   { portfolio, meeting }: ClassState,
   student: Student,

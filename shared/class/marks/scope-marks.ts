@@ -64,10 +64,7 @@ export function meetingMarks(protocols: Outlined, state: ClassState, meeting: nu
   return isOpen ? ungraded : { ...ungraded, uncounted: 'unfinished' };
 }
 
-/**
- * Whether the work is only practice. This ignores the unanswered question left by an exit ticket that was ruled out after
- * it had closed, except under the first marking scheme, which marks it.
- */
+/** A ticket that was ruled out after closing leaves an unanswered question, which only the first marking scheme counts. */
 const isOnlyPractice = ({ activities, evidence }: Work, { scheme }: Schemed): boolean =>
   Object.keys(activities).length === 0 &&
   evidence.length > 0 &&

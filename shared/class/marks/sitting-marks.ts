@@ -32,9 +32,8 @@ export function heldSittings(protocols: Outlined, state: ClassState): readonly H
 }
 
 /**
- * The sitting that counts for a student: the first in which they did the exit ticket, so that attending again is not a
- * second try. Failing that, it is the last in which they did part of it, then the one with their highest participation,
- * and for an absent student their section's.
+ * The first sitting in which the student did the exit ticket, so that returning is not a second try. Failing that, the
+ * last with a partial ticket, then the one with the most participation, or an absent student's section's.
  */
 export function countedSitting(
   sittings: readonly HeldSitting[],

@@ -174,10 +174,7 @@ export function markedPseudonym(
   return countedIn(protocols, state, scope, ended ?? marksIn(protocols, state, scope), record);
 }
 
-/**
- * The pseudonyms whose work under release 0.3.0 is ignored. That release counted the first with any evidence, and its
- * marks stand.
- */
+/** The pseudonyms whose work under release 0.3.0 is ignored. It counted only the first with any evidence, and its marks stand. */
 function ignoredEarlier(state: ClassState, scope: Scope, pseudonyms: readonly string[]): readonly string[] {
   if ('meeting' in scope) return [];
   const counted = pseudonyms.find((who) => hasEvidence(workIn(state.portfolio, scope).get(who))) ?? pseudonyms[0];

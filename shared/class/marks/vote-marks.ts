@@ -13,10 +13,7 @@ export function openVote(state: ClassState): OpenActivity | null {
   return { activity: `vote ${vote.number}`, since: isOpen ? Math.max(since, vote.since ?? 0) : null };
 }
 
-/**
- * The participation events for leaving a vote unrevealed. There are none under the legacy rule, where only a revealed
- * vote counts.
- */
+/** The participation events for leaving a vote unrevealed. Under the legacy rule, only a revealed vote counts. */
 export function leaveVote(state: ClassState, now: number): readonly ClassEvent[] {
   const vote = currentDiscussion(state);
   if (vote === null || vote.stage === 'revealed' || state.term.counted?.[state.meeting] === undefined) return [];

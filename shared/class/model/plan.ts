@@ -326,8 +326,5 @@ export function isPaused(plan: Plan): boolean {
   return plan.paused !== undefined && gamesAt(plan) !== -1;
 }
 
-/**
- * How many milliseconds into the wrap-up a student may finish a ticket that they have begun. Showing the key points ends
- * it early.
- */
+/** How many milliseconds into the wrap-up a student may finish a ticket they have begun. Showing the key points ends it early. */
 export const EXTRA_TIME_MS = 10 * 60_000;

@@ -91,10 +91,7 @@ export const games: ClassPart<Games> = {
     },
   },
   follows: {
-    /**
-     * Drops old deleted games from the list, which every dashboard is sent. An earlier release's games stay, because its
-     * grades depend on them.
-     */
+    /** Drops old deleted games, as every dashboard is sent the list. An earlier release's games stay, as they decide its grades. */
     'meeting-ended'(state) {
       const gone = state.played.filter(({ session, gone }) => gone && state.marking.games.has(session));
       const old = new Map(gone.slice(0, -LISTED_GONE).map(({ session, room }) => [session, room]));

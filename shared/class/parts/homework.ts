@@ -252,10 +252,7 @@ export function withTerms(
   return { assignments: assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one)) };
 }
 
-/**
- * Handles an assign command that lost a race with a colleague. It does nothing if they assigned the same homework, and is
- * refused if they drafted another for that meeting. Null if there was no race.
- */
+/** Handles an assign command that lost a race to a colleague who assigned the same homework or drafted another. Otherwise null. */
 function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assigning): ClassDecision | null {
   if (after === undefined || draftIn(state, draft) !== undefined) return null;
   const meetings = meetingSummaries(state);
@@ -267,10 +264,7 @@ function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assign
   return state.drafts?.some(({ homework }) => followsMeeting(homework)) ? refuse('changed-meanwhile') : null;
 }
 
-/**
- * A new draft inherits the replaced draft's meeting unless it names one, and its copy of a deleted lesson if it still
- * plays that.
- */
+/** A new draft inherits the old one's meeting unless it names its own, and the copy of a deleted lesson if it still uses it. */
 function inheriting<Next extends Draft>(next: Next, replaced: Draft | undefined): Next {
   const copy = replaced && 'copy' in replaced ? replaced.copy : undefined;
   return {

@@ -274,10 +274,7 @@ export function decideUpload({ marking }: ClassState, command: CommandOf<'add-up
   });
 }
 
-/**
- * Switches an older class to grading by exit ticket. A meeting keeps the rule that it began under, so only one that
- * hasn't begun switches.
- */
+/** Switches an older class to grading by exit ticket. A meeting that has already begun keeps the rule that it began under. */
 export function adoptTickets(state: ClassState, from = state.meeting): readonly ClassEvent[] {
   const { term, meeting, portfolio } = state;
   if (term.ticketsFrom !== null) return [];
@@ -287,10 +284,7 @@ export function adoptTickets(state: ClassState, from = state.meeting): readonly 
   return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
 }
 
-/**
- * Lets the instructor decide which activities count. A sitting that an older dashboard has begun keeps the legacy rule:
- * an activity counts once any student takes part.
- */
+/** Lets the instructor decide which activities count. In a sitting begun by an older dashboard, any with a participant counts. */
 export function beginCounting(state: ClassState): readonly ClassEvent[] {
   return hasSittingBegun(state) || !isGradedByTicket(state, state.meeting) ? [] : [{ type: 'counting-begun' }];
 }

@@ -40,10 +40,7 @@ import { newSeed } from '../../engine/room/campaign.ts';
 interface Planning {
   state: {
     readonly plan: Plan;
-    /**
-     * The periods of this sitting in which the server wasn't running, in milliseconds since 1970. `to` is null until the
-     * class is loaded again.
-     */
+    /** The server's downtime during this sitting, in milliseconds since 1970. `to` is null until the class is loaded again. */
     readonly standstills?: readonly { readonly from: number; readonly to: number | null }[] | undefined;
   };
   commands:
@@ -210,9 +207,8 @@ export function gamesStep(plan: Plan): string | null {
 }
 
 /**
- * What a `go` command does to the games, or null if it does nothing. Going back must lose nothing, so it pauses them.
- * Returning to a finished step starts none, because a game that is cut short again would count against the students'
- * participation.
+ * What a `go` command does to the games, or null for nothing. Going back pauses them, so that nothing is lost. Returning
+ * to a finished step starts none, because a game cut short again would lower the students' participation.
  */
 export function effectOf(plan: Plan, { from, to }: CommandOf<'go'>, isPlaying: boolean) {
   const { steps, at, finished } = plan;
@@ -265,10 +261,7 @@ export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Decid
   };
 }
 
-/**
- * The secret seed of the meeting's roads. It is derived from the hash of the instructor's link, which students never see.
- * The plan stores it, because the link can be replaced.
- */
+/** The roads' seed is secret, as students never see the link's hash. The plan stores it, because the link can be replaced. */
 function roadsOf({ plan, link, meeting }: ClassState): string {
   const dice = new Dice(`${link} roads ${meeting}`);
   return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
@@ -325,10 +318,7 @@ function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
   return (step && rulesOf(step).enter?.(outline, state, step)) ?? [];
 }
 
-/**
- * Replaces the plan's steps. The class stays at its current step, even if that has moved. The edit may remove it only if
- * it is the first.
- */
+/** Replaces the plan's steps. The class stays at its current step, which the edit may move, but remove only if it is the first. */
 export function setSteps(state: ClassState, steps: readonly Step[], { protocol, inTurn }: Deciding): ClassDecision {
   const { plan } = state;
   const found = steps.findIndex(

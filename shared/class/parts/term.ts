@@ -36,10 +36,7 @@ interface Sittings {
         /** Nobody is invited to the next one until `hold-meeting` or its first step starts it. */
         readonly recess?: true;
       }
-    /**
-     * Ends sitting `from`, unless it has yet to begin, and prepares a sitting of `meeting`. Without `section`, its
-     * section is undecided.
-     */
+    /** Ends sitting `from`, if it has begun, and prepares a sitting of `meeting`. Without `section`, its section is undecided. */
     | {
         readonly type: 'hold-meeting';
         readonly from: number;

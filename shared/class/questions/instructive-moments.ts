@@ -273,10 +273,7 @@ interface Point {
   readonly letters: readonly unknown[];
 }
 
-/**
- * Splits the game's turning points into those before and after the move. Only letters are shown before the answer is
- * revealed, so earlier points without letters are left out.
- */
+/** Splits the turning points at the move. Only letters are shown before the reveal, so earlier points without any are left out. */
 export function filmAround({ seq, what }: Pick<Origin, 'seq' | 'what'>, points: readonly Point[]): Film {
   const where = (fits: (point: Point) => boolean) => points.flatMap((point, i) => (fits(point) ? [i] : []));
   const isInStory = what !== 'stopped' && points.some((point) => point.seq === seq + 1);

@@ -130,10 +130,7 @@ export function quizAtStep(
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
 
-/**
- * Whether the student has been shown a ticket and has questions left. Under the first marking scheme, a ticket that
- * doesn't count yet is dropped if they haven't answered anything.
- */
+/** Whether the student has questions left in a ticket they were shown. The first scheme drops a short one they haven't begun. */
 function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean {
   const [counted, { length }] = [state.term.counted?.[state.meeting], answersTo(state, ticket)];
   const hasBegun = length > 0 || 'scheme' in schemeOf(state, { meeting: state.meeting });

@@ -16,10 +16,7 @@ const GENERATED = { least: 5, most: 8 };
 interface TicketContents {
   /** The number of all its questions. */
   readonly size: number;
-  /**
-   * The concepts that the plan names for the generated questions. If empty, the protocol's concepts are spread over the
-   * meetings.
-   */
+  /** The plan's concepts for the generated questions. If empty, the protocol's concepts are spread over the meetings. */
   readonly concepts: readonly Concept[];
   readonly own: readonly KeyedOwn[];
   readonly fixed: boolean;

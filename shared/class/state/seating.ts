@@ -81,10 +81,7 @@ export function rotated(outline: Outline, armies: number, places: RoomPlaces): R
   return next;
 }
 
-/**
- * Whether each room's game is sized to its company (the students in it). Otherwise, as in a lesson, all rooms have the
- * same seats.
- */
+/** Whether each room's game is sized to the number of its students. Otherwise, as in a lesson, all rooms have the same seats. */
 export function isSeatedByCompany(outline: Outline, settings: RoomSettings): boolean {
   return settings.lesson === undefined && outline.seating !== undefined;
 }

@@ -17,10 +17,7 @@ import { traitsOf } from '../steps/traits.ts';
 
 export const isRetired = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
 
-/**
- * Pages hide `sit` and `ask` steps: a step with games seats the students itself, and one discussion replaces `ask` and
- * `look-back`.
- */
+/** Pages hide `sit` and `ask`: a step with games seats the students itself, and one discussion replaces `ask` and `look-back`. */
 export const isHidden = ({ kind }: StoredStep, at: number): boolean => at > 0 && (kind === 'sit' || kind === 'ask');
 
 const STEPS = memo<Agenda['steps']>();

@@ -29,10 +29,7 @@ export function playActivity(plan: Plan, at = gamesAt(plan)): Activity | null {
 export const isPlay = (activity: Activity): boolean => activity.startsWith('play ');
 export const isGame = (activity: Activity): boolean => activity.startsWith('game ');
 
-/**
- * Whether this participation goes into the marks. A `play` activity must be counted by the instructor, except under the
- * legacy rule.
- */
+/** Whether this participation is marked. A `play` activity must be counted by the instructor, except under the legacy rule. */
 export function isCounted({ term }: ClassState, { scope, activity }: Participated): boolean {
   const counted = 'meeting' in scope ? term.counted?.[scope.meeting] : undefined;
   return !isPlay(activity) || counted === undefined || counted[activity] === true;

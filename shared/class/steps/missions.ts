@@ -196,10 +196,7 @@ export function decideNextMission(
   ];
 }
 
-/**
- * Picks the red army's commander: somebody without a seat, or else an officer. Undefined if the room is small or has one
- * already.
- */
+/** Picks the red army's commander: somebody without a seat, or else an officer. Undefined if the room is small or has one. */
 function commanderAmong(places: RoomPlaces, present: readonly Student[]): Student | undefined {
   if (places.size < FEWEST_WITH_RED || [...places.values()].some(({ role }) => role === 'red')) return undefined;
   const here = [...places].filter(([student]) => present.includes(student));
@@ -247,10 +244,7 @@ function nextPlaces(
   return seatCompany(outline, room, company, rotate);
 }
 
-/**
- * The onlookers in other rooms who could play in this one. Rooms with another kind of mission are skipped, as they may
- * have older clients.
- */
+/** The onlookers in other rooms who could play here. Rooms with other missions are skipped, as they may have older clients. */
 function leftOverElsewhere(state: ClassState, room: string, present: readonly Student[]): readonly Student[] {
   const kindIn = (code: string): string => {
     const { campaign, road } = state.missions.get(code) ?? { campaign: state.plan.campaign, road: state.plan.roads };

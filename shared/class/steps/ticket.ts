@@ -1,7 +1,4 @@
-/**
- * The exit ticket, and the wrap-up during which it can be finished. `questions/quiz.ts` poses and marks its questions, as
- * it does for homework.
- */
+/** The exit ticket, and the wrap-up during which it can be finished. `questions/quiz.ts` poses and marks its questions. */
 import * as v from 'valibot';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import type { StepBase, TicketStep } from '../model/plan.ts';

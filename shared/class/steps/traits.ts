@@ -1,7 +1,6 @@
 /**
- * The traits of each kind of step, which the fold, the marks and the pages read. They are separate from the step's rules
- * (`table.ts`), because those depend on the fold and the marks. Code outside this folder checks a trait or a rule instead
- * of a kind.
+ * The traits of each kind of step, read by the fold, the marks and the pages. They are separate from the rules
+ * (`table.ts`), which depend on the fold and the marks. Code outside this folder checks a trait or rule, not a kind.
  */
 import { gamesAt, stepAt, type Plan, type StepKind, type StoredStep } from '../model/plan.ts';
 

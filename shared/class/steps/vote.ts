@@ -43,10 +43,7 @@ interface Discussions {
         readonly stage: DiscussionStage;
         readonly skip?: true;
       }
-    /**
-     * Sets question `after` aside (0 for none), and highlights the shortlist's entry `moment`. Null highlights the
-     * default entry. If `moment` is missing, that question is highlighted.
-     */
+    /** Sets question `after` aside (0 for none). Highlights entry `moment`: the default if null, or that question if omitted. */
     | { readonly type: 'show-shortlist'; readonly after: number; readonly moment?: string | null }
     /** Opens the shortlist's highlighted entry, unless a question is open. It begins with its film, or with `ask` at the question. */
     | { readonly type: 'open-moment'; readonly ask?: true }
@@ -254,8 +251,7 @@ export const discuss: StepRules<StepBase<'discuss'>> = {
 
 export const vote: StepRules<VoteStep> = {
   schema: (protocols) => stepSchema('vote', { question: ownQuestion(protocols) }),
-  // Votes belong to the wording that students saw. Once somebody has voted, an edit can only correct the key, and only
-  // until it is revealed.
+  // Votes belong to the wording that students saw. After the first vote, an edit can only correct the key, until it is revealed.
   enter: (outline, state, step) => {
     const question = keyedOwn(outline, step.question);
     const open = currentDiscussion(state);

@@ -141,10 +141,7 @@ function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): reado
 
 const takesDefault = (step: StoredStep | undefined): boolean => step?.kind === 'warm-up' && step.puzzle === undefined;
 
-/**
- * The puzzles already in use: in homework and its drafts, in any plan, and as the defaults of the other meetings that
- * were held.
- */
+/** The puzzles already in use: in homework and its drafts, in any plan, and as the defaults of other meetings that were held. */
 function puzzlesSet(outline: Outline, state: ClassState): readonly string[] {
   const homework = [
     ...state.assignments.filter(({ gone }) => !gone),

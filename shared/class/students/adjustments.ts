@@ -37,10 +37,7 @@ export interface CellEdit {
 export interface Holder {
   readonly id: RecordId;
   readonly adjustments?: Adjustments | undefined;
-  /**
-   * The fields of later holders that an edit after the merge has overridden. Those holders keep their values, in case it
-   * is undone.
-   */
+  /** The fields of later holders that were overridden after the merge. The holders keep their values in case it is undone. */
   readonly replaces?: readonly string[] | undefined;
 }
 

@@ -183,10 +183,7 @@ function joinParts(parts: StudentRecord['parts'], key: StudentKey | undefined): 
   };
 }
 
-/**
- * Orders a student's merged records. In a merge by an earlier release, a record's adjustment of a cell replaces those of
- * the later records entirely.
- */
+/** Orders merged records. In an earlier release's merge, a record's adjustment of a cell fully replaces those of later records. */
 function ranked(own: StoredRecord, group: readonly StoredRecord[]): StudentRecord['parts'] {
   const others = group.filter((part) => part !== own).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
   const upgraded = (part: StoredRecord, later: readonly StoredRecord[]): StoredRecord => {
@@ -235,10 +232,7 @@ export function recordWithLink(register: Register, link: string): StudentRecord 
   return null;
 }
 
-/**
- * The part of a merged record that has used this name. New work is stored there, so that it stays with it if the merge is
- * undone.
- */
+/** The part of a merged record that has used this name. New work is stored there, so that it follows if the merge is undone. */
 export function partCalled({ parts }: StudentRecord, name: string, nameOf: NameOf): StoredRecord {
   const isCalled = ({ entry, pseudonyms }: StoredRecord): boolean =>
     [entry?.name, ...pseudonyms.map(nameOf)].some((label) => sameName(label ?? '', name));

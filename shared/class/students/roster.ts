@@ -27,10 +27,7 @@ export function sectionIn({ section, meetsWith }: RosterEntry): string | null {
 /** What may stand between two groups. Moodle writes "A, B", and Canvas "A, B, and C" in the user's language. */
 export const GROUP_SEPARATOR = /,? (?:and|und|et|en|och|og|[ey&/]) | ?[,;|，；、和] ?/g;
 
-/**
- * Sets `meetsWith` where it is needed. Every new list of groups gets it, because one without it is read as an earlier
- * release's.
- */
+/** Sets `meetsWith` on every new list of groups, because a list without it is read as an earlier release's. */
 export function meetingWith(entry: RosterEntry, meetsWith: string | null): RosterEntry {
   const isPlain = meetsWith === sectionIn(entry) && (entry.section ?? '').search(GROUP_SEPARATOR) === -1;
   return isPlain ? entry : { ...entry, meetsWith };

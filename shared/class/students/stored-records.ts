@@ -129,10 +129,7 @@ function spellingIndex(roster: readonly RosterEntry[]): (name: string) => Roster
   };
 }
 
-/**
- * In earlier releases, a key that fits no entry kept its student from being matched to a namesake, until their own entry
- * returned.
- */
+/** In earlier releases, a key that fit no entry kept its student from matching a namesake until their own entry returned. */
 function keyedApart(key: StudentKey | undefined, name: string | null): Pick<StoredRecord, 'apart' | 'entry'> {
   if (key === undefined) return {};
   const field = IDENTIFIERS.find((one) => key.startsWith(`${one}:`));

@@ -53,10 +53,7 @@ export function notBefore(sender: Sender, command: PlayerCommand): number {
   return sent.length === 0 ? 0 : Math.max(...sent) + backOff.resend;
 }
 
-/**
- * When this officer may start its next ballot. First ballots overlap, to create a rivalry. If all retry as soon as they
- * may, later ballots take turns.
- */
+/** When this officer may start its next ballot. First ballots overlap, to create a rivalry. Later ones take turns if on time. */
 export function nextBallotAt({ header, seat, sendings: { ballots } }: Sender): number {
   const { starts = [], turn = 0 } = backOffIn(header) ?? {};
   const rivals = starts.filter((start) => start !== null);

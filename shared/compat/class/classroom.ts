@@ -85,10 +85,7 @@ export class MixedClassroom extends Classroom {
     };
   }
 
-  /**
-   * Readmits students who have just disconnected, so that an older client can still seat them. It doesn't know that being
-   * offline at the first step makes a student absent.
-   */
+  /** Readmits students who just disconnected, so that an older client, which doesn't know they count as absent, can seat them. */
   #recallDisconnected(command: AnyClassCommand): void {
     const { decided, presence } = this;
     if (schemeOf(decided, { meeting: decided.meeting }).scheme === undefined) return;

@@ -1,7 +1,4 @@
-/**
- * Folds class logs that contain the events of polls and progress sheets. It wraps the current fold, which preserves their
- * fields.
- */
+/** Folds class logs that contain poll and progress sheet events. It wraps the current fold, which preserves their fields. */
 import type { ClassEvent } from '../../class/model/class.ts';
 import { evolveClass } from '../../class/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';

@@ -1,7 +1,4 @@
-/**
- * Acts for students whose older clients lack the requests: it marks them present at the next meeting, and seats them
- * where they can play.
- */
+/** Does what older clients can't request: marks their students present at the next meeting, and seats them where they can play. */
 import type { Student } from '../../class/model/people.ts';
 import { isGuest, sittingOf } from '../../class/state/sittings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
@@ -44,10 +41,7 @@ export class OlderStudents {
     };
   }
 
-  /**
-   * Marks older clients as present while they are connected, unless another section is meeting. They are never told of an
-   * absence.
-   */
+  /** Older clients are never told of an absence, so they count as present while connected, unless another section is meeting. */
   callRoll(): void {
     const { log, presence, names } = this.#class;
     const { decided } = log;
@@ -72,10 +66,7 @@ export class OlderStudents {
     }
   }
 
-  /**
-   * Hides an older client's place while its room is set up for the march and would refuse it. It waits until the room's
-   * next night.
-   */
+  /** Hides an older client's place until the next night while its room is set up for the march and would refuse it. */
   withoutMarch(view: ClassView, version: number): ClassView {
     if (version >= MARCH_SINCE || view.role !== 'student' || view.place === null) return view;
     const { rooms, protocols } = this.#deps;

@@ -16,10 +16,7 @@ import { HIDDEN, shownTo, stepsForVersion } from './steps.ts';
 
 /** Matches a packed id and captures its digits. They come last, even in an id that also encodes a day. */
 const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
-/**
- * The words that an id can encode, each as its index in base 36. Files keep these ids, so concepts can only be appended,
- * and other words take indices from the end.
- */
+/** An id encodes a word as its base-36 index. Files keep ids, so only append concepts, and index other words from the end. */
 const wordsOf = (protocols: Outlined): readonly string[] =>
   Object.assign(['battles', 'story', 'optional', 'concepts', 'sets', ...allConcepts(protocols)], { 35: 'campaign' });
 
@@ -75,9 +72,8 @@ function withDays(value: Raw): Raw {
 }
 
 /**
- * Restores the fields encoded in the steps' ids. A packed id may have replaced the client's own, so the step keeps it and
- * is recognised when it is sent again. Among steps without ids, it is identified by its index like them. `stored`: the
- * plan that these steps replace.
+ * Restores the fields encoded in step ids. A packed id may have replaced the client's own, so the step keeps it to be
+ * recognised when resent. Among steps without ids, its index identifies it. `stored`: the plan being replaced.
  */
 function unpackedSteps(
   protocols: Outlined,

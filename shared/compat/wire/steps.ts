@@ -35,10 +35,7 @@ function kindShownTo<Kind extends string>(version: number, kind: Kind): Kind | S
   return standIn && version < standIn.since ? standIn.kind : kind;
 }
 
-/**
- * The fields hidden from clients that don't know them. The others aren't: earlier releases sent them to every client,
- * which may pass them on.
- */
+/** The fields hidden from clients that don't know them. Earlier releases sent the rest to all clients, which may pass them on. */
 export const HIDDEN = ['story', 'optional', 'sets', 'campaign'];
 const STARTED_WITHOUT = HIDDEN.filter((field) => field !== 'optional');
 
@@ -126,10 +123,7 @@ export function withHiddenFields(
   return { ...checked, steps: fitted(protocols, { ...meeting, ...checked }, steps, version) };
 }
 
-/**
- * The plan that the sent steps came from: the first with the most matching steps, if over half match. Ids alone can't
- * tell, because they repeat between plans.
- */
+/** The sent steps' source: the first plan with the most matching steps, if over half match. Ids alone repeat between plans. */
 function sourceOf(sent: readonly Step[], plans: readonly (readonly Step[])[], version: number) {
   const texts = sent.map(canonical);
   const counts = plans.map((steps) => steps.filter((one) => texts.includes(canonical(shownTo(version, one)))).length);

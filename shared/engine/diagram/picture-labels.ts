@@ -384,10 +384,7 @@ function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly P
   ];
 }
 
-/**
- * Lanes are obstacles, because they would strike through a label. If time runs down, the diamonds' lines are the
- * obstacles instead.
- */
+/** Lanes are obstacles, because they would strike through a label. If time runs down, the diamonds' lines are instead. */
 function laneBoxes({ frame, lanes, within }: View, marks: readonly PlacedMark[]): readonly Box[] {
   if (frame.turned) {
     const rules = marks.filter(({ mark }) => mark.shape === 'diamond');

@@ -191,10 +191,7 @@ const MIN_GAP = {
   mishap: 1500,
 };
 
-/**
- * While no messenger walks, a wait is shortened to this many milliseconds, so that the space goes to letters, not
- * thinking time.
- */
+/** While no messenger walks, a wait is cut to this many milliseconds, so that the space goes to letters, not thinking time. */
 export const LONGEST_LULL = 2000;
 
 function isLull({ flights }: SpaceTime): boolean {

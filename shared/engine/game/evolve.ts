@@ -118,10 +118,7 @@ function countLetter({ written }: GameState, letter: Letter): void {
   written.set(way, (written.get(way) ?? 0) + 1);
 }
 
-/**
- * V8 copies a small map at each deletion, and the copies of an old map are slow to garbage-collect. So an emptied map is
- * replaced.
- */
+/** An emptied map is replaced, as V8 copies a small map at each deletion, and an old map's copies are slow to garbage-collect. */
 function removeMessenger(state: GameState, key: string): void {
   if (state.messengers.size === 1 && state.messengers.has(key)) state.messengers = new Map();
   else state.messengers.delete(key);

@@ -1,10 +1,10 @@
 /**
- * Finds the smallest subset of a list that passes a costly test, and the earliest if there are several. While the budget
- * allows, it tries all subsets in order of size.
+ * Finds the smallest subset of a list that passes a costly test, and the earliest if several do. While the budget allows,
+ * it tries all subsets in order of size.
  *
- * After that, it assumes that any superset of a passing subset passes. It grows a failing subset for as long as it still
- * fails, and calls the items left out a core. Every passing subset must contain an item of each core, so only the
- * smallest subsets that intersect all known cores need to be tried.
+ * After that, it assumes that any superset of a passing subset passes. It grows a failing subset while it still fails,
+ * and calls the items left out a core. Every passing subset contains an item of each core, so only the smallest subsets
+ * that intersect all known cores are tried.
  */
 
 /** Indices into the list, ascending. */

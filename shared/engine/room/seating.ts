@@ -1,7 +1,4 @@
-/**
- * Seating for free play in a protocol whose outline has a `seating`: the game grows with the number of people, and seats
- * rotate.
- */
+/** Seating for free play when a protocol's outline has a `seating`: the game grows with the number of people, and seats rotate. */
 import type { Member, RoomEvent } from './events.ts';
 import { placeAfter, ringOf } from './rotation.ts';
 import { heldBy, programSeats, type RoomState, type Sight } from './state.ts';

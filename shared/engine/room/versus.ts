@@ -1,7 +1,6 @@
 /**
- * With the setting `versus`, a friend commands the red army in a short game against the others. The commander has a few
- * moves, and wins unless the armies have attacked together at a chosen time by the deadline. The players take turns to
- * command (ADR 60).
+ * With the setting `versus`, the players take turns to command the red army in a short game (ADR 60). The commander has a
+ * few moves, and wins unless the armies have attacked together at a chosen time by the deadline.
  */
 import type { RedLimits } from '../game/header.ts';
 import type { Outline } from '../game/outline.ts';

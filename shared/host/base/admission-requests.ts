@@ -101,10 +101,7 @@ export class AdmissionRequests<Whose extends string> {
     if (this.#claims.delete(whose)) this.#changed();
   }
 
-  /**
-   * Counts a server standstill, which the clock omits, towards expiry. Otherwise a request could reappear in next week's
-   * meeting.
-   */
+  /** Counts a server standstill, which the clock omits, towards expiry, so that a request can't reappear in next week's meeting. */
   afterStandstill({ from, to }: Standstill): void {
     for (const claim of this.#claims.values()) claim.retriedAt -= to - from;
     this.#expire();

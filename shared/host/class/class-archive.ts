@@ -1,7 +1,4 @@
-/**
- * Keeps a class quick to open. It takes snapshots, moves finished work to separate caches ("shelves"), and loads those on
- * request.
- */
+/** Keeps a class quick to open: it takes snapshots, moves finished work to caches ("shelves"), and loads those on request. */
 import { scopeKey, workIn, type Scope } from '../../class/model/evidence.ts';
 import {
   EMPTY_SHELF,

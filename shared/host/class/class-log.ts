@@ -207,10 +207,7 @@ export class ClassLog implements StreamOwner {
     if (event !== null) this.append({ who: student }, () => [event]);
   }
 
-  /**
-   * Adds an event, with the connection history of students who missed an activity. The many commands that close one don't
-   * know it.
-   */
+  /** Adds connection history to missed activities here, because the many commands that close one don't know who was connected. */
   #add(before: ClassState, event: ClassEvent): void {
     const history = this.#history();
     if (event.type === 'arrived') history.arrived(event.student);

@@ -96,8 +96,7 @@ export class ClassRooms {
     const concerned = [...new Set([...before.rooms, ...state.rooms])].filter(
       (code) => this.unreadable.has(code) || this.#concerns(code, before, state),
     );
-    // Runs in parallel, because each room waits for its game's start to be stored. In sequence, each would need its own
-    // commit and view update.
+    // Runs in parallel, as each room waits for its game's start to be stored. In sequence, each would cost a commit and new views.
     await Promise.all(concerned.map((code) => this.settle(code)));
     if (this.#battles.isOn && (state.plan !== before.plan || state.students !== before.students))
       await this.#battles.seatWaiting();

@@ -44,10 +44,7 @@ export class ConnectionHistory {
     if (visit !== undefined) visit.to = this.#clock.now();
   }
 
-  /**
-   * How long an activity lasted for this student, and how much of that they were offline. `began` and `ended` are in
-   * milliseconds ago. Null if any of that time is unknown.
-   */
+  /** An activity's duration and offline time for a student, or null if partly unknown. `began` and `ended` are milliseconds ago. */
   missOf(student: Student, began: number, ended = 0): Miss | null {
     const { knownFrom, arrivedAt, visits } = this.#timelineOf(student);
     const now = this.#clock.now();

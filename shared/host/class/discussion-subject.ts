@@ -34,10 +34,7 @@ type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'log' | 'verdicts'
 
 type Ranking = ReturnType<typeof mostInstructive>;
 
-/**
- * Games are held in memory during the search, so it reads about this many events of failed games, and as many of the
- * latest others.
- */
+/** The search holds games in memory, so it reads about this many events of failed games, and as many of the latest others. */
 const MAX_EVENTS = 100_000;
 
 /** The best moment that the meeting hasn't discussed, for a client that has no shortlist. */

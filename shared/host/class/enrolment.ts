@@ -214,10 +214,7 @@ export class Enrolment {
     return { ok: true, next, effect, digest: digestOf(effect) } as const;
   }
 
-  /**
-   * `seen`: the digest of the preview that the instructor confirmed. It is checked when this edit reaches the head of the
-   * queue.
-   */
+  /** `seen`: the digest of the preview that the instructor confirmed. It is checked when this edit leaves the queue. */
   async upload(entries: readonly RosterEntry[], mode: UploadMode, seen?: string): Promise<Refused | null> {
     let refusal: Refused | null = null;
     const edit: Edit = (register) => {

@@ -32,10 +32,7 @@ export function lastDateOf({ start = 0, drafts = [], schedule = [] }: ClassState
   return Math.max(start, ...schedule.flat().map(({ at }) => at), ...drafts.map(({ homework }) => homework.until ?? 0));
 }
 
-/**
- * The days after `usedAt` to keep a class that awaits a scheduled date, whose period starts only then. 0 if the date has
- * passed.
- */
+/** How many days after `usedAt` to keep a class that awaits a scheduled date. Its retention period starts only on that date. */
 export function daysForSchedule(lastDate: number, usedAt: number, { classDays, scheduledDays }: DayLimits): number {
   return lastDate > usedAt ? Math.min((lastDate - usedAt) / DAY_MS + classDays, scheduledDays) : 0;
 }

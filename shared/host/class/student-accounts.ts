@@ -89,10 +89,7 @@ export class StudentAccounts {
     return unstored ?? (isTied ? null : refused('changed-meanwhile'));
   }
 
-  /**
-   * Adds the account as a new student, and joins them at once, because a record that isn't on the roster is only listed
-   * after that.
-   */
+  /** Adds the account as a new student and joins them at once, because a record off the roster is only listed after joining. */
   async #add(account: Account, link: string): Promise<Refused | null> {
     const name = tidyName(account.name) ?? tidyName(account.label) ?? account.person.slice(0, 8);
     if (this.#log.decided.listedOnly) return refused('not-on-roster', { name });

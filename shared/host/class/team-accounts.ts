@@ -1,7 +1,6 @@
 /**
- * Links campus accounts to members of the teaching team (ADR 56). Each such "tie" is an extra token of that member, which
- * the log revokes together with their link. The rows stored here only point to that token, so a row whose token is gone
- * has no effect.
+ * Ties campus accounts to members of the teaching team (ADR 56). A tie is an extra token of that member, which the log
+ * revokes with their link. The rows here only point to that token, so a row without its token has no effect.
  */
 import { OWNER, type Teacher, type TeacherId } from '../../class/model/team.ts';
 import type { ClassState } from '../../class/model/class.ts';

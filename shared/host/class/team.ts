@@ -45,10 +45,7 @@ export class Team {
     return id === OWNER.id ? OWNER : (this.#log.state.team?.find((one) => one.id === id && !one.revoked) ?? null);
   }
 
-  /**
-   * Whether the teacher may see this student, given as a pseudonym or a record's id. A student who is neither on the
-   * roster nor in a section is visible to the sections whose sittings they attended.
-   */
+  /** `student` is a pseudonym or a record's id. One with no roster entry or section is visible to the sections they attended. */
   sees({ sections }: Teacher, student: string): boolean {
     if (sections === null) return true;
     const [section, record] = [this.#names.sectionOf(student), this.#names.recordOf(student)];

@@ -35,10 +35,7 @@ export class TermKeeper {
     this.#deps = deps;
   }
 
-  /**
-   * Marks an absent student present. A student of another section must ask to sit in, because they may only want their
-   * homework.
-   */
+  /** Marks an absent student present. One from another section must ask to sit in, because they may only want their homework. */
   welcome(student: Student, sitsIn = false): void {
     const { decided } = this.#log;
     if (!decided.absent.has(student)) return;
