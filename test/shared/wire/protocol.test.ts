@@ -11,7 +11,16 @@ import { allSchemas } from '../../../server/compat/api.ts';
 const REQUESTS = allSchemas(PROTOCOLS);
 
 const root = path.join(import.meta.dirname, '../../..');
-const PAGES = ['protocol', 'protocol-modes', 'protocol-classes', 'protocol-http', 'protocol-older-versions'];
+const PAGES = [
+  'protocol',
+  'protocol-modes',
+  'protocol-classes',
+  'protocol-people',
+  'protocol-meetings',
+  'protocol-homework',
+  'protocol-http',
+  'protocol-older-versions',
+];
 const lines = PAGES.flatMap((page) => readFileSync(path.join(root, `docs/reference/${page}.md`), 'utf8').split('\n'));
 
 type Row = Readonly<Record<string, string>>;
