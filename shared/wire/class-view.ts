@@ -315,6 +315,7 @@ export interface DeskView {
   readonly sections?: readonly Section[];
   /** In order, so the last is the current one. Missing unless the class has several sections, or has met by section. */
   readonly sittings?: readonly SittingView[];
+  /** Homework needs a personal link. */
   readonly linksOnly: boolean;
   /** Only students on the roster are admitted. */
   readonly rosterOnly: boolean;

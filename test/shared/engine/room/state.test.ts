@@ -2,8 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
 import { gameHeader } from '../../../../shared/engine/room/settings.ts';
-import { NO_ROOM, seatOf } from '../../../../shared/engine/room/state.ts';
+import { evolveRoom, NO_ROOM, seatOf } from '../../../../shared/engine/room/state.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../../../support/given-room.ts';
+import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 const FREE = { member: null, bot: false };
@@ -27,7 +28,9 @@ describe('a room', () => {
   test('does not mutate earlier states when events are applied', () => {
     const before = given(...PLAYING);
     const text = JSON.stringify([...before.chairs, ...before.members, ...before.held]);
-    given(...PLAYING, { type: 'left', member: 'm2' }, sat('m4', 'A2'), manned('A3', false));
+    for (const event of [{ type: 'left', member: 'm2' }, sat('m4', 'A2'), manned('A3', false)]) {
+      evolveRoom(PROTOCOLS, before, event);
+    }
     expect(JSON.stringify([...before.chairs, ...before.members, ...before.held])).toBe(text);
     expect([...NO_ROOM.members, ...NO_ROOM.chairs, ...NO_ROOM.held]).toEqual([]);
   });
