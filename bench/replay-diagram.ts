@@ -7,8 +7,8 @@
 import { performance } from 'node:perf_hooks';
 import { pictureOf } from '../shared/engine/diagram/picture.ts';
 import type { Words } from '../shared/engine/diagram/picture-labels.ts';
-import { draw, newSpaceTime, numberIn, type SpaceTime } from '../shared/engine/diagram/space-time.ts';
-import { IN_VIEW, wholeOf } from '../shared/engine/diagram/viewport.ts';
+import { drawEvent, newSpaceTime, ballotNumberOf, type SpaceTime } from '../shared/engine/diagram/space-time.ts';
+import { VIEWPORT_MS, wholeViewport } from '../shared/engine/diagram/viewport.ts';
 import { newWatchedGame, watchEvent } from '../shared/engine/diagram/watched-game.ts';
 import type { GameEvent } from '../shared/engine/game/events.ts';
 import { protocolIn } from '../shared/engine/game/protocol-id.ts';
@@ -18,7 +18,7 @@ import { PROTOCOLS } from '../shared/protocols/registry.ts';
 import { longRecord } from './support/long-record.ts';
 
 const WORDS: Words = {
-  letter: (letter) => [`${letter.kind} ${numberIn(letter) ?? ''}`],
+  letter: (letter) => [`${letter.kind} ${ballotNumberOf(letter) ?? ''}`],
   captured: 'captured',
   mishap: () => 'mishap',
   doubt: 'in doubt',
@@ -44,13 +44,13 @@ const rows = [500, 5000, 30_000].map((length) => {
   const seen = events.map((event) => watchEvent(game, event as GameEvent));
   const fold = (): SpaceTime => {
     const state = newSpaceTime(paxos.outline, notation, header);
-    for (const each of seen) draw(state, each);
+    for (const each of seen) drawEvent(state, each);
     return state;
   };
   const state = fold();
   const look = { moment: state.at, turned: false };
-  const whole = { ...look, viewport: wholeOf(state.time) };
-  const minute = { ...look, viewport: { start: state.time / 2, length: IN_VIEW } };
+  const whole = { ...look, viewport: wholeViewport(state.time) };
+  const minute = { ...look, viewport: { start: state.time / 2, length: VIEWPORT_MS } };
   const { letters, detail } = pictureOf(state, whole, WORDS);
   const folding = milliseconds(() => void fold());
   return {

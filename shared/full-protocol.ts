@@ -13,8 +13,8 @@ import { lessonId } from './learning/lessons/schema.ts';
 import type { Model } from './learning/puzzles/part.ts';
 import type { Workshop } from './learning/puzzles/workshop.ts';
 import type { Questions } from './learning/questions/part.ts';
-import type { DealtNight, Forking, Hosting, HostingDefinition } from './engine/room/hosting.ts';
-import { isSoundBattle } from './engine/room/battle.ts';
+import type { DealtNight, ForkSupport, Hosting, HostingDefinition } from './engine/room/hosting.ts';
+import { isValidBattle } from './engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from './engine/room/settings-schema.ts';
 import type { RoomSettings } from './engine/room/settings.ts';
 
@@ -30,7 +30,7 @@ export interface BaseProtocol {
 
 export interface FullProtocol extends Protocol, BaseProtocol {
   readonly hosting: Hosting;
-  readonly forking?: Forking;
+  readonly forking?: ForkSupport;
   readonly lessons?: Lessons;
   readonly lessonFiles?: LessonFiles;
   /** Without it, a class can't play this protocol. */
@@ -98,7 +98,7 @@ function defaultSettingsSchema(
   return v.pipe(
     shape,
     v.check((settings) => hasBuiltInScene(settings)),
-    v.check((settings) => isSoundBattle(outline, settings)),
+    v.check((settings) => isValidBattle(outline, settings)),
     // Missions are played only within a campaign, which generates its own plot.
     v.forward(
       v.check(({ campaign, mission }) => campaign !== undefined || mission === undefined),

@@ -10,7 +10,7 @@
   import GlossaryTable from '../protocols/paxos/lessons/GlossaryTable.svelte';
   import RuleLines from '../learning/lessons/RuleLines.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { subjectsAmong } from '../../shared/engine/game/outline.ts';
+  import { selectableProtocols } from '../../shared/engine/game/outline.ts';
 
   type Entries = readonly (readonly [name: () => string, means: () => string])[];
 
@@ -57,7 +57,7 @@
 
   onMount(showFragment);
 
-  const protocols = subjectsAmong(playableProtocols());
+  const protocols = selectableProtocols(playableProtocols());
 </script>
 
 {#snippet entry(name: string, means: string, id?: string)}

@@ -28,7 +28,7 @@
   import { friendsSettings } from '../../shared/engine/room/battle.ts';
   import { campaignSettings } from '../../shared/engine/room/campaign.ts';
   import type { RoomSettings } from '../../shared/engine/room/settings.ts';
-  import { plainCode } from '../../shared/engine/room/typed-text.ts';
+  import { normalizeCode } from '../../shared/engine/room/typed-text.ts';
   import TextField from '../ui/parts/TextField.svelte';
   import { campaignOutline } from '../../shared/engine/game/outline.ts';
 
@@ -40,7 +40,7 @@
 
   /** The march's seed (its road) from a friend's link, or null. It is read directly, because prerendering has no router. */
   const linked = new URLSearchParams(location.search).get('road');
-  const road = plainCode(linked ?? '');
+  const road = normalizeCode(linked ?? '');
   const isRoad = $derived(
     offered.some(({ outline }) => {
       const pattern = outline.settings?.['road']?.is;

@@ -26,7 +26,7 @@
   import SittingDialog from '../class/meetings/SittingDialog.svelte';
   import WallSeats from '../class/projector/WallSeats.svelte';
   import { provideCast } from '../ui/parts/cast.ts';
-  import { splitId } from '../../shared/engine/judge/instances.ts';
+  import { splitInstanceId } from '../../shared/engine/judge/instances.ts';
   import { withFortName } from '../replay/viewer/forts.ts';
 
   /** The projector view for the class. It shows no controls, but responds to a presentation clicker. */
@@ -107,7 +107,7 @@
           {#snippet children(session)}<WallReplay
               debrief={model.debrief}
               {session}
-              name={withFortName(nameOf(splitId(cursor.session).game), session)}
+              name={withFortName(nameOf(splitInstanceId(cursor.session).game), session)}
             />{/snippet}
         </OpenDebrief>
       {/key}

@@ -6,7 +6,7 @@
   import { startOf, type DebriefFollow } from '../platform/net/debrief-follow.svelte.ts';
   import LeadReplay from '../replay/debrief/LeadReplay.svelte';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
-  import { instanceId, splitId } from '../../shared/engine/judge/instances.ts';
+  import { instanceId, splitInstanceId } from '../../shared/engine/judge/instances.ts';
   import { withFortName } from '../replay/viewer/forts.ts';
 
   /** The presenter's page of a debrief. Leaving the page ends the debrief. Reloading it does not. */
@@ -21,10 +21,10 @@
 
   /** A reloaded page resumes presenting. If another page has taken over, this page follows it. */
   let resumed = $state(false);
-  const { game } = $derived(splitId(session));
+  const { game } = $derived(splitInstanceId(session));
   /** The id of the game that is being presented, or of one of its forts. */
   const shown = $derived(debrief.cursor?.session ?? '');
-  const isShown = $derived(splitId(shown).game === game);
+  const isShown = $derived(splitInstanceId(shown).game === game);
   const leads = $derived(resumed && isShown);
   /** Differs from `shown` until the server confirms a change of fort. Meanwhile, the previous fort must not move the cursor. */
   let wanted = $derived(shown);

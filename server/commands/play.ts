@@ -1,7 +1,7 @@
 /** The `play` command: seats a student's program in a live room. */
 import { MAX_ARMIES, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
 import { LONGEST_NAME, tidyName } from '../../shared/engine/room/names.ts';
-import { CODE, plainCode } from '../../shared/engine/room/typed-text.ts';
+import { JOIN_CODE_PATTERN, normalizeCode } from '../../shared/engine/room/typed-text.ts';
 import { readOutput, type Input, type Output } from '../../shared/protocols/paxos/programs/lines.ts';
 import { LivePlay } from '../programs/live-play.ts';
 import { Program } from '../programs/program.ts';
@@ -60,8 +60,9 @@ function destinationOf(operands: readonly string[], typedName: string | undefine
     throw new UsageError('Give the server\'s address, the room\'s code and a seat before "--".');
   const [address = '', typedCode = '', typedSeat = ''] = operands;
   const server = serverAt(address);
-  const code = plainCode(typedCode);
-  if (!CODE.test(code)) throw new UsageError(`"${typedCode}" is not a room code. A code looks like K7Q4MX.`);
+  const code = normalizeCode(typedCode);
+  if (!JOIN_CODE_PATTERN.test(code))
+    throw new UsageError(`"${typedCode}" is not a room code. A code looks like K7Q4MX.`);
   const seat = typedSeat.toUpperCase() as Seat;
   if (!seatsOf(MAX_ARMIES).includes(seat)) {
     throw new UsageError(`"${typedSeat}" is not a seat. Use A1, A2, … for an acceptor, or P1, P2, … for a proposer.`);

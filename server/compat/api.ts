@@ -14,7 +14,7 @@ import { MIXED_HOST } from '../../shared/compat/host.ts';
 import { sheetViews } from '../../shared/compat/sheets/sheets.ts';
 import { withFittingSettings } from '../../shared/compat/wire/room-settings.ts';
 import { unpacked } from '../../shared/compat/wire/step-ids.ts';
-import { roomSettings } from '../../shared/engine/room/settings-schema.ts';
+import { anySettingsSchema } from '../../shared/engine/room/settings-schema.ts';
 import { isPlayable, type BaseProtocols } from '../../shared/full-protocol.ts';
 import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import { BONUS_SINCE } from '../../shared/wire/wire.ts';
@@ -72,7 +72,7 @@ export const COMPAT = {
   createApi(protocols: BaseProtocols): Api {
     const handlers = { ...HANDLERS, ...OLDER_CLIENTS, ...OLDER_MARKS, sheets };
     const schemas = allSchemas(protocols);
-    const settings = roomSettings(protocols.filter(isPlayable));
+    const settings = anySettingsSchema(protocols.filter(isPlayable));
     const translate: Required<Api>['translate'] = (name, request, { version, class: place }) => {
       const hasSteps = name === 'teach' || name === 'openClass';
       const whole = hasSteps ? unpacked(protocols, request, version, place?.classroom.decided) : request;

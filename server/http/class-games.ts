@@ -8,7 +8,7 @@ import { nameIn } from '../../shared/class/students/records.ts';
 import { personSeated, type Seated } from '../../shared/engine/game/events.ts';
 import type { GameHeader } from '../../shared/engine/game/header.ts';
 import { hasMove, timesIn } from '../../shared/engine/game/record.ts';
-import { subjectIn } from '../../shared/engine/room/battle-set.ts';
+import { gameLabelIn } from '../../shared/engine/room/battle-set.ts';
 import { playedGames } from '../../shared/host/class/class-views.ts';
 import { storedRecord } from '../../shared/host/room/verdict-cache.ts';
 import type { PlayedGame } from '../../shared/wire/class-view.ts';
@@ -74,7 +74,7 @@ export async function listGames(
     const text = textOf(view);
     const header = 'log' in view ? view.log.header : (JSON.parse(text.slice(0, text.indexOf('\n'))) as GameHeader);
     const judged = 'text' in view ? await sharing.verdicts.on(game.session) : null;
-    const about = { ...subjectIn(header), times: timesIn(text), quadrant: judged?.verdict.quadrant ?? null };
+    const about = { ...gameLabelIn(header), times: timesIn(text), quadrant: judged?.verdict.quadrant ?? null };
     return { ...game, about: { ...about, players: 'text' in view ? playersOf(game, text) : [] } };
   }
 

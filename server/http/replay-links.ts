@@ -1,7 +1,7 @@
 /** Replay links: checks share rights, creates links and opens them. */
 import type { GameEvent } from '../../shared/engine/game/events.ts';
 import type { GameHeader } from '../../shared/engine/game/header.ts';
-import { seatsOnly, type RecordEvent } from '../../shared/engine/game/record.ts';
+import { stripPseudonyms, type RecordEvent } from '../../shared/engine/game/record.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import type { Seat } from '../../shared/engine/game/seats.ts';
 import { findGame } from '../../shared/class/state/games.ts';
@@ -29,7 +29,7 @@ import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import type { Protocol } from '../../shared/engine/game/protocol.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import { storedRecord, type VerdictCache } from '../../shared/host/room/verdict-cache.ts';
-import { splitId } from '../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '../../shared/engine/judge/instances.ts';
 import { teacherWith } from '../../shared/class/state/students.ts';
 
 export interface Sharing {
@@ -63,7 +63,7 @@ export async function accessTo(
   { readonly everything: boolean; readonly seats: readonly Seat[]; readonly sight: Seat | 'red' | null } | Refused
 > {
   const tokenHash = hashOf(token);
-  const { game } = splitId(session);
+  const { game } = splitInstanceId(session);
   const place = await placeOf(code, tokenHash, game, sharing);
   if (place === null) return refused('bad-token');
   const room = place.room === null ? null : await roomAsOfGame(sharing, place.room, game);
@@ -111,7 +111,11 @@ export async function viewOf(session: string, seat: Seat | null, sharing: Sharin
   if ((JSON.parse(lines.at(-1) ?? '{}') as Partial<GameEvent>).type !== 'ended') return refused('game-on');
   if (seat === null) {
     let text = `${head}\n`;
-    await inSteps(lines, clock, (line) => (text += `${JSON.stringify(seatsOnly(JSON.parse(line) as RecordEvent))}\n`));
+    await inSteps(
+      lines,
+      clock,
+      (line) => (text += `${JSON.stringify(stripPseudonyms(JSON.parse(line) as RecordEvent))}\n`),
+    );
     return { text };
   }
   const header = JSON.parse(head) as GameHeader;

@@ -11,7 +11,7 @@ import type { PlayerView } from '../engine/game/view.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { Question } from '../learning/questions/question.ts';
-import type { Aided, Reply } from '../engine/room/events.ts';
+import type { HelpReceived, LessonAnswer } from '../engine/room/events.ts';
 import type { Role } from '../learning/lessons/goals.ts';
 import type { Mark } from '../learning/lessons/result.ts';
 import type { Evidence } from './model/evidence.ts';
@@ -52,7 +52,7 @@ export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, H
     record: SessionRecord,
     role: Role,
     lesson: Lesson,
-    replies: readonly Reply[],
+    replies: readonly LessonAnswer[],
   ) => { readonly marks: readonly Mark[]; readonly evidence: readonly Evidence[] };
 }
 
@@ -128,7 +128,7 @@ export interface Columns<Event = GameEvent> {
 export interface Splitting<View = PlayerView, Command = Move, Judged = Verdict> {
   readonly verdictsIn: (verdict: Judged) => readonly Verdict[];
   /** The aid that concerns one instance, with that instance's moves and numbering of events. */
-  readonly aidsAt: (record: SessionRecord, aids: readonly Aided[], instance: number) => readonly Aided[];
+  readonly aidsAt: (record: SessionRecord, aids: readonly HelpReceived[], instance: number) => readonly HelpReceived[];
   /** A move as its instance sees it. Null for one that is no step of the protocol. */
   readonly within: (view: View, move: Command) => { readonly view: PlayerView; readonly move: Move } | null;
 }

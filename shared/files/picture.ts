@@ -6,12 +6,12 @@ export const PICTURE_LIMITS = { bytes: MEGABYTE, side: 4096 } as const;
 
 export type PictureFault = 'not-a-picture' | 'picture-damaged' | 'picture-too-large';
 
-export interface Size {
+export interface PictureSize {
   readonly width: number;
   readonly height: number;
 }
 
-export interface PictureHeader extends Size {
+export interface PictureHeader extends PictureSize {
   readonly type: 'image/png' | 'image/jpeg';
 }
 
@@ -27,7 +27,7 @@ export function picturesIn(value: object | string): readonly string[] {
 const PNG = { header: 0x49484452, data: 0x49444154, end: 0x49454e44 };
 
 /** A chunk is its length, type, data and checksum. https://www.w3.org/TR/png-3/#5Chunk-layout */
-function pngSize(file: DataView): Size | null {
+function pngSize(file: DataView): PictureSize | null {
   let hasData = false;
   for (let at = 8; at + 12 <= file.byteLength; at += 12 + file.getUint32(at)) {
     const type = file.getUint32(at + 4);
@@ -41,8 +41,8 @@ function pngSize(file: DataView): Size | null {
 const JPEG = { frames: [0xffc0, 0xffc1, 0xffc2], scan: 0xffda, end: 0xffd9, padding: 0xffff };
 
 /** Segments are skipped by their lengths, because one may hold a thumbnail with a size and an end of its own. */
-function jpegSize(file: DataView): Size | null {
-  let size: Size | null = null;
+function jpegSize(file: DataView): PictureSize | null {
+  let size: PictureSize | null = null;
   let at = 2;
   while (at + 9 <= file.byteLength && file.getUint16(at) !== JPEG.scan) {
     const marker = file.getUint16(at);

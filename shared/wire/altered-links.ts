@@ -1,5 +1,5 @@
 /** Undoes what mail and chat programs do to links: they percent-encode them, and include the punctuation that follows. */
-import { CODE, plainCode, plainText } from '../engine/room/typed-text.ts';
+import { JOIN_CODE_PATTERN, normalizeCode, plainText } from '../engine/room/typed-text.ts';
 import { PAGE_ADDRESSES } from './page-addresses.ts';
 
 /** Decodes percent-encoding, also where it was applied several times. Full-width signs become plain ones. */
@@ -91,7 +91,7 @@ const AMONG_WORDS = [/\b[A-Z\d]{3}[ -]?[A-Z\d]{3}\b/g, /\b(?=[a-z]*\d)(?=\d*[a-z
 export function codeFrom(typed: string): string | null {
   const text = plainText(decodeLink(typed));
   if (text.includes('/')) return IN_LINK.exec(text)?.[1]?.toUpperCase() ?? null;
-  const found = new Set(AMONG_WORDS.flatMap((pattern) => text.match(pattern) ?? []).map(plainCode));
-  const [code = plainCode(text.replaceAll(/^[^a-z\d]+|[^a-z\d]+$/gi, ''))] = found;
-  return found.size <= 1 && CODE.test(code) ? code : null;
+  const found = new Set(AMONG_WORDS.flatMap((pattern) => text.match(pattern) ?? []).map(normalizeCode));
+  const [code = normalizeCode(text.replaceAll(/^[^a-z\d]+|[^a-z\d]+$/gi, ''))] = found;
+  return found.size <= 1 && JOIN_CODE_PATTERN.test(code) ? code : null;
 }

@@ -4,11 +4,11 @@ import { calendarDay, isOnItsDay } from '../class/calendar-day.ts';
 import { homeworkSchemas, homeworkTitle } from '../class/homework-schemas.ts';
 import { materialSchema } from '../class/material/schema.ts';
 import { HELD_SCENES } from '../class/model/plan.ts';
-import { number, numberOrNone, seat } from '../engine/game/schemas.ts';
+import { number, wholeNumber, seat } from '../engine/game/schemas.ts';
 import { lessonId } from '../learning/lessons/schema.ts';
 import { allPuzzles } from '../learning/puzzles/puzzles.ts';
 import { MOST_NAMES } from '../engine/room/names.ts';
-import { protocolId, roomSettings } from '../engine/room/settings-schema.ts';
+import { protocolId, anySettingsSchema } from '../engine/room/settings-schema.ts';
 import { MOST_MOVES } from '../class/model/puzzle-attempts.ts';
 import { KEEP_DAYS } from '../class/state/games.ts';
 import { MARK_KINDS, SCHEME } from '../class/model/marks.ts';
@@ -38,7 +38,7 @@ const assignmentTerms = {
   records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MOST_NAMES))),
   leftOut: v.exactOptional(v.boolean()),
   draft: v.exactOptional(number),
-  after: v.exactOptional(numberOrNone),
+  after: v.exactOptional(wholeNumber),
   meeting: v.exactOptional(v.nullable(meetingKey)),
   scheme,
 };
@@ -47,7 +47,7 @@ const shortId = v.pipe(v.string(), v.maxLength(60));
 
 const correction = {
   type: v.literal('correct-key'),
-  question: numberOrNone,
+  question: wholeNumber,
   key: shortId,
   keep: v.exactOptional(v.boolean()),
   seen: v.exactOptional(v.pipe(v.array(shortId), v.maxLength(20), v.readonly())),
@@ -56,7 +56,7 @@ const correction = {
 /** `code` validates the code of a room. */
 export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unknown, string>) {
   const classSettings: v.GenericSchema<unknown, ClassSettings> = v.strictObject({
-    room: roomSettings(protocols),
+    room: anySettingsSchema(protocols),
     leftovers: v.picklist(['bots', 'pairs', 'watch']),
   });
   const place: v.GenericSchema<unknown, SeatPlace> = v.strictObject({
@@ -178,7 +178,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       puzzle: puzzleMoves.puzzle,
       attempt: v.strictObject({
         moves: puzzleMoves.moves,
-        at: v.exactOptional(numberOrNone),
+        at: v.exactOptional(wholeNumber),
         model: v.exactOptional(v.boolean()),
       }),
     }),
@@ -211,17 +211,17 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       type: v.literal('go'),
       preview: v.exactOptional(v.literal(true)),
       tracksRules: v.exactOptional(v.literal(true)),
-      from: numberOrNone,
-      to: numberOrNone,
+      from: wholeNumber,
+      to: wholeNumber,
       scheme,
     }),
     v.strictObject({
       type: v.literal('slide'),
-      slide: numberOrNone,
-      beat: v.exactOptional(v.pipe(numberOrNone, v.maxValue(99))),
+      slide: wholeNumber,
+      beat: v.exactOptional(v.pipe(wholeNumber, v.maxValue(99))),
     }),
     v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(HELD_SCENES)) }),
-    v.strictObject({ type: v.literal('discuss'), after: numberOrNone }),
+    v.strictObject({ type: v.literal('discuss'), after: wholeNumber }),
     v.strictObject({
       type: v.literal('advance-discussion'),
       discussion: number,
@@ -230,11 +230,11 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     }),
     v.strictObject({
       type: v.literal('show-shortlist'),
-      after: numberOrNone,
+      after: wholeNumber,
       moment: v.exactOptional(v.nullable(v.pipe(v.string(), v.maxLength(200)))),
     }),
     v.strictObject({ type: v.literal('open-moment'), ask: v.exactOptional(v.literal(true)) }),
-    v.strictObject({ type: v.literal('show-shot'), discussion: number, shot: v.nullable(numberOrNone) }),
+    v.strictObject({ type: v.literal('show-shot'), discussion: number, shot: v.nullable(wholeNumber) }),
   ] as const;
 
   const studentCommands = [

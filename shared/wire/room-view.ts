@@ -1,14 +1,14 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
-import type { Score, Sets, Trick, Winner } from '../engine/room/battle-set.ts';
-import type { Parent, PlayerHeader } from '../engine/game/header.ts';
+import type { BattleScore, Sets, Trick, Winner } from '../engine/room/battle-set.ts';
+import type { ForkOrigin, PlayerHeader } from '../engine/game/header.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Seat } from '../engine/game/seats.ts';
-import type { Progress, Stars, RuleId } from '../engine/game/verdict.ts';
+import type { MarchProgress, Stars, RuleId } from '../engine/game/verdict.ts';
 import type { BestRun } from '../engine/room/best-run.ts';
 import type { Member, Prediction, Reaction } from '../engine/room/events.ts';
-import type { PartView } from '../engine/room/hosting.ts';
+import type { LessonPartView } from '../engine/room/hosting.ts';
 import type { RoomSettings } from '../engine/room/settings.ts';
-import { type CampaignTotal, type Phase, type Sight } from '../engine/room/state.ts';
+import { type CampaignTotal, type RoomGamePhase, type SeatOrRed } from '../engine/room/state.ts';
 
 export interface SeatView {
   readonly seat: Seat;
@@ -50,7 +50,7 @@ export interface You {
    */
   readonly role: 'player' | 'partner' | 'red' | 'spectator' | 'instructor';
   /** What the lesson asks of this member's seat. */
-  readonly part: PartView | null;
+  readonly part: LessonPartView | null;
   /** The number of tabs or devices that are connected as this member. */
   readonly tabs: number;
   /** The game time at which this member last took their seat back from a bot, in the running game. */
@@ -88,12 +88,12 @@ export interface SeriesView {
   /** It starts early once every player who is connected is ready. */
   readonly ready: readonly Member[];
   /** The room's wins and losses in this meeting's sets, not counting those of a person who played alone. */
-  readonly score?: Score;
+  readonly score?: BattleScore;
 }
 
 export interface VersusView {
   /** The room's one score, for its sets and its games against a friend. */
-  readonly score: Score;
+  readonly score: BattleScore;
   /** Set if the game that has just ended was against a friend. */
   readonly winner?: Winner;
   /** Between games: whose turn it is to command the red army. Null if no such game can be played. */
@@ -121,7 +121,7 @@ export interface NightPlayer {
   readonly member: Member;
   /** Null once the player has left the room. */
   readonly name: string | null;
-  readonly place: Sight;
+  readonly place: SeatOrRed;
 }
 
 /** A finished night. */
@@ -131,7 +131,7 @@ export interface NightView {
   /** Null for a moment, while the game is judged. */
   readonly stars: Stars | null;
   /** Present for a night of the march, once it is judged. `length` is in milliseconds of game time. */
-  readonly progress?: Progress & { readonly length: number };
+  readonly progress?: MarchProgress & { readonly length: number };
   /** This member may have its record. */
   readonly open: boolean;
   readonly players: readonly NightPlayer[];
@@ -155,9 +155,9 @@ export interface CampaignView {
   readonly ready: readonly Member[];
   readonly reactions: Readonly<Record<Member, Reaction>>;
   /** This member's place in the next night. Null during a night, for a watcher, and in a class, which seats its rooms. */
-  readonly next: Sight | null;
+  readonly next: SeatOrRed | null;
   /** Everyone's `next`. */
-  readonly lineup?: Readonly<Record<Member, Sight>>;
+  readonly lineup?: Readonly<Record<Member, SeatOrRed>>;
   /** On the march: this member holds a seat whose role they haven't played in any finished night of the room. */
   readonly newToRole?: true;
   /** The same for their `next` place. */
@@ -183,7 +183,7 @@ export interface GameView {
 /** The information available to anyone who has the room's code. It is enough to choose a seat. */
 export interface RoomCard {
   readonly code: string;
-  readonly phase: Phase;
+  readonly phase: RoomGamePhase;
   readonly protocol: string;
   readonly armies: number;
   readonly free: number;
@@ -195,7 +195,7 @@ export interface RoomView {
   readonly class: string | null;
   /** The number of the assignment of that class that somebody plays alone here; null in other rooms. */
   readonly attempt: number | null;
-  readonly phase: Phase;
+  readonly phase: RoomGamePhase;
   /** The protocol of the room's settings. A finished game may have played another, which its header names. */
   readonly protocol: string;
   readonly armies: number;
@@ -238,7 +238,7 @@ export interface RoomView {
   /** The scene of the story that the battle follows. Null if it follows none. */
   readonly story: string | null;
   /** The game that this one was forked from. Null if it is not a fork. */
-  readonly fork: Parent | null;
+  readonly fork: ForkOrigin | null;
   /** The game is paused for a question of the class. It resumes when the question ends. */
   readonly frozen: boolean;
   /** The server cannot write at the moment. Nothing is lost, but the room makes no progress. */

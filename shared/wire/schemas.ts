@@ -6,12 +6,12 @@ import * as v from 'valibot';
 import type { ClassCommand, StudentCommand } from '../class/model/class.ts';
 import type { RoomCommand } from '../engine/room/commands.ts';
 import { isEngineCommand, type Move } from '../engine/game/commands.ts';
-import { letterId, milliseconds, number, numberOrNone, seat } from '../engine/game/schemas.ts';
+import { letterId, durationSchema, number, wholeNumber, seat } from '../engine/game/schemas.ts';
 import { lessonId, MOST_QUESTIONS } from '../learning/lessons/schema.ts';
 import { MAX_ARMIES } from '../engine/game/seats.ts';
 import { MOST_NAMES } from '../engine/room/names.ts';
-import { CODE, plainCode } from '../engine/room/typed-text.ts';
-import { roomSettings, type SettingsSchema } from '../engine/room/settings-schema.ts';
+import { JOIN_CODE_PATTERN, normalizeCode } from '../engine/room/typed-text.ts';
+import { anySettingsSchema, type SettingsSchema } from '../engine/room/settings-schema.ts';
 import { SPEEDS } from '../engine/room/settings.ts';
 import { planSteps } from '../class/steps/table.ts';
 import { SESSIONS_AT_ONCE } from '../class/marks/activity-by-person.ts';
@@ -37,14 +37,14 @@ import { HINT_NOTE_LENGTH } from './class-view.ts';
 const member = v.pipe(v.string(), v.regex(/^m[1-9]\d{0,8}$/));
 
 /** The room's code as people type it: case, width, spaces and hyphens do not count. */
-export const code = v.pipe(v.string(), v.maxLength(20), v.transform(plainCode), v.regex(CODE));
+export const code = v.pipe(v.string(), v.maxLength(20), v.transform(normalizeCode), v.regex(JOIN_CODE_PATTERN));
 export const token = v.pipe(v.string(), v.regex(/^[\w-]{32}$/));
 export const session = v.pipe(v.string(), v.maxLength(40));
 /** Chosen by the client and unique among its commands. A command that is sent twice has one effect. */
 const commandId = v.pipe(v.string(), v.regex(/^[\w-]{8,40}$/));
 
 /** What was on the sender's screen: the room's current or last game, and how many events of their own log of it. */
-const seen = v.strictObject({ session: v.nullable(session), have: v.exactOptional(numberOrNone) });
+const seen = v.strictObject({ session: v.nullable(session), have: v.exactOptional(wholeNumber) });
 export type Seen = v.InferOutput<typeof seen>;
 
 /** `room`: the target room, if the socket has entered several. */
@@ -59,14 +59,14 @@ const messenger = { letter: letterId, copy: number };
 export const ENGINE_COMMANDS = v.variant('type', [
   v.strictObject({
     type: v.literal('choose'),
-    step: numberOrNone,
+    step: wholeNumber,
     option: v.nullable(v.pipe(v.string(), v.maxLength(40))),
   }),
   v.strictObject({ type: v.picklist(['capture', 'hold', 'release', 'copy']), ...messenger }),
-  v.strictObject({ type: v.literal('delay'), ...messenger, by: milliseconds }),
+  v.strictObject({ type: v.literal('delay'), ...messenger, by: durationSchema }),
   v.strictObject({ type: v.picklist(['raid', 'recover']), seat }),
   v.strictObject({ type: v.picklist(['pause', 'resume', 'end']) }),
-  v.strictObject({ type: v.literal('dawn'), within: milliseconds }),
+  v.strictObject({ type: v.literal('dawn'), within: durationSchema }),
 ]);
 
 /** Only the room knows its protocol, so the room validates the rest of a move. */
@@ -110,7 +110,7 @@ const roomCommand = (settings: SettingsSchema): v.GenericSchema<unknown, RoomCom
     v.strictObject({ type: v.literal('speed'), speed: v.picklist(SPEEDS) }),
     v.strictObject({
       type: v.literal('reply'),
-      question: v.pipe(numberOrNone, v.maxValue(MOST_QUESTIONS - 1)),
+      question: v.pipe(wholeNumber, v.maxValue(MOST_QUESTIONS - 1)),
       answer: v.nullable(v.union([v.boolean(), v.pipe(v.array(seat), v.maxLength(2 * MAX_ARMIES))])),
     }),
   ]);
@@ -119,8 +119,8 @@ const scope = v.union([v.strictObject({ meeting: number }), v.strictObject({ ass
 const seatOrNone = v.nullable(seat);
 const cursor: v.GenericSchema<unknown, DebriefCursor> = v.strictObject({
   session,
-  seq: numberOrNone,
-  at: numberOrNone,
+  seq: wholeNumber,
+  at: wholeNumber,
   eyes: v.union([v.literal('all'), seat]),
 });
 
@@ -194,7 +194,7 @@ export const FIRST_FAULT = { abortEarly: true } as const;
 
 /** Build these once for each server. */
 export function requestSchemas(protocols: BaseProtocols) {
-  const settings = roomSettings(protocols.filter(isPlayable));
+  const settings = anySettingsSchema(protocols.filter(isPlayable));
   const { classSettings, classCommands, studentCommands, worksheetCommands, puzzleMoves } = classSchemas(
     protocols,
     code,
@@ -210,7 +210,7 @@ export function requestSchemas(protocols: BaseProtocols) {
       code,
       token,
       session: v.nullable(session),
-      have: numberOrNone,
+      have: wholeNumber,
       /** The socket also stays in the rooms that it entered before. */
       beside: v.exactOptional(v.boolean()),
     }),
@@ -276,7 +276,7 @@ export function requestSchemas(protocols: BaseProtocols) {
         v.strictObject({
           session,
           rule: v.picklist(rules),
-          since: numberOrNone,
+          since: wholeNumber,
           warning: v.exactOptional(warning),
         }),
       ),
@@ -358,7 +358,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     /** Fetches a draft of homework in full. */
     draft: v.strictObject({ draft: number }),
     /** Fetches a part of everything that was prepared for the class, counting from 0. */
-    material: v.strictObject({ part: numberOrNone }),
+    material: v.strictObject({ part: wholeNumber }),
     /** Describes an assignment to anyone who has its link. */
     assignment: v.strictObject({ code, assignment: number, as: v.exactOptional(token) }),
     /** Begins an attempt at an assignment, or at a lesson on a `worksheet`, and joins its room. */

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { seat } from '../engine/game/schemas.ts';
 import type { Seat } from '../engine/game/seats.ts';
 import type { Quadrant } from '../engine/game/verdict.ts';
-import type { Subject } from '../engine/room/battle-set.ts';
+import type { GameLabel } from '../engine/room/battle-set.ts';
 import type { PlayedGame } from './class-view.ts';
 import { code, session, token } from './schemas.ts';
 import type { PlayerLog } from '../engine/replay/perspective.ts';
@@ -51,7 +51,7 @@ export type GameView = { readonly text: string } | { readonly log: PlayerLog };
 export type Shared = { readonly until: number } & GameView;
 
 /** The facts by which a game can be searched for. They reveal no more than the asker would learn by opening the game. */
-export interface GameAbout extends Subject {
+export interface GameAbout extends GameLabel {
   /** The times that were proposed, reported or ordered. */
   readonly times: readonly string[];
   /** Null for a reader who has only their own log. */

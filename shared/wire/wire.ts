@@ -14,7 +14,7 @@ import type { RuleBreak, StudentActivity } from '../class/marks/activity-by-pers
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Draft } from '../class/model/homework.ts';
 import type { Material } from '../class/model/material.ts';
-import type { Extent } from '../engine/judge/judge.ts';
+import type { JudgedExtent } from '../engine/judge/judge.ts';
 import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discussion-views.ts';
 import type { AttemptChanges } from '../class/model/puzzle-attempts.ts';
 import type { AskedQuestion, TicketGrid } from '../class/questions/ticket-answers.ts';
@@ -125,7 +125,7 @@ export interface LogFrame {
 export interface VerdictFrame {
   readonly session: string;
   readonly verdict: Verdict;
-  readonly extent: Extent;
+  readonly extent: JudgedExtent;
 }
 
 /** How a game will end once its scene's closing questions are answered. */

@@ -2,7 +2,7 @@
 import { isAcceptor, type Seat } from '../../shared/engine/game/seats.ts';
 import type { Question } from '../../shared/compat/lessons/format.ts';
 import { keyOf, hasCome } from '../../shared/compat/lessons/questions.ts';
-import { matches } from '../../shared/engine/game/network.ts';
+import { matchesLetter } from '../../shared/engine/game/network.ts';
 import { generalBot, unanswered } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
 import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
@@ -124,7 +124,8 @@ function nextMove(view: PlayerView, { you: { part } }: RoomView, now: number): o
   if (cue !== undefined && cue.do.type !== 'answer' && part?.due === true) return commandFor(view, cue.do);
   if (isAcceptor(view.seat)) {
     const [letter] = unanswered(view);
-    if (letter === undefined || cue?.do.type !== 'answer' || !matches(cue.do.letter, letter)) return generalBot(view);
+    if (letter === undefined || cue?.do.type !== 'answer' || !matchesLetter(cue.do.letter, letter))
+      return generalBot(view);
     return part?.due === true ? { type: 'answer', re: letter.id, entry: cue.do.entry, reply: cue.do.reply } : null;
   }
   // The other officers' stories begin after the first one's.

@@ -6,10 +6,10 @@ import { hasEnded } from '../../shared/engine/game/state.ts';
 import { defaultSettings, gameHeader } from '../../shared/engine/room/settings.ts';
 import { PROTOCOLS as BUILT_IN, PROTOCOLS as ALL } from '../../shared/protocols/registry.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { subjectsAmong } from '../../shared/engine/game/outline.ts';
+import { selectableProtocols } from '../../shared/engine/game/outline.ts';
 
 /** Those that play a single game. test/shared/protocols/paxos/march has the same checks for the march. */
-export const PROTOCOLS = subjectsAmong(ALL)
+export const PROTOCOLS = selectableProtocols(ALL)
   .map(({ outline }) => outline)
   .map(({ id }) => id);
 

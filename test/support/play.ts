@@ -136,7 +136,7 @@ function botCommand(view: PlayerView, wishes: readonly string[], now: number): P
 type Apply = (event: GameEvent) => void;
 
 export const direct = (state: GameState, now: number, apply: Apply): void =>
-  director.direct(protocol, state, now, apply as (event: Engine.GameEvent) => void);
+  director.directScene(protocol, state, now, apply as (event: Engine.GameEvent) => void);
 
 export const playPrologue = (state: GameState, apply: Apply): void =>
   director.playPrologue(protocol, state, apply as (event: Engine.GameEvent) => void);

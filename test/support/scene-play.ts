@@ -5,7 +5,7 @@ import { nextDeadline } from '../../shared/engine/game/delivery.ts';
 import type { GameEvent } from '../../shared/engine/game/events.ts';
 import { evolve, newGame } from '../../shared/engine/game/evolve.ts';
 import type { GameHeader } from '../../shared/engine/game/header.ts';
-import { direct, playPrologue } from '../../shared/engine/game/scene/director.ts';
+import { directScene, playPrologue } from '../../shared/engine/game/scene/director.ts';
 import type { Seat } from '../../shared/engine/game/seats.ts';
 import { hasEnded, type GameState } from '../../shared/engine/game/state.ts';
 import type { PlayerView } from '../../shared/engine/game/view.ts';
@@ -62,7 +62,7 @@ export function playScene(lesson: Lesson, seed: number, { seats, until, wakes, f
     actInScene(play, { type: 'seat', seat, player: bot ? null : seat, bot }, { role: 'room' }, now);
   }
   while (!hasEnded(state) && now < until) {
-    direct(protocol, state, now, take(play));
+    directScene(protocol, state, now, take(play));
     if (hasEnded(state) || first(play, new Map<Seat, never>(), now)) continue;
     now = Math.min(until, nextDeadline(state) ?? until, ...wakes().filter((due) => due > now));
     // People notice how long they have waited before anything arrives.

@@ -1,5 +1,5 @@
 /** What a watcher makes of a game: its events as the referee saw them, and the space-time diagram folded from them. */
-import { draw, newSpaceTime, type SpaceTime } from '../../shared/engine/diagram/space-time.ts';
+import { drawEvent, newSpaceTime, type SpaceTime } from '../../shared/engine/diagram/space-time.ts';
 import { paxos } from '../../shared/protocols/paxos/index.ts';
 import { watcher, type JudgedEvent } from '../../shared/protocols/paxos/judged-event.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
@@ -29,6 +29,6 @@ export function exampleGame(name: string): WitnessedGame {
 
 export function drawn({ armies, seen }: WitnessedGame, upTo = seen.length): SpaceTime {
   const state = newSpaceTime(paxos.outline, notation, { armies });
-  for (const each of seen.slice(0, upTo)) draw(state, each);
+  for (const each of seen.slice(0, upTo)) drawEvent(state, each);
   return state;
 }

@@ -18,7 +18,7 @@ import { FAULTS as RAFT_FAULTS } from '../../shared/protocols/raft/programs/faul
 import { outline as raft } from '../../shared/protocols/raft/outline.ts';
 import { puzzles as raftPuzzles } from '../../shared/protocols/raft/puzzles.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { tableOf } from '../../shared/engine/room/settings.ts';
+import { settingTableOf } from '../../shared/engine/room/settings.ts';
 import { outline as commit, RULES as COMMIT_RULES } from '../../shared/protocols/two-phase-commit/outline.ts';
 import { TRICKS } from '../../shared/engine/room/battle-set.ts';
 import { CHAPTERS, ITEMS } from '../../shared/learning/course/course.ts';
@@ -166,7 +166,7 @@ const REFUSAL_PARAMS: Partial<Record<OwnRefusal, readonly string[]>> = {
 };
 
 /** The messages of each setting's control. Numbers need none. */
-const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(tableOf(outline))).flatMap(
+const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(settingTableOf(outline))).flatMap(
   ({ label, is, offers = is }) => {
     if (label === undefined) return [];
     const options = is instanceof RegExp ? ['hint', 'wrong'] : Array.isArray(offers) ? offers : Object.keys(offers);

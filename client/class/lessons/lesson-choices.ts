@@ -1,7 +1,7 @@
 /** The lessons that an instructor can choose from, and their titles in the reader's language. */
 import { inCourseOrder } from '../../../shared/learning/course/course.ts';
 import type { Lesson, Text } from '../../../shared/learning/lessons/lesson.ts';
-import type { LessonNote } from '../../../shared/engine/game/setting-table.ts';
+import type { RoomLesson } from '../../../shared/engine/game/setting-table.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassProtocols } from '../model/class-protocols.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
@@ -42,7 +42,7 @@ export function titleWith(protocols: ClassProtocols, id: string, ofClass: DeskVi
 }
 
 /** The title of the lesson in a room's settings. A lesson that is not built in carries its own texts. */
-export function titleIn(protocols: ClassProtocols, note: LessonNote): string {
+export function titleIn(protocols: ClassProtocols, note: RoomLesson): string {
   const title = (note['title'] as Text | undefined) ?? builtInLesson(protocols, note.id)?.title;
   return title === undefined ? note.id : localized(title);
 }

@@ -1,6 +1,6 @@
 /** The protocols of an instructor's pages. The router loads the playable ones, and a meeting loads its own. */
 import { defineBaseProtocol } from '../../../shared/full-protocol.ts';
-import { subjectsAmong } from '../../../shared/engine/game/outline.ts';
+import { selectableProtocols } from '../../../shared/engine/game/outline.ts';
 import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
 import {
   hasTable,
@@ -23,7 +23,7 @@ export function classProtocols(): ClassProtocols {
   const unplayed = offeredProtocols()
     .filter((one) => !hasTable(one))
     .map((one) => ({ ...one, ...defineBaseProtocol(one.outline, {}) }));
-  return [...subjectsAmong(playedProtocols()), ...unplayed];
+  return [...selectableProtocols(playedProtocols()), ...unplayed];
 }
 
 /** Reactive. If the protocol hasn't loaded yet, this starts loading it, and `WithAnyProtocol` reports a failure. */

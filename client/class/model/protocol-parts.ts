@@ -5,7 +5,7 @@ import { SLIDES, type BriefStep, type Slide, type Step, type StepKind } from '..
 import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { Progress } from '../../../shared/engine/game/verdict.ts';
+import type { MarchProgress } from '../../../shared/engine/game/verdict.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 
@@ -171,7 +171,7 @@ export interface Rooms<Own = Reading> {
   /** Takes the place of the valley on a room's card. */
   readonly picture?: Component<{ reading: Own }>;
   /** Draws the score of a finished night, for the projector. */
-  readonly score?: Component<{ night: number; progress: Progress }>;
+  readonly score?: Component<{ night: number; progress: MarchProgress }>;
   /** Sums up the running games for the projector, without naming a room. */
   readonly tally?: (readings: readonly Own[]) => string;
 }

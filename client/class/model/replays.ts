@@ -6,7 +6,7 @@ import { goToReplay } from '../../platform/browser/navigation.ts';
 import { withRetry } from '../../platform/net/retry-when-busy.ts';
 import { refusalWords } from '../../ui/words/refusals.ts';
 import type { ClassModel } from './class-model.svelte.ts';
-import { splitId } from '../../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 
 /** Opens a game at an event, and resolves to an error message or null. */
 type Open = (seq: number) => Promise<string | null>;
@@ -24,7 +24,7 @@ export function replaysHere(): Replays {
 /** The instructor can open every game that the class still stores. */
 export function provideClassReplays(model: ClassModel): void {
   setContext<Replays>(REPLAYS, (id) => {
-    const { game: session, instance } = splitId(id);
+    const { game: session, instance } = splitInstanceId(id);
     const { view } = model;
     const game = view?.role === 'instructor' && view.played.find((one) => one.session === session && !one.gone);
     return view && game
@@ -36,7 +36,7 @@ export function provideClassReplays(model: ClassModel): void {
 /** A student can open their room's last game, and the nights of its campaign. */
 export function provideRoomReplays(roomOf: () => RoomModel | undefined): void {
   setContext<Replays>(REPLAYS, (id) => {
-    const { game: session, instance } = splitId(id);
+    const { game: session, instance } = splitInstanceId(id);
     const room = roomOf();
     const view = room?.view;
     const night = view?.campaign?.nights.find((one) => one.session === session && one.open);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { grouped } from '../../../shared/class/collections.ts';
-  import { splitId } from '../../../shared/engine/judge/instances.ts';
+  import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
   import type { Concept } from '../../../shared/learning/questions/concepts.ts';
   import type { EvidenceView } from '../../../shared/wire/marks-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -27,7 +27,7 @@
   );
   const evidence = $derived(work.answer?.evidence.filter((one) => (concept ?? one.concept) === one.concept) ?? []);
   const games = $derived([
-    ...grouped(evidence, ({ source }) => ['session' in source ? splitId(source.session).game : '']),
+    ...grouped(evidence, ({ source }) => ['session' in source ? splitInstanceId(source.session).game : '']),
   ]);
   const isRight = ({ outcome }: EvidenceView): boolean => outcome === 'right';
 

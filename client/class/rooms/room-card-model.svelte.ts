@@ -3,9 +3,9 @@
  * second, and updates only the values that changed.
  */
 import { untrack } from 'svelte';
-import { isWaitingItsTurn, progressOf } from '../../../shared/engine/diagram/messenger-progress.ts';
+import { isWaitingItsTurn, progressAt } from '../../../shared/engine/diagram/messenger-progress.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
-import type { Header } from '../../../shared/engine/game/header.ts';
+import type { BaseHeader } from '../../../shared/engine/game/header.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { clockOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
@@ -119,7 +119,7 @@ export class RoomCardModel {
       .filter(([, walker]) => !isWaitingItsTurn(walker, this.#trace.settings))
       .map(([key, walker]) => {
         const { letter, messenger } = walker;
-        return { key, letter, progress: progressOf(walker, now), isHeld: messenger.due === null };
+        return { key, letter, progress: progressAt(walker, now), isHeld: messenger.due === null };
       });
   }
 
@@ -180,7 +180,7 @@ export class RoomCardModel {
     const protocol = protocolIn(this.#protocols, this.#trace.settings);
     const goals = lessonPlayed(protocol.lessons, view)?.goals ?? [];
     // A watcher's header leaves out the scene.
-    const header = { scene: this.#trace.settings.scene, ...(watched.setting as Header) };
+    const header = { scene: this.#trace.settings.scene, ...(watched.setting as BaseHeader) };
     const record = { header, events: watched.seen.map(({ event }) => event) };
     if (verdict !== null) {
       this.review = reviewOf(protocol, record, verdict, goals);

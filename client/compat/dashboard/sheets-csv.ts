@@ -1,6 +1,6 @@
 /** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/reference/exports.md lists the columns. */
 import type { SheetView } from '../../../shared/compat/sheets/sheets.ts';
-import { subjectsAmong, type Outlined } from '../../../shared/engine/game/outline.ts';
+import { selectableProtocols, type Outlined } from '../../../shared/engine/game/outline.ts';
 import { csvText } from '../../class/model/csv-text.ts';
 
 const COLUMNS = ['sheet', 'name', 'what', 'id', 'step', 'times', 'goals_reached', 'goals', 'done', 'done_at'] as const;
@@ -46,7 +46,7 @@ function rowsOf(protocols: Outlined, { key, name, sheet }: SheetView): readonly 
       },
     ];
   });
-  const broken = subjectsAmong(protocols)
+  const broken = selectableProtocols(protocols)
     .flatMap(({ outline }) => outline.rules)
     .flatMap(({ id }): Cells[] => {
       const times = sheet.mistakes[id] ?? 0;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Until } from '../../../shared/engine/game/network.ts';
+  import type { ReleaseTrigger } from '../../../shared/engine/game/network.ts';
   import { ASKS } from '../../../shared/compat/lessons/format.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { askWords } from './script-words.ts';
@@ -12,7 +12,7 @@
   /** Edits a version-1 lesson's questions and the moments when they are asked. */
   let { editing }: { editing: EditedLesson } = $props();
 
-  const TYPES: readonly (readonly [Until['type'], string])[] = $derived([
+  const TYPES: readonly (readonly [ReleaseTrigger['type'], string])[] = $derived([
     ['sent', m.own_moment_sent()],
     ['delivered', m.own_moment_delivered()],
     ['answered', m.own_moment_answered()],

@@ -1,10 +1,10 @@
 /** What the script of a version-1 lesson asks of the player at a desk. */
 import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { ScriptView } from '../../../shared/compat/lessons/script.ts';
-import { matches } from '../../../shared/engine/game/network.ts';
+import { matchesLetter } from '../../../shared/engine/game/network.ts';
 import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
 import { samePair, voteIn, type Pair, type Request } from '../../../shared/protocols/paxos/letters.ts';
-import type { PartView } from '../../../shared/engine/room/hosting.ts';
+import type { LessonPartView } from '../../../shared/engine/room/hosting.ts';
 import { isAcceptor } from '../../../shared/engine/game/seats.ts';
 import { hintsOn } from '../../../shared/protocols/paxos/play/help.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -13,7 +13,8 @@ import { ask, stepTo, waitFor, waitingWords, type NextStep } from '../../protoco
 import { cueActionWords } from './script-words.ts';
 
 /** Null for a part that is only a secret order. */
-const scriptIn = (part: PartView | null): ScriptView | null => (part && 'cues' in part ? (part as ScriptView) : null);
+const scriptIn = (part: LessonPartView | null): ScriptView | null =>
+  part && 'cues' in part ? (part as ScriptView) : null;
 
 /** Replaces the desk's usual next step wherever the script has something to say. `letter` is on a general's desk. */
 export function scriptedStep(here: LessonContext, view: PlayerView, letter: Request | null, usual: NextStep): NextStep {
@@ -40,7 +41,7 @@ export function scriptedStep(here: LessonContext, view: PlayerView, letter: Requ
 }
 
 /** The act that the part asks for now; null while it asks for none. */
-export function actOf(given: PartView | null, view: PlayerView): PlayerCommand | null {
+export function actOf(given: LessonPartView | null, view: PlayerView): PlayerCommand | null {
   const part = scriptIn(given);
   const cue = part?.due === true ? (part.cues[part.done] ?? null) : null;
   if (cue === null) return null;
@@ -50,7 +51,7 @@ export function actOf(given: PartView | null, view: PlayerView): PlayerCommand |
       return { type: 'claim', n: action.n, value: action.value, evidence: proofOf(view, action) };
     case 'answer': {
       const asked = [...view.received.values()].find(
-        ({ letter, answered }) => !answered && matches(action.letter, letter),
+        ({ letter, answered }) => !answered && matchesLetter(action.letter, letter),
       );
       return asked === undefined
         ? null
@@ -67,7 +68,7 @@ function proofOf({ received }: PlayerView, pair: Pair): readonly string[] {
 }
 
 /** True if an officer may only follow their scripted part: cues remain, or the part says to rest afterwards. */
-export function isBound(given: PartView | null): boolean {
+export function isBound(given: LessonPartView | null): boolean {
   const part = scriptIn(given);
   return part !== null && (part.done < part.cues.length || part.rests);
 }

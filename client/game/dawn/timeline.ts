@@ -1,5 +1,5 @@
 /** The film's timeline. It depends only on the story, so every phone shows the same moment. */
-import { MOST_POINTS } from '../../../shared/engine/replay/account.ts';
+import { MOST_TURNING_POINTS } from '../../../shared/engine/replay/account.ts';
 
 /** Milliseconds. */
 const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
@@ -29,4 +29,4 @@ export function heldFrame(beat: number, beats: number, elapsed: number): Frame {
 }
 
 /** The maximum length of a film, in milliseconds. */
-export const LONGEST_FILM = FOG + MOST_POINTS * BEAT + CHARGE + CLASH;
+export const LONGEST_FILM = FOG + MOST_TURNING_POINTS * BEAT + CHARGE + CLASH;

@@ -5,7 +5,7 @@ import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import type { Aid } from '../../../shared/engine/room/events.ts';
+import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
 import type { ScreenReport } from '../../../shared/wire/class-view.ts';
 import { InPlace } from './in-place.svelte.ts';
 import { turnPage, type PlayerFold, type PlayerGame } from '../../ui/board/player-game.ts';
@@ -18,7 +18,7 @@ export class LivePlayerGame implements PlayerGame {
   tried: ((command: Move) => void) | undefined;
   objected: ((rule: RuleId | null) => void) | undefined;
   shows = $state<(overlay: Pick<ScreenReport, 'warning' | 'hint'>) => void>();
-  aided: ((aid: Aid) => void) | undefined;
+  aided: ((aid: PlayerHelp) => void) | undefined;
 
   constructor(header: PlayerHeader, seat: Seat, fold: PlayerFold) {
     this.#fold = fold;

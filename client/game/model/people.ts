@@ -1,9 +1,9 @@
-import type { Sight } from '../../../shared/engine/room/state.ts';
+import type { SeatOrRed } from '../../../shared/engine/room/state.ts';
 import type { RoomView, WatcherView } from '../../../shared/wire/room-view.ts';
 
 export interface Person extends WatcherView {
   /** Null for somebody who watches. */
-  readonly place: Sight | null;
+  readonly place: SeatOrRed | null;
 }
 
 /**

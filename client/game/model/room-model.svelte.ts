@@ -6,7 +6,7 @@ import { isEngineCommand } from '../../../shared/engine/game/commands.ts';
 import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
-import type { Aid } from '../../../shared/engine/room/events.ts';
+import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { Requests, WireCommand } from '../../../shared/wire/schemas.ts';
@@ -188,7 +188,7 @@ export class RoomModel {
    * Reports help that the player got. Queued with the moves, so it arrives before the move it is about, and never in a
    * later game.
    */
-  readonly report = (command: Aid): void =>
+  readonly report = (command: PlayerHelp): void =>
     void this.#outbox.add({ kind: 'arrange', command, ...(command.type === 'stopped' && this.#have) }, this.#session);
 
   /** A command of the host to the referee. */

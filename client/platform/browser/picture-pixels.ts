@@ -1,8 +1,8 @@
 /** Scales a picture's pixels down, and chooses what goes behind the transparent ones. */
-import type { Size } from '../../../shared/files/picture.ts';
+import type { PictureSize } from '../../../shared/files/picture.ts';
 
 /** Red, green, blue and opacity, row by row, as in `ImageData`. */
-interface Pixels extends Size {
+interface Pixels extends PictureSize {
   readonly data: ImageData['data'];
 }
 
@@ -30,7 +30,11 @@ function addRow(sums: Float32Array, { data, width, left }: Tile, y: number, scal
  * Makes each pixel the average of the area that it covers. A canvas may sample only a few points of that area, and so
  * miss thin lines altogether.
  */
-export async function shrink(tiles: AsyncIterable<Tile>, from: Size, { width, height }: Size): Promise<Pixels> {
+export async function shrink(
+  tiles: AsyncIterable<Tile>,
+  from: PictureSize,
+  { width, height }: PictureSize,
+): Promise<Pixels> {
   const sums = new Float32Array(4 * width * height);
   const rowAt = (row: number): Float32Array => sums.subarray(4 * width * row, 4 * width * (row + 1));
   const [across, down] = [width / from.width, height / from.height];

@@ -1,5 +1,5 @@
 /** Turns a pasted or dropped file into a picture that a class accepts. Drawing it anew also drops a photo's location. */
-import { inspectPicture, PICTURE_LIMITS, type PictureFault, type Size } from '../../../shared/files/picture.ts';
+import { inspectPicture, PICTURE_LIMITS, type PictureFault, type PictureSize } from '../../../shared/files/picture.ts';
 import { sizeFault } from '../../../shared/files/text-file.ts';
 import { formatOf, isAnimated, type PictureFormat } from './picture-formats.ts';
 import { backdropFor, BACKDROPS, shrink, type Tile } from './picture-pixels.ts';
@@ -66,7 +66,7 @@ export async function scalePicture(file: Blob): Promise<Scaled | PictureFault | 
 
 type Drawable = ImageBitmap | HTMLCanvasElement;
 
-function newCanvas({ width, height }: Size): CanvasRenderingContext2D {
+function newCanvas({ width, height }: PictureSize): CanvasRenderingContext2D {
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d', { willReadFrequently: true });
   if (context === null) throw new Error('No canvas is available.');

@@ -1,5 +1,5 @@
 import type { BirpcReturn } from 'birpc';
-import type { Judged } from '../../../shared/engine/judge/judge.ts';
+import type { JudgeResult } from '../../../shared/engine/judge/judge.ts';
 import { untilReachable } from '../../platform/browser/reachable.ts';
 import { callsToWorker } from '../../platform/browser/worker-calls.ts';
 import type { JudgeWorker } from './judge.worker.ts';
@@ -8,7 +8,7 @@ import script from './judge.worker.ts?worker&url';
 const ATTEMPTS = 3;
 
 /** Judges in a worker. If the worker dies, its open calls fail, and the next call starts a new one. */
-export function judgeInWorker(): (content: Blob | string) => Promise<Judged> {
+export function judgeInWorker(): (content: Blob | string) => Promise<JudgeResult> {
   let current: BirpcReturn<JudgeWorker> | null = null;
   return async (content) => {
     for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {

@@ -1,7 +1,7 @@
 /** Reads and judges a record in a worker, so that the page stays usable. */
 import '../../platform/browser/older-browsers.ts';
 import { createBirpc } from 'birpc';
-import { judge, readRecordFile, protocolOfRecord, type Judged } from '../../../shared/engine/judge/judge.ts';
+import { judge, readRecordFile, protocolOfRecord, type JudgeResult } from '../../../shared/engine/judge/judge.ts';
 import { protocol as paxos } from '../../../shared/protocols/paxos/protocol.ts';
 import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
 import { readText } from '../../platform/browser/read-file.ts';
@@ -16,7 +16,7 @@ const PROTOCOLS = [
 ];
 
 /** `unloaded`: the protocol's code couldn't be fetched. */
-async function judgeFile(content: Blob | string): Promise<Judged | 'unloaded'> {
+async function judgeFile(content: Blob | string): Promise<JudgeResult | 'unloaded'> {
   const file = await readText(content, 'record');
   const named = file.ok ? protocolOfRecord(PROTOCOLS, file.text) : undefined;
   const loaded = await named?.load().catch(() => null);

@@ -1,4 +1,4 @@
-import { splitId } from '../../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 import { library } from './library.ts';
 import { nameFor } from './session-summary.ts';
 import type { StoredSession } from './stored-session.ts';
@@ -7,7 +7,7 @@ import type { StoredSession } from './stored-session.ts';
 export async function findStored(id: string): Promise<(StoredSession & { readonly fort: number | null }) | null> {
   const own = await library.find(nameFor(id));
   if (own !== null) return { ...own, fort: null };
-  const { game, instance } = splitId(id);
+  const { game, instance } = splitInstanceId(id);
   const night = await library.find(nameFor(game));
   return night && { ...night, fort: instance };
 }

@@ -8,7 +8,7 @@ import type { Lessons } from '../../../shared/learning/lessons/part.ts';
 import { nightOf } from '../../../shared/engine/room/campaign.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import { replayable } from '../../../shared/engine/replay/tolerant-reader.ts';
+import { replayableEvents } from '../../../shared/engine/replay/tolerant-reader.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 import { isAlone } from '../../platform/net/alone-room-code.ts';
@@ -141,7 +141,7 @@ export class RoomGames {
     const read = readRecord([protocol], reply.text);
     const judged = judge([protocol], read);
     if (!read.ok || !judged.ok) throw new Error(`The record of ${session} is damaged`);
-    const from = describe({ events: replayable(protocol, read.record.events, read.record.header) });
+    const from = describe({ events: replayableEvents(protocol, read.record.events, read.record.header) });
     const id = await keepRecord(this.#library, reply.text, judged, from);
     stopAwaiting(session);
     return { ok: true, id };

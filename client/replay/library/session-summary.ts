@@ -1,17 +1,17 @@
 /** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
-import type { Extent } from '../../../shared/engine/judge/judge.ts';
+import type { JudgedExtent } from '../../../shared/engine/judge/judge.ts';
 import type { Verdict } from '../../../shared/engine/game/verdict.ts';
 import { hasMove, timesIn } from '../../../shared/engine/game/record.ts';
 import { armyOf } from '../../../shared/engine/game/seats.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import { subjectIn } from '../../../shared/engine/room/battle-set.ts';
+import { gameLabelIn } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 import type { Company, Glance, SessionSummary, StoredBody, StoredSession, Origin } from './stored-session.ts';
 
 /** The judge's result for a record. The server and this browser's judge use the same shape. */
 export interface Judgement {
   readonly verdict: Verdict;
-  readonly extent: Extent;
+  readonly extent: JudgedExtent;
 }
 
 /** Where a session comes from, and when. */
@@ -94,5 +94,5 @@ const distinct = (rules: readonly string[]): readonly string[] => [...new Set(ru
 export function glanceAt(body: StoredBody): Glance {
   const text = body.kind === 'own' ? JSON.stringify(body.log.events) : body.text;
   const header = body.kind === 'own' ? body.log.header : (JSON.parse(text.trimStart().split('\n', 1).join()) as object);
-  return { ...subjectIn(header), hasMove: hasMove(text) };
+  return { ...gameLabelIn(header), hasMove: hasMove(text) };
 }

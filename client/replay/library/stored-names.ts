@@ -4,7 +4,7 @@ import type { Names } from '../../ui/words/named-cast.ts';
 import { library } from './library.ts';
 import { nameFor, sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
-import { splitId } from '../../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 
 export function namesOn({ players = [] }: Pick<SessionSummary, 'players'>): Names {
   return new Map(players.flatMap(({ place, name }) => (place === 'red' || name === null ? [] : [[place, name]])));
@@ -18,6 +18,7 @@ export const seatOn = ({ seat, place }: Pick<SessionSummary, 'seat' | 'place'>):
 export async function storedNames(session: string): Promise<Names> {
   const cards = await library.list();
   return namesOn(
-    cards.find((card) => card.players !== undefined && sessionOf(card) === nameFor(splitId(session).game)) ?? {},
+    cards.find((card) => card.players !== undefined && sessionOf(card) === nameFor(splitInstanceId(session).game)) ??
+      {},
   );
 }

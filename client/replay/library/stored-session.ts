@@ -1,9 +1,9 @@
 /** A session as this browser keeps it: a whole record, or what one player saw of a game. */
-import type { Progress, Quadrant, Stars } from '../../../shared/engine/game/verdict.ts';
+import type { MarchProgress, Quadrant, Stars } from '../../../shared/engine/game/verdict.ts';
 import type { Text } from '../../../shared/learning/lessons/lesson.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import type { Subject } from '../../../shared/engine/room/battle-set.ts';
+import type { GameLabel } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 
 export type Origin = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';
@@ -45,7 +45,7 @@ export interface Night {
   /** Null until it is judged. */
   readonly stars: Stars | null;
   /** The forts taken, on a march. */
-  readonly progress?: Progress;
+  readonly progress?: MarchProgress;
 }
 
 /** What the room knew about a game, and its record doesn't say. Imported files and older entries have none of it. */
@@ -58,7 +58,7 @@ export interface Company {
 }
 
 /** What a game's text says without being judged. Older entries have none of it. */
-export interface Glance extends Subject {
+export interface Glance extends GameLabel {
   readonly hasMove: boolean;
 }
 

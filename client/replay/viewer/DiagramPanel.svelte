@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { EVERYTHING, numbersIn, type Filter } from '../../../shared/engine/diagram/filter.ts';
+  import { EMPTY_FILTER, ballotNumbersIn, type Filter } from '../../../shared/engine/diagram/filter.ts';
   import type { Viewport } from '../../../shared/engine/diagram/viewport.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import DiagramExport from '../../ui/diagram/DiagramExport.svelte';
@@ -30,7 +30,7 @@
   const printed = new MediaQuery('print');
   const { index } = $derived(session);
   let diagram = $state<{ inView: () => Viewport }>();
-  let filter = $state.raw<Filter>(EVERYTHING);
+  let filter = $state.raw<Filter>(EMPTY_FILTER);
   let opener = $state<HTMLElement>();
 
   $effect(() => {
@@ -52,7 +52,7 @@
     moment={head.moment}
     scrubbing={head.dragged}
     {veiled}
-    filter={veiled ? EVERYTHING : filter}
+    filter={veiled ? EMPTY_FILTER : filter}
     onpick={(seq: number) => head.go(seq)}
   />
   {#if !veiled && name !== undefined && index.drawing.posted.size > 0}
@@ -67,7 +67,7 @@
       <Icon name="filter" />
     </button>
     <div class="menu floating stack-2 pad-4" {id} popover>
-      <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
+      <DiagramFilter seats={seatsIn(session)} numbers={ballotNumbersIn(index.drawing)} bind:filter />
       <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
     </div>
   {/if}

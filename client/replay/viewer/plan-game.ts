@@ -3,11 +3,11 @@
  * the referee finds by the protocol's full rules. Only the plan can be at fault.
  */
 import { itemWith } from '../../../shared/learning/course/course.ts';
-import type { Header } from '../../../shared/engine/game/header.ts';
+import type { BaseHeader } from '../../../shared/engine/game/header.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { replayOf, type ReplayPart, type ReplayProtocol } from './replay-part.ts';
 
-type Named = Pick<Header, 'id'>;
+type Named = Pick<BaseHeader, 'id'>;
 
 export const puzzleOf = ({ puzzles }: Outline, { id }: Named): string | undefined =>
   puzzles?.find((one) => id === `puzzle-${one}`);

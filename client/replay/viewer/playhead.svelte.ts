@@ -1,7 +1,7 @@
 /** A replay's position: an event of the session, and a game time between that event and the next. */
 import { prefersReducedMotion } from 'svelte/motion';
 import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
-import { stepFrom } from '../../../shared/engine/replay/steps.ts';
+import { adjacentStop } from '../../../shared/engine/replay/steps.ts';
 
 /** Playback speeds, as multiples of the original speed. */
 export const SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
@@ -72,7 +72,7 @@ export class Playhead {
 
   /** Seeks to the next or previous event in `steps`, an ascending list of seqs. */
   step(steps: readonly number[], by: 1 | -1): void {
-    this.go(stepFrom(steps, this.seq, by));
+    this.go(adjacentStop(steps, this.seq, by));
   }
 
   toggle(halts: readonly number[]): void {

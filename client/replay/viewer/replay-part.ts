@@ -4,7 +4,7 @@ import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Verdict, Violation } from '../../../shared/engine/game/verdict.ts';
-import { plainAccount, type Account, type Move } from '../../../shared/engine/replay/account.ts';
+import { defaultAccount, type Account, type Move } from '../../../shared/engine/replay/account.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import { indexRecord, type SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import type { Reader, Story } from './story.ts';
@@ -101,7 +101,7 @@ export interface ReplayProtocol extends Protocol, DiagramProtocol {
 export function replayOf(protocol: ReplayProtocol): ReplayPart {
   return {
     index: (record) => indexRecord(protocol, record, diagramOf(protocol).notation),
-    account: (verdict, index) => plainAccount(verdict, protocol.stars(verdict), index),
+    account: (verdict, index) => defaultAccount(verdict, protocol.stars(verdict), index),
     story: (account, reader) => plainStory(account, reader, protocol.words),
     stops: (_, { mistakes }) => mistakes.map(mistakeStop),
     phases: () => [],

@@ -1,7 +1,7 @@
 /** Answers "What if?" by playing a game out, and finds the questions that are worth asking. */
 import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/engine/game/record.ts';
-import { causesIn } from '../../../shared/engine/replay/account.ts';
+import { blamedMovesIn } from '../../../shared/engine/replay/account.ts';
 import {
   recordOfLine,
   sharedBy,
@@ -90,7 +90,7 @@ export class Suggester {
   async *#candidates(move: number, veiled: boolean): AsyncGenerator<SideLine | null> {
     const { account } = this.#played;
     const lines = this.#played.lines('all');
-    const fault = lines[move]?.fault ?? (veiled || account === null ? undefined : causesIn(account)[0]);
+    const fault = lines[move]?.fault ?? (veiled || account === null ? undefined : blamedMovesIn(account)[0]);
     const analyser = await this.#analyser?.load().catch(() => undefined);
     yield fault ? this.#correction(fault.seq, analyser) : null;
     if (analyser === undefined) return;

@@ -5,7 +5,7 @@ import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Perspective } from '../../../shared/engine/replay/perspective.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import { stepsOf, type Steps } from '../../../shared/engine/replay/steps.ts';
+import { replayStopsOf, type ReplayStops } from '../../../shared/engine/replay/steps.ts';
 import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { eventWords, seatingTime } from '../../ui/words/events.ts';
@@ -20,7 +20,7 @@ export interface Track {
   readonly log: Perspective | null;
   /** Ascending, each once. */
   readonly seqs: readonly number[];
-  readonly steps: Steps;
+  readonly steps: ReplayStops;
   readonly events: readonly GameEvent[];
   readonly find: Find;
   /** The seq of the vanguard's last event, or 0. */
@@ -37,7 +37,7 @@ export function trackOfAll({ words }: ReplayProtocol, { events, seqs, drawing, s
   return {
     log: null,
     seqs: [...new Set(seqs)],
-    steps: stepsOf(events),
+    steps: replayStopsOf(events),
     events,
     find,
     vanguard: drawing.prelude ?? 0,
@@ -69,7 +69,7 @@ export function trackOfOne({ words, replay }: ReplayProtocol, log: Perspective):
   return {
     log,
     seqs,
-    steps: stepsOf(numbered),
+    steps: replayStopsOf(numbered),
     events: whole,
     vanguard: words.vanguard?.end(whole) ?? 0,
     find,

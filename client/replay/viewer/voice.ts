@@ -2,7 +2,13 @@
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import { armyOf, type Seat } from '../../../shared/engine/game/seats.ts';
 import type { Violation } from '../../../shared/engine/game/verdict.ts';
-import { causesIn, seatingAt, type Account, type Mistake, type Move } from '../../../shared/engine/replay/account.ts';
+import {
+  blamedMovesIn,
+  seatingAt,
+  type Account,
+  type Mistake,
+  type Move,
+} from '../../../shared/engine/replay/account.ts';
 import type { Hitch } from '../../../shared/engine/replay/letter-trails.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleWords } from '../../ui/words/by-id.ts';
@@ -94,7 +100,7 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
     violations: readonly V[],
     say: (violation: V) => string,
   ): readonly Charge[] {
-    const blamed = new Set(causesIn(account).map(({ seq }) => seq));
+    const blamed = new Set(blamedMovesIn(account).map(({ seq }) => seq));
     const groups = new Map<string, { readonly words: string; readonly first: V; readonly all: V[] }>();
     for (const first of violations) {
       const words = cast.sentence(say(first));

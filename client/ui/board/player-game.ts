@@ -3,7 +3,7 @@ import type { Move } from '../../../shared/engine/game/commands.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
-import type { Aid } from '../../../shared/engine/room/events.ts';
+import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { isRain } from '../../../shared/engine/game/events.ts';
 import type { Protocol } from '../../../shared/engine/game/protocol.ts';
@@ -31,7 +31,7 @@ export interface PlayerGame<View extends PlayerView = PlayerView, Command extend
   /** Called whenever a warning or a hint comes or goes. */
   readonly shows?: ((overlay: Pick<ScreenReport, 'warning' | 'hint'>) => void) | undefined;
   /** Called when the referee stops a move, and when the player asks for help. */
-  readonly aided?: ((aid: Aid) => void) | undefined;
+  readonly aided?: ((aid: PlayerHelp) => void) | undefined;
 }
 
 /** A replayed game is read-only. Nothing can be written or sent. */

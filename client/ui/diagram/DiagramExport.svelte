@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Filter } from '../../../shared/engine/diagram/filter.ts';
   import { mermaidText } from '../../../shared/engine/diagram/mermaid.ts';
-  import { pictureOf, unitsOf, type Picture } from '../../../shared/engine/diagram/picture.ts';
-  import { wholeOf, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
+  import { pictureOf, unitsForPrint, type Picture } from '../../../shared/engine/diagram/picture.ts';
+  import { wholeViewport, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { language } from '../../platform/i18n/language.svelte.ts';
@@ -33,8 +33,8 @@
 
   function drawing(): { readonly picture: Picture; readonly svg: string } {
     const game = index.drawing;
-    const viewport = (range === 'stretch' ? inView() : undefined) ?? wholeOf(game.time);
-    const look = { moment: game.at, viewport, turned: false, units: unitsOf(viewport), filter };
+    const viewport = (range === 'stretch' ? inView() : undefined) ?? wholeViewport(game.time);
+    const look = { moment: game.at, viewport, turned: false, units: unitsForPrint(viewport), filter };
     const picture = pictureOf(game, look, pictureWords(part));
     const caption = { title: `${m.diagram_title()}: ${name}`, words: summaryWords(part, game), lang: language.tag };
     return { picture, svg: svgText(part, picture, caption) };

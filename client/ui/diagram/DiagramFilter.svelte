@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { EVERYTHING, type Filter } from '../../../shared/engine/diagram/filter.ts';
+  import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
@@ -11,7 +11,7 @@
     filter?: Filter;
   }
   /** Filters the diagram by ballot number and seat. Everything else turns pale. */
-  let { seats, numbers, filter = $bindable(EVERYTHING) }: Props = $props();
+  let { seats, numbers, filter = $bindable(EMPTY_FILTER) }: Props = $props();
 
   const cast = castHere();
 </script>

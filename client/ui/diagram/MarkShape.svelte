@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PictureMark } from '../../../shared/engine/diagram/picture.ts';
-  import { lozenge, pennant, triangle } from '../../../shared/engine/diagram/geometry.ts';
-  import { sizeOf } from '../../../shared/engine/diagram/view.ts';
+  import { lozengePath, pennantPath, trianglePath } from '../../../shared/engine/diagram/geometry.ts';
+  import { markSizeOf } from '../../../shared/engine/diagram/view.ts';
   import type { DiagramPart } from './diagram-part.ts';
 
   interface Props {
@@ -56,7 +56,7 @@
     </text>
   {/if}
 {:else if mark.shape === 'page'}
-  {@const { width, height } = sizeOf({ detail: less ? 'less' : 'full' }, 'page')}
+  {@const { width, height } = markSizeOf({ detail: less ? 'less' : 'full' }, 'page')}
   <rect class="page" x={x - width / 2} y={y - height / 2} {width} {height} rx="2" />
   {@const text = part.label(mark)}
   <text
@@ -72,13 +72,13 @@
   <circle class="ring" cx={x} cy={y} r={less ? 6 : 8} />
   <path class="strike" d={less ? `M${x - 4} ${y + 4}l8 -8` : `M${x - 5.5} ${y + 5.5}l11 -11`} />
 {:else if mark.shape === 'lozenge'}
-  <path class="claim" d={lozenge(placed.centre, 6, 7.5)} />
+  <path class="claim" d={lozengePath(placed.centre, 6, 7.5)} />
 {:else if mark.shape === 'dot'}
   <circle class="announcement" cx={x} cy={y} r="4" />
 {:else if mark.shape === 'pennant'}
-  <path class="order" d={pennant(placed.centre, less ? 15 : 22)} />
+  <path class="order" d={pennantPath(placed.centre, less ? 15 : 22)} />
 {:else if mark.shape === 'triangle'}
-  <path class="violation" d={triangle({ x, y: y - 8 }, 15, 25)} />
+  <path class="violation" d={trianglePath({ x, y: y - 8 }, 15, 25)} />
   <text class="broken" {x} y={y - 11}>!</text>
 {:else if mark.shape === 'badge'}
   <g class={['mishap', mark.what]} transform="translate({x} {y})">
@@ -86,7 +86,7 @@
     <path d={MISHAPS[mark.what]} />
   </g>
 {:else if mark.shape === 'diamond'}
-  <path class="diamond" d={lozenge(placed.centre, 8, 9.5)} />
+  <path class="diamond" d={lozengePath(placed.centre, 8, 9.5)} />
 {:else}
   <circle class="eye" cx={x} cy={y} r={less ? 8 : 12} />
   {#if less}

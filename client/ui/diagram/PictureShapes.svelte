@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { chain, cross, disc, lineTo, type Point } from '../../../shared/engine/diagram/geometry.ts';
+  import { polylinePath, crossPath, discPath, linePath, type Point } from '../../../shared/engine/diagram/geometry.ts';
   import { LINE_HEIGHT, widthOf } from '../../../shared/engine/diagram/labels.ts';
   import type { Picture, PictureLetter } from '../../../shared/engine/diagram/picture.ts';
   import { labelScale } from '../../../shared/engine/diagram/picture-labels.ts';
@@ -105,7 +105,7 @@
     {#each picture.threads as { seq, points, rule, pale } (seq)}
       <g class:pale class:later={later(seq)}>
         <path class="rule" d={across(rule, [picture.across[0] - 48, turned ? picture.width : picture.across[1]])} />
-        {#if points.length > 0}<path class="thread" d={chain(points)} />{/if}
+        {#if points.length > 0}<path class="thread" d={polylinePath(points)} />{/if}
       </g>
     {/each}
     {#if picture.detail === 'least'}
@@ -130,7 +130,7 @@
           {#if letter.fate === 'arrived'}
             <path class="head" d={letter.head} />
           {:else if letter.fate === 'captured'}
-            <path class="cross" d={cross(letter.end, picture.detail === 'full' ? 7 : 5)} />
+            <path class="cross" d={crossPath(letter.end, picture.detail === 'full' ? 7 : 5)} />
           {:else}
             {@render slip(letter.end)}
           {/if}
@@ -138,11 +138,11 @@
       {/each}
       {@render veiled()}
       {#each walking as { letter, point } (letter.key)}<g class="a{letter.army}">
-          {#if turned}<path class="wax" d={disc(point, 4)} />{:else}{@render slip(point)}{/if}
+          {#if turned}<path class="wax" d={discPath(point, 4)} />{:else}{@render slip(point)}{/if}
         </g>{/each}
     {/if}
     {#each picture.labels as { key, seq, leader } (key)}
-      {#if leader}<path class="leader" class:later={later(seq)} d={lineTo(leader) + disc(leader.end, 2)} />{/if}
+      {#if leader}<path class="leader" class:later={later(seq)} d={linePath(leader) + discPath(leader.end, 2)} />{/if}
     {/each}
     {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
       {@const { seq } = placed.mark}

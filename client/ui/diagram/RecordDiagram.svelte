@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { EVERYTHING, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import { along } from '../../../shared/engine/diagram/geometry.ts';
-  import { pictureOf, TURNED_BELOW, unitsFor } from '../../../shared/engine/diagram/picture.ts';
+  import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
+  import { positionOnAxis } from '../../../shared/engine/diagram/geometry.ts';
+  import { pictureOf, VERTICAL_BELOW_PX, unitsForWidth } from '../../../shared/engine/diagram/picture.ts';
   import { timeOfSeq } from '../../../shared/engine/diagram/time-scale.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -22,7 +22,7 @@
     /** Time runs across even in a narrow picture. */
     across?: boolean;
   }
-  let { index, seq = null, names, filter = EVERYTHING, across = false }: Props = $props();
+  let { index, seq = null, names, filter = EMPTY_FILTER, across = false }: Props = $props();
 
   /** When time runs down: drawn milliseconds per unit, and the limits of the time axis in units. */
   const [PER_UNIT, SHORTEST, LONGEST] = [38, 620, 1000];
@@ -45,12 +45,14 @@
   const picture = $derived.by(() => {
     const { drawing } = index;
     const length = drawing.time + AFTER;
-    const turned = !across && width > 0 && width < TURNED_BELOW;
-    const units = turned ? Math.min(LONGEST, Math.max(SHORTEST, length / PER_UNIT)) : unitsFor(width);
+    const turned = !across && width > 0 && width < VERTICAL_BELOW_PX;
+    const units = turned ? Math.min(LONGEST, Math.max(SHORTEST, length / PER_UNIT)) : unitsForWidth(width);
     const look = { moment: drawing.at + AFTER, viewport: { start: 0, length }, turned, units, breadth: width, filter };
     return pictureOf(drawing, look, pictureWords(part));
   });
-  const cursor = $derived(seq === null ? null : { seq, place: along(picture.frame, timeOfSeq(index.drawing, seq)) });
+  const cursor = $derived(
+    seq === null ? null : { seq, place: positionOnAxis(picture.frame, timeOfSeq(index.drawing, seq)) },
+  );
 </script>
 
 <div bind:clientWidth={width}>

@@ -2,10 +2,10 @@
   import { untrack } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-  import { EVERYTHING, type Filter } from '../../../shared/engine/diagram/filter.ts';
-  import { pictureOf, sheetOf } from '../../../shared/engine/diagram/picture.ts';
-  import { inRows, lookAtRows, PER_UNIT, playheadTime } from '../../../shared/engine/diagram/rows.ts';
-  import { wholeOf, within, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
+  import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
+  import { pictureOf, pictureLayoutOf } from '../../../shared/engine/diagram/picture.ts';
+  import { layOutInRows, rowPictureOptions, MS_PER_UNIT, playheadTime } from '../../../shared/engine/diagram/rows.ts';
+  import { wholeViewport, clampViewport, type Viewport } from '../../../shared/engine/diagram/viewport.ts';
   import type { Setting } from '../../../shared/engine/game/header.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -38,7 +38,7 @@
     moment = 0,
     scrubbing = false,
     veiled = false,
-    filter = EVERYTHING,
+    filter = EMPTY_FILTER,
     onpick,
   }: Props = $props();
 
@@ -75,23 +75,23 @@
   const isLive = $derived(seq === Infinity);
   const part = $derived(diagramOf(protocol, here.names));
   const seen = $derived(veiled ? index.seen.filter(({ event }) => event.seq <= seq) : index.seen);
-  const rows = $derived(inRows(index.drawing, index.header, seen));
+  const rows = $derived(layOutInRows(index.drawing, index.header, seen));
   const most = $derived(Math.max(ZOOM.most, veiled ? height / AUDIENCE_SEES : 0));
   const breadth = $derived(Math.max(Math.min(width ?? 0, ZOOM.from), (width ?? 0) / most));
-  const sheet = $derived(sheetOf(rows, lookAtRows(rows, breadth, 0, rows.time / PER_UNIT)));
+  const sheet = $derived(pictureLayoutOf(rows, rowPictureOptions(rows, breadth, 0, rows.time / MS_PER_UNIT)));
   const zoom = $derived(Math.max(ZOOM.least, (width ?? 0) / sheet.width));
   const visible = $derived(height / zoom);
   /** The lanes of a short game run on to the bottom of the box. */
   const spare = $derived(Math.max(0, visible - sheet.height));
-  const total = $derived(rows.time / PER_UNIT + spare);
+  const total = $derived(rows.time / MS_PER_UNIT + spare);
 
   const page = $derived(rough ? ROUGH_PAGE : PAGE);
   const from = $derived(total <= SHORT ? 0 : Math.max(0, Math.floor(top / page) - 1) * page);
   const length = $derived(total <= SHORT ? total : Math.min(total - from, visible + 3 * page));
-  const look = $derived({ ...lookAtRows(rows, breadth, from, length), filter });
+  const look = $derived({ ...rowPictureOptions(rows, breadth, from, length), filter });
   const picture = $derived(pictureOf(rows, rough ? { ...look, detail: 'least' } : look, pictureWords(part)));
   const items = $derived(itemsOf(part, picture));
-  const playhead = $derived(sheet.frame.start + playheadTime(rows, seq, moment) / PER_UNIT);
+  const playhead = $derived(sheet.frame.start + playheadTime(rows, seq, moment) / MS_PER_UNIT);
 
   $effect(() => {
     if (!content) return;
@@ -151,9 +151,9 @@
   export function inView(): Viewport {
     const { moments, time: end } = index.drawing;
     const timeAt = (place: number): number =>
-      moments[binarySearch(rows.moments, ({ time }) => sheet.frame.start + time / PER_UNIT >= place)]?.time ?? end;
+      moments[binarySearch(rows.moments, ({ time }) => sheet.frame.start + time / MS_PER_UNIT >= place)]?.time ?? end;
     const start = timeAt(top + sheet.edge);
-    return within({ start, length: timeAt(top + visible) - start }, wholeOf(end));
+    return clampViewport({ start, length: timeAt(top + visible) - start }, wholeViewport(end));
   }
 </script>
 

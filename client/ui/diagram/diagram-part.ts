@@ -1,12 +1,12 @@
 /** What a protocol supplies to the diagram: its notation, and its words. Each call reads the current language. */
-import type { Notation, ProtocolMark, SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
+import type { DiagramNotation, ProtocolMark, SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { namedCast, type NamedCast, type Names } from '../words/named-cast.ts';
 import type { Cast, Words } from '../words/protocol-words.ts';
 
 export interface DiagramPart {
-  readonly notation: Notation;
+  readonly notation: DiagramNotation;
   /** The label beside a letter's line, if it differs from the short text. */
   letterLines?(letter: Letter): readonly string[];
   /** The label of a diamond, an eye or a pennant, and the text on a page. */

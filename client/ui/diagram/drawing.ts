@@ -1,5 +1,5 @@
 /** The space-time diagram of the game that is shown, updated incrementally as its events arrive. */
-import { draw, newSpaceTime, type SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
+import { drawEvent, newSpaceTime, type SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
 import type { Setting } from '../../../shared/engine/game/header.ts';
 import type { JudgedEvent } from '../../../shared/engine/game/verdict.ts';
 import { diagramOf, type DiagramProtocol } from './diagram-part.ts';
@@ -23,7 +23,7 @@ export class Drawing {
     }
     for (; this.#drawn < seen.length; this.#drawn += 1) {
       const next = seen[this.#drawn];
-      if (next !== undefined) draw(this.#state, next);
+      if (next !== undefined) drawEvent(this.#state, next);
     }
     return this.#state;
   }

@@ -1,5 +1,5 @@
 /** The name and briefing of each night of a campaign. Each call reads the current language, so callers redraw. */
-import type { Progress } from '../../../shared/engine/game/verdict.ts';
+import type { MarchProgress } from '../../../shared/engine/game/verdict.ts';
 import { nightOf } from '../../../shared/engine/room/campaign.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Cast } from './protocol-words.ts';
@@ -9,7 +9,7 @@ function wordsOf(cast: Cast, mission: number, firstEdition: boolean) {
   return (firstEdition ? cast.firstEditionNights?.[id] : undefined) ?? cast.nights[id];
 }
 
-export const isFirstEdition = (night?: { readonly progress?: Progress }): boolean =>
+export const isFirstEdition = (night?: { readonly progress?: MarchProgress }): boolean =>
   night?.progress !== undefined && night.progress.edition === undefined;
 
 /** "The raid". `mission` counts a room's nights from 1, across its campaigns. */

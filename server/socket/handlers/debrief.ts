@@ -8,7 +8,7 @@ import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers, Session, ClassPlace } from '../session.ts';
-import { splitId } from '../../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 
 /** One audience member's access to the debrief. */
 export interface DebriefAccess {
@@ -83,7 +83,7 @@ function accessInRoom({ room, subscriber }: RoomPlace, { verdicts }: SocketDeps)
     mayNotLead: hosts ? null : refused('not-host'),
     whyNotShown: async (session) => {
       const { game, state } = room;
-      if (game?.session !== splitId(session).game) return refused('unknown-session');
+      if (game?.session !== splitInstanceId(session).game) return refused('unknown-session');
       if (state.phase !== 'over') return refused('game-on');
       return (await verdicts.lacksInstance(session)) ? refused('unknown-session') : null;
     },
@@ -101,7 +101,7 @@ function accessInClass({ classroom, subscriber }: ClassPlace, { verdicts }: Sock
     who,
     mayNotLead: teaches ? null : refused('not-instructor'),
     whyNotShown: async (session) => {
-      const played = findGame(classroom.state, splitId(session).game);
+      const played = findGame(classroom.state, splitInstanceId(session).game);
       if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
       if (!(await verdicts.isOver(session))) return refused('game-on');
       return isAnswerSecret(classroom.decided) ? refused('answer-hidden') : null;

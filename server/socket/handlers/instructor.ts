@@ -16,7 +16,7 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Handlers, Session } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
-import { splitId } from '../../../shared/engine/judge/instances.ts';
+import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 import type { ClassState } from '../../../shared/class/model/class.ts';
 import type { Subject } from '../../../shared/class/model/discussion.ts';
 import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
@@ -62,7 +62,7 @@ export const INSTRUCTOR_ONLY = {
   }),
 
   session: asInstructor(async (classroom, { session, review }, { deps: { verdicts }, sees }) => {
-    const played = findGame(classroom.state, splitId(session).game);
+    const played = findGame(classroom.state, splitInstanceId(session).game);
     if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
     const over = await verdicts.isOver(session);
     return {

@@ -4,7 +4,7 @@ import { publicHomework } from '../../../shared/host/class/assignment-views.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
 import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
-import { numbered, tidyName } from '../../../shared/engine/room/names.ts';
+import { uniqueName, tidyName } from '../../../shared/engine/room/names.ts';
 import type { ClassCard } from '../../../shared/wire/class-view.ts';
 import { nameTaken, refused } from '../../../shared/wire/refusal.ts';
 import type { RoomCard } from '../../../shared/wire/room-view.ts';
@@ -43,7 +43,7 @@ export const JOIN = {
     const wait = await joins.waitFor(code, throttle.address);
     // A client that retries after a lost response is already a member.
     const isNew = members.find(deps.tokenHash(own)) === null;
-    const label = namesake ? numbered(tidy, members.namesInUse) : tidy;
+    const label = namesake ? uniqueName(tidy, members.namesInUse) : tidy;
     if (isNew && members.isTaken(label)) return nameTaken(label, members.namesInUse);
     if (isNew && !members.isOpen) return refused('ask-host', numberedAs(label, tidy));
     if (isNew && wait > 0) return refused('too-many', { seconds: wait });

@@ -6,7 +6,7 @@ import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId, Violation } from '../../engine/game/verdict.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
 import type { Member } from '../../engine/room/events.ts';
-import type { Sight } from '../../engine/room/state.ts';
+import type { SeatOrRed } from '../../engine/room/state.ts';
 import type { Student } from '../model/people.ts';
 import type { PlayedProtocol } from '../protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
@@ -84,7 +84,7 @@ export interface StudentActivity extends Activity {
 export function activityByStudent(
   { lasted, seats, red }: GameActivity,
   students: ReadonlyMap<Member, Student>,
-  beside: ReadonlyMap<Member, Sight>,
+  beside: ReadonlyMap<Member, SeatOrRed>,
 ): readonly StudentActivity[] {
   const named = new Set(seats.map(({ player }) => player));
   const others = [...beside].flatMap(([player, sight]) => {

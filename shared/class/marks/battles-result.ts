@@ -1,7 +1,7 @@
 /** The results of a step of battles, for the class and for each student. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
-import { scoreOf, type Score } from '../../engine/room/battle-set.ts';
+import { scoreOf, type BattleScore } from '../../engine/room/battle-set.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import type { ClassState } from '../model/class.ts';
@@ -12,7 +12,7 @@ import { diagnosisOf } from './diagnosis.ts';
 
 export interface BattlesResult {
   /** Null if the battles don't come in sets. */
-  readonly score: Score | null;
+  readonly score: BattleScore | null;
   /** Once the battles are over: the two concepts that the most students missed, ignoring any that only one student missed. */
   readonly missed: readonly { readonly concept: Concept; readonly students: number }[];
 }

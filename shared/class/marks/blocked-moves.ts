@@ -5,7 +5,7 @@ import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
-import type { Aided, Member } from '../../engine/room/events.ts';
+import type { HelpReceived, Member } from '../../engine/room/events.ts';
 import { markedAs, playedIn, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
 
 export interface BlockedMove {
@@ -20,7 +20,7 @@ export interface BlockedMove {
 export function blockedMoves(
   protocols: ClassProtocols,
   record: SessionRecord,
-  aids: readonly Aided[],
+  aids: readonly HelpReceived[],
 ): readonly BlockedMove[] {
   const protocol = markedAs(protocols, record.header);
   const { splitting } = protocol.teaching;
@@ -31,7 +31,11 @@ export function blockedMoves(
   );
 }
 
-function blockedIn(protocol: PlayedProtocol, record: SessionRecord, aids: readonly Aided[]): readonly BlockedMove[] {
+function blockedIn(
+  protocol: PlayedProtocol,
+  record: SessionRecord,
+  aids: readonly HelpReceived[],
+): readonly BlockedMove[] {
   if (aids.length === 0) return [];
   const header = record.header as GameHeader;
   const { faultOf, moveIn } = protocol.teaching.marking;

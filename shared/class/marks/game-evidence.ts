@@ -9,7 +9,7 @@ import type { PlayerView } from '../../engine/game/view.ts';
 import { seedAt } from '../../learning/lessons/scene-questions.ts';
 import { conceptOfRule, type Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
-import type { Aided, Member } from '../../engine/room/events.ts';
+import type { HelpReceived, Member } from '../../engine/room/events.ts';
 import { grouped } from '../collections.ts';
 import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
 import type { Decisions, Marking } from '../part.ts';
@@ -31,7 +31,7 @@ const MOST_HELD = { grounds: 10, others: 4 };
 export function evidenceInMeeting(
   protocols: ClassProtocols,
   record: SessionRecord,
-  aids: readonly Aided[],
+  aids: readonly HelpReceived[],
   decisions: Decisions,
   tracksRules = false,
 ): ReadonlyMap<Member, readonly Evidence[]> {
@@ -66,7 +66,7 @@ interface Options {
 export function evidenceIn(
   protocol: PlayedProtocol,
   record: SessionRecord,
-  aids: readonly Aided[],
+  aids: readonly HelpReceived[],
   decisions: Decisions,
   { routine = new Set(), tracksRules = false }: Partial<Options> = {},
 ): ReadonlyMap<Member, PersonInGame> {
@@ -126,7 +126,7 @@ class SeatAttempts {
     if (command !== null) this.#attempt(command, event.seq, false);
   }
 
-  after(event: GameEvent, aids: readonly Aided[]): void {
+  after(event: GameEvent, aids: readonly HelpReceived[]): void {
     if (event.type === 'cued' && event.seat === this.view.seat) {
       const topic = this.#protocol.outline.syllabus?.topics.find((one) => one === event.cue.topic);
       this.#asked = topic

@@ -1,6 +1,6 @@
 /** The schema of a class's material, in a request or in a file. */
 import * as v from 'valibot';
-import { subjectsAmong } from '../../engine/game/outline.ts';
+import { selectableProtocols } from '../../engine/game/outline.ts';
 import { number } from '../../engine/game/schemas.ts';
 import { sameName } from '../../engine/room/names.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
@@ -45,7 +45,7 @@ export function materialSchema<Time>(protocols: BaseProtocols, time: v.GenericSc
   );
   const meeting = v.strictObject({
     topic: v.nullable(tidyLine(LONGEST_TOPIC)),
-    protocol: v.picklist(subjectsAmong(protocols).map(({ outline }) => outline.id)),
+    protocol: v.picklist(selectableProtocols(protocols).map(({ outline }) => outline.id)),
     steps: planSteps(protocols),
     dates: v.exactOptional(list(date, MOST_DATES)),
   });

@@ -3,7 +3,7 @@ import type { Outline } from '../../engine/game/outline.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Markup, OwnQuestion } from './questions.ts';
-import type { CLOCKS } from '../../engine/room/campaign.ts';
+import type { CAMPAIGN_PACES } from '../../engine/room/campaign.ts';
 
 export interface StepBase<Kind extends string> {
   readonly kind: Kind;
@@ -46,7 +46,7 @@ export interface BattlesStep extends StepBase<'battles'>, MayBeOptional {
 
 export interface MissionsStep extends StepBase<'missions'>, MayBeOptional {
   /** The pace of a march, as the room setting of that name. */
-  readonly clock?: (typeof CLOCKS)[number];
+  readonly clock?: (typeof CAMPAIGN_PACES)[number];
   /** The night of the march at which every room begins this step, from 1. Without it, each plays its next night. */
   readonly firstNight?: number;
 }

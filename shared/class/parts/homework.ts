@@ -1,5 +1,5 @@
 /** A class's own lessons, and its homework: preparing it, assigning it and changing its terms. */
-import { subjectsAmong, type Outline } from '../../engine/game/outline.ts';
+import { selectableProtocols, type Outline } from '../../engine/game/outline.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
 import { lessonWith } from '../../learning/lessons/built-in.ts';
 import type { Lesson } from '../../learning/lessons/lesson.ts';
@@ -308,7 +308,7 @@ export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingK
 
 /** A request may name the concepts, puzzles or lesson of a protocol that only rooms can play. */
 function isOffered(protocols: ClassProtocols, homework: Homework): boolean {
-  if ('lesson' in homework) return findProtocol(subjectsAmong(protocols), homework.lesson) !== undefined;
+  if ('lesson' in homework) return findProtocol(selectableProtocols(protocols), homework.lesson) !== undefined;
   const { items, concepts } = contentsOf(homework.task);
   const offered = homework.task.kind === 'puzzles' ? allClassPuzzles(protocols) : solvableItems(protocols);
   return items.every((id) => offered.includes(id)) && concepts.every((one) => allConcepts(protocols).includes(one));

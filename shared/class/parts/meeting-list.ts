@@ -1,5 +1,5 @@
 /** A class's list of meetings. No change to it affects the meeting that students are in. */
-import { subjectsAmong, type Outlined } from '../../engine/game/outline.ts';
+import { selectableProtocols, type Outlined } from '../../engine/game/outline.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
 import { grouped, withEntry, withItem } from '../collections.ts';
 import type { ClassPart } from '../model/class-part.ts';
@@ -185,7 +185,7 @@ function rename(
 }
 
 function ifFitting(protocols: Outlined, plan: MeetingPlan, event: ClassEvent): ClassDecision {
-  const protocol = findProtocol(subjectsAmong(protocols), plan);
+  const protocol = findProtocol(selectableProtocols(protocols), plan);
   const fault = protocol === undefined ? 'not-offered' : misfitIn(protocol.outline, plan.steps);
   return fault ? refuse(fault) : done(event);
 }

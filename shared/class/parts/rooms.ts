@@ -1,5 +1,5 @@
 /** A meeting's rooms, their settings, and who sits where. `seats.ts` works out the places. */
-import { subjectsAmong } from '../../engine/game/outline.ts';
+import { selectableProtocols } from '../../engine/game/outline.ts';
 import { findProtocol, protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { COMMON_DEFAULTS, defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
@@ -129,7 +129,7 @@ function settle(
   { protocols, playing }: Deciding,
   steps = state.plan.steps,
 ): ClassDecision {
-  const next = findProtocol(subjectsAmong(protocols), settings.room);
+  const next = findProtocol(selectableProtocols(protocols), settings.room);
   if (next === undefined) return refuse('not-offered');
   const { campaignOf, armies } = outlineInPlay(protocols, { ...state, settings });
   const fits = armies.least <= settings.room.armies && settings.room.armies <= armies.most;
@@ -157,7 +157,7 @@ export function withProtocol(
     const misfit = misfitIn(outline, steps);
     return misfit ? refuse(misfit) : planned;
   }
-  const next = findProtocol(subjectsAmong(context.protocols), { protocol });
+  const next = findProtocol(selectableProtocols(context.protocols), { protocol });
   if (next === undefined) return refuse('not-offered');
   const settled = settle(state, { ...state.settings, room: defaultSettings(next.outline) }, context, steps);
   return settled.ok ? done(...settled.events, ...planned.events) : settled;

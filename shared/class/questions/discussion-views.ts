@@ -1,6 +1,6 @@
 /** What students, the projector and the instructor see of a discussion. */
 import type { Verdict } from '../../engine/game/verdict.ts';
-import { splitId } from '../../engine/judge/instances.ts';
+import { splitInstanceId } from '../../engine/judge/instances.ts';
 import type {
   Discussion,
   DiscussionStage,
@@ -72,7 +72,7 @@ export interface DiscussionNotes extends Subject {
 }
 
 export const isOnRoad = (origin: Pick<Origin, 'session'> | null): boolean =>
-  splitId(origin?.session ?? '').instance !== null;
+  splitInstanceId(origin?.session ?? '').instance !== null;
 
 function viewOf({ number, stage, question, origin, first, second, table }: Discussion): DiscussionView {
   const view = {

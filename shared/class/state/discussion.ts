@@ -12,7 +12,7 @@ import {
 } from '../model/discussion.ts';
 import { stepId } from '../model/plan.ts';
 import type { ClassState } from '../model/class.ts';
-import { splitId } from '../../engine/judge/instances.ts';
+import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { traitsAt } from '../steps/traits.ts';
 
 export const isDiscussStep = ({ plan }: ClassState): boolean => traitsAt(plan).votes === 'shortlist';
@@ -67,7 +67,7 @@ export function filmView({ played }: ClassState, { film, origin, stage, shot = n
   const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
   if (shots === undefined || origin === null) return null;
   const { session, seq, seat } = origin;
-  const stored = splitId(session).game;
+  const stored = splitInstanceId(session).game;
   return played.findLast((game) => game.session === stored)?.gone === false
     ? { session, seq, seat, shots, shot }
     : null;

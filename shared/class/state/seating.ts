@@ -1,7 +1,7 @@
 /** How students are spread over rooms, and how they change roles between rounds. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { armyOf, type Seat } from '../../engine/game/seats.ts';
-import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
+import { nextInRing, rotationRing } from '../../engine/room/rotation.ts';
 import { seatingFor } from '../../engine/room/seating.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { memo } from '../collections.ts';
@@ -70,12 +70,12 @@ export function holders(places: RoomPlaces, seat: SeatPlace['seat'], role: SeatP
 
 /** Where two share a seat, the partner moves on and the player stays behind as a partner, so all take turns. */
 export function rotated(outline: Outline, armies: number, places: RoomPlaces): RoomPlaces {
-  const ring = ringOf(outline, armies);
+  const ring = rotationRing(outline, armies);
   const next = new Map(places);
   for (const [player, place] of places) {
     if (place.role !== 'player' || place.seat === null) continue;
     const [partner] = holders(places, place.seat, 'partner');
-    next.set(partner ?? player, { ...place, seat: placeAfter(place.seat, ring) });
+    next.set(partner ?? player, { ...place, seat: nextInRing(place.seat, ring) });
     if (partner !== undefined) next.set(player, { ...place, role: 'partner' });
   }
   return next;
@@ -136,7 +136,7 @@ export function seatCompany(
   return new Map(
     slots.flatMap((slot, i) => {
       const student = seated[i] ?? null;
-      return student === null ? [] : [[student, rotate ? placeAfter(slot, slots) : slot] as const];
+      return student === null ? [] : [[student, rotate ? nextInRing(slot, slots) : slot] as const];
     }),
   );
 }

@@ -4,8 +4,8 @@ import type { Outline } from '../../engine/game/outline.ts';
 import { armyOf, isProposer, type Seat } from '../../engine/game/seats.ts';
 import { otherRole } from '../../engine/room/battle-seating.ts';
 import { battleSettings, storySettings } from '../../engine/room/battle.ts';
-import { scoreOf, sumOf, TRICKS, type Score } from '../../engine/room/battle-set.ts';
-import { ringOf } from '../../engine/room/rotation.ts';
+import { scoreOf, sumOf, TRICKS, type BattleScore } from '../../engine/room/battle-set.ts';
+import { rotationRing } from '../../engine/room/rotation.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { Activity, BattleScored } from '../model/evidence.ts';
@@ -23,7 +23,7 @@ interface Battles {
     /** Each room's current battle in this sitting, by the room's code. */
     readonly battles?: ReadonlyMap<string, BattleSet> | undefined;
     /** The class's score in each step of this sitting. It outlasts the rooms. */
-    readonly scores?: ReadonlyMap<Activity, Score> | undefined;
+    readonly scores?: ReadonlyMap<Activity, BattleScore> | undefined;
     /** This sitting's battles note which rules each student keeps, and the referee and the discussion make use of that. */
     readonly tracksRules?: true | undefined;
   };
@@ -115,7 +115,7 @@ const PARTS = memo<readonly Seat[]>();
 function partsOf(outline: Outline, state: ClassState, earlier: number): readonly Seat[] {
   return PARTS([state.plan, outline, earlier], () => {
     const { story, armies } = settingsOfBattle(outline, state, earlier);
-    return ringOf(outline, armies).filter((seat) => story === undefined || outline.story?.seats.includes(seat));
+    return rotationRing(outline, armies).filter((seat) => story === undefined || outline.story?.seats.includes(seat));
   });
 }
 
@@ -268,7 +268,7 @@ export function decideNextBattle(
   if (!players.some(([student]) => whereabouts(student) === 'here')) return [...leavers].map((one) => placed(...one));
   const earlier = last === undefined ? 0 : last.earlier + 1;
   const number = (state.battles?.get(room)?.number ?? 0) + 1;
-  const [ring, parts] = [ringOf(outline, state.settings.room.armies), partsOf(outline, state, earlier)];
+  const [ring, parts] = [rotationRing(outline, state.settings.room.armies), partsOf(outline, state, earlier)];
   const swaps = number > 1 && !followsSet(outline, state, earlier);
   const wanted = players.map(
     ([student, { seat }]) => [student, seat && swaps ? otherRole(outline, seat, ring) : seat] as const,

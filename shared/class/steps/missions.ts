@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { campaignOutline, type Outlined, type Outline } from '../../engine/game/outline.ts';
 import { isProposer, type Seat } from '../../engine/game/seats.ts';
-import { CLOCKS, newSeed, FEWEST_WITH_RED, nightOf } from '../../engine/room/campaign.ts';
+import { CAMPAIGN_PACES, newSeed, MIN_PLAYERS_FOR_RED, nightOf } from '../../engine/room/campaign.ts';
 import { defaultSettings } from '../../engine/room/settings.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
@@ -83,7 +83,7 @@ export const missions: StepRules<MissionsStep> = {
     const most = Math.max(...protocols.map(({ outline }) => outline.nights?.length ?? 1));
     return stepSchema('missions', {
       optional: v.exactOptional(v.literal(true)),
-      clock: v.exactOptional(v.picklist(CLOCKS)),
+      clock: v.exactOptional(v.picklist(CAMPAIGN_PACES)),
       firstNight: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(most))),
     });
   },
@@ -198,7 +198,7 @@ export function decideNextMission(
 
 /** Picks the red army's commander: somebody without a seat, or else an officer. Undefined if the room is small or has one. */
 function commanderAmong(places: RoomPlaces, present: readonly Student[]): Student | undefined {
-  if (places.size < FEWEST_WITH_RED || [...places.values()].some(({ role }) => role === 'red')) return undefined;
+  if (places.size < MIN_PLAYERS_FOR_RED || [...places.values()].some(({ role }) => role === 'red')) return undefined;
   const here = [...places].filter(([student]) => present.includes(student));
   const officers = here.filter(([, { seat }]) => seat !== null && isProposer(seat));
   const [student] =

@@ -1,11 +1,11 @@
 /** Everyone plays one game: a lesson, or a free game with the given settings. */
 import * as v from 'valibot';
-import { subjectsAmong, type Outline } from '../../engine/game/outline.ts';
+import { selectableProtocols, type Outline } from '../../engine/game/outline.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import { lessonWith } from '../../learning/lessons/built-in.ts';
 import { lessonId } from '../../learning/lessons/schema.ts';
 import { settingsOf } from '../../learning/lessons/settings-of.ts';
-import { roomSettings } from '../../engine/room/settings-schema.ts';
+import { anySettingsSchema } from '../../engine/room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import { botSeatFor, move, newRound } from '../seats.ts';
 import { eventsOf } from '../model/decision.ts';
@@ -19,7 +19,7 @@ export const play: StepRules<PlayStep> = {
   schema: (protocols) =>
     stepSchema('play', {
       lesson: v.exactOptional(v.nullable(lessonId)),
-      settings: v.exactOptional(roomSettings(subjectsAmong(protocols))),
+      settings: v.exactOptional(anySettingsSchema(selectableProtocols(protocols))),
     }),
   plays: (step) => step,
   games: {

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import type { Named } from '../../engine/game/protocol-id.ts';
-import { number, numberOrNone } from '../../engine/game/schemas.ts';
+import { number, wholeNumber } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassEvent, ClassState, StudentCommand, ClassCommand } from '../model/class.ts';
 import { PLAN_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/plan.ts';
@@ -99,7 +99,7 @@ export const ownQuestion = (protocols: Outlined): v.GenericSchema<unknown, OwnQu
         v.maxLength(QUESTION_LIMITS.options),
         v.check((options) => new Set(options.map((option) => option.trim())).size === options.length, 'repeated'),
       ),
-      answer: numberOrNone,
+      answer: wholeNumber,
       rich: v.exactOptional(v.boolean()),
       explanation: v.exactOptional(v.pipe(v.string(), v.maxLength(QUESTION_LIMITS.explanation))),
       concept: v.exactOptional(v.picklist(allConcepts(protocols))),

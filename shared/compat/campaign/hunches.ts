@@ -7,7 +7,7 @@ import type * as Paxos from '../../protocols/paxos/referee.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { RoomDecision } from '../../engine/room/decide.ts';
 import type { Member } from '../../engine/room/events.ts';
-import { sightOf, type RoomState } from '../../engine/room/state.ts';
+import { seatOrRedOf, type RoomState } from '../../engine/room/state.ts';
 import { OFFICER } from '../../protocols/two-phase-commit/outline.ts';
 import { inDoubt, seatIn, type Referee as CommitReferee } from '../../protocols/two-phase-commit/referee.ts';
 import type { RoomView } from '../../wire/room-view.ts';
@@ -30,7 +30,7 @@ const ANSWERS: Readonly<Record<string, (referee: Referee, seat: Seat) => boolean
 /** A hunch that comes too late is dropped rather than refused. */
 export function decideHunch(room: RoomState, game: GameState | undefined, member: Member, yes: boolean): RoomDecision {
   if (!room.members.has(member)) return { ok: false, code: 'unknown-member' };
-  const sight = sightOf(room, member);
+  const sight = seatOrRedOf(room, member);
   const isSpent = room.hunches.filter((hunch) => hunch.member === member).length >= MOST_HUNCHES;
   if (!room.settings.campaign || sight === null || sight === 'red' || isSpent)
     return { ok: false, code: 'no-question' };

@@ -2,11 +2,11 @@
 import type { Dice } from '../../engine/game/dice.ts';
 import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../../engine/game/network.ts';
 import { acceptorsOf, isAcceptor, isProposer, proposersOf, quorumOf, type Seat } from '../../engine/game/seats.ts';
-import type { DealtNight, NightTable } from '../../engine/room/hosting.ts';
+import type { DealtNight, NightSetup } from '../../engine/room/hosting.ts';
 import { outline } from '../../protocols/paxos/outline.ts';
 import type { BackOff } from './back-off.ts';
 
-interface Stage extends NightTable {
+interface Stage extends NightSetup {
   readonly dice: Dice;
   /** One person plays with bots, and nobody commands the red army. */
   readonly isAlone: boolean;
@@ -50,7 +50,7 @@ const extraFor = (armies: number): number => 30_000 * Math.max(0, armies - 3);
 /** The red army has enough catches to stop this many majorities. */
 const MAJORITIES_STOPPED = 3;
 
-export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot, 'raid'> & { wishes: string[] } {
+export function dealNight(table: NightSetup, dice: Dice): DealtNight & Pick<Plot, 'raid'> & { wishes: string[] } {
   const { id, armies, people, red } = table;
   const generals = people.filter(isAcceptor);
   const keeper = dice.pick(generals.length > 0 ? generals : acceptorsOf(armies));
@@ -76,7 +76,7 @@ export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot
 }
 
 /** Nobody should wait for a bot's turn, so bots start ballots only if people alone would make no rivalry. */
-function rivalsAmong({ armies, people }: NightTable): readonly Seat[] {
+function rivalsAmong({ armies, people }: NightSetup): readonly Seat[] {
   const officers = proposersOf(armies);
   const [person, ...others] = officers.filter((officer) => people.includes(officer));
   if (person === undefined) return officers;

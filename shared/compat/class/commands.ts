@@ -5,7 +5,7 @@ import { PLAN_LIMITS } from '../../class/model/plan.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
-import { number, numberOrNone, seat, some } from '../../engine/game/schemas.ts';
+import { number, wholeNumber, seat, some } from '../../engine/game/schemas.ts';
 import { lessonId } from '../../learning/lessons/schema.ts';
 import { protocolId } from '../../engine/room/settings-schema.ts';
 import type { Guess } from '../poll/model.ts';
@@ -31,7 +31,7 @@ export const oldSteps = v.pipe(v.array(oldStep), v.minLength(1), v.maxLength(PLA
 export function oldClassCommands(protocols: BaseProtocols, code: v.GenericSchema<unknown, string>) {
   const campaign = v.exactOptional(v.literal(true));
   return [
-    v.strictObject({ type: v.literal('step'), from: numberOrNone, to: numberOrNone, campaign }),
+    v.strictObject({ type: v.literal('step'), from: wholeNumber, to: wholeNumber, campaign }),
     v.strictObject({ type: v.literal('plan'), steps: oldSteps, protocol: v.exactOptional(protocolId(protocols)) }),
     v.strictObject({ type: v.literal('next-round'), rotate: v.boolean() }),
     v.strictObject({ type: v.literal('freeze'), rooms: v.pipe(v.array(code), v.minLength(1), v.maxLength(200)) }),
@@ -54,7 +54,7 @@ const guess: v.GenericSchema<unknown, Guess> = v.strictObject({
 });
 
 const MOST_LESSONS = 60;
-const count = v.pipe(numberOrNone, v.maxValue(1_000_000));
+const count = v.pipe(wholeNumber, v.maxValue(1_000_000));
 
 /** Runs before `v.record`, which would silently skip a key such as `constructor`. */
 function hasLessonIds(value: unknown): boolean {

@@ -11,7 +11,7 @@ import type { Question } from './format.ts';
 import { isRight, hasCome } from './questions.ts';
 import type { Mark } from '../../learning/lessons/result.ts';
 import { advance, newReferee } from '../../protocols/paxos/referee.ts';
-import type { Reply } from '../../engine/room/events.ts';
+import type { LessonAnswer } from '../../engine/room/events.ts';
 import type { Evidence } from '../../class/model/evidence.ts';
 
 /** The fixed questions are all about what the player can know in their own game. Only Paxos's lessons have any. */
@@ -19,7 +19,7 @@ export function gradeReplies(
   played: AnyRecord,
   role: Role,
   { questions = [] }: Lesson,
-  replies: readonly Reply[],
+  replies: readonly LessonAnswer[],
 ): { readonly marks: readonly Mark[]; readonly evidence: readonly Evidence[] } {
   if (questions.length === 0) return { marks: [], evidence: [] };
   const record = played as SessionRecord;
@@ -38,7 +38,7 @@ export function gradeAnswers(
   { header, events }: SessionRecord,
   role: Role,
   questions: readonly Question[],
-  replies: readonly Reply[],
+  replies: readonly LessonAnswer[],
 ): readonly Mark[] {
   const marks = questions.map((): Mark => null);
   if (role === 'red') return marks;
@@ -48,7 +48,7 @@ export function gradeAnswers(
   const waiting = [...replies];
   const markUntil = (seq: number): void => {
     while (waiting[0] !== undefined && waiting[0].seq <= seq) {
-      const { question: index, answer } = waiting.shift() as Reply;
+      const { question: index, answer } = waiting.shift() as LessonAnswer;
       const question = questions[index];
       if (question === undefined || !hasCome(view, question.at)) continue;
       marks[index] = isRight(view, question.ask, answer) ? 'right' : 'wrong';

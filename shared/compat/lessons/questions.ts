@@ -3,13 +3,13 @@ import type { PlayerView } from '../../protocols/paxos/play/view.ts';
 import { deduce } from '../../protocols/paxos/questions/deductions.ts';
 import { isChosen, isOpen, positionOf } from '../../protocols/paxos/questions/knowledge.ts';
 import type { Reason } from '../../protocols/paxos/questions/question.ts';
-import type { Reply } from '../../engine/room/events.ts';
+import type { LessonAnswer } from '../../engine/room/events.ts';
 import type { Ask } from './format.ts';
-import { matches } from '../../engine/game/network.ts';
+import { matchesLetter } from '../../engine/game/network.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { LetterEvent } from './script.ts';
 
-export type Answer = Reply['answer'];
+export type Answer = LessonAnswer['answer'];
 
 export interface Key {
   /** Null for "I can't tell". For `known`, whether the player's own seat belongs in the answer. */
@@ -24,10 +24,10 @@ export function witnessOf({ type, from, to }: LetterEvent): Seat | undefined {
 
 /** Players see their own letters sent, and other letters arrive. */
 export function timesSeen({ sent, received }: PlayerView, moment: LetterEvent): number {
-  const met = [...received.values()].filter(({ letter }) => matches(moment, letter));
+  const met = [...received.values()].filter(({ letter }) => matchesLetter(moment, letter));
   switch (moment.type) {
     case 'sent':
-      return sent.filter((letter) => matches(moment, letter)).length;
+      return sent.filter((letter) => matchesLetter(moment, letter)).length;
     case 'delivered':
       return met.reduce((sum, { arrivals }) => sum + arrivals, 0);
     case 'answered':

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { ASKS, SCRIPT_FORMAT, type ScriptLesson } from './format.ts';
 import { LEAST_PATIENCE, TEMPERS, type CueAction, type LetterEvent, type SeatScript, type Stage } from './script.ts';
-import { acceptor, milliseconds, number, seat, some } from '../../engine/game/schemas.ts';
+import { acceptor, durationSchema, number, seat, some } from '../../engine/game/schemas.ts';
 import { LESSON_FORMAT } from '../../learning/lessons/lesson.ts';
 import { MOST_QUESTIONS } from '../../learning/lessons/schema.ts';
 import { LESSON_FIELDS, listOf, rule, PLAYER_FIELDS } from '../../protocols/paxos/lessons/files/schema.ts';
@@ -24,7 +24,7 @@ const script: v.GenericSchema<unknown, SeatScript> = v.strictObject({
   cues: v.exactOptional(listOf(v.strictObject({ when: v.nullable(moment), do: action }), 0, 20)),
   then: v.exactOptional(v.picklist(['play', 'rest'])),
   temper: v.exactOptional(v.picklist(TEMPERS)),
-  patience: v.exactOptional(v.pipe(milliseconds, v.minValue(LEAST_PATIENCE, 'a-second-to-an-hour'))),
+  patience: v.exactOptional(v.pipe(durationSchema, v.minValue(LEAST_PATIENCE, 'a-second-to-an-hour'))),
   used: v.exactOptional(number),
   breaks: v.exactOptional(rule),
 });

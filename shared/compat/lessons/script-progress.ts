@@ -8,8 +8,8 @@ import { armyOf, type Seat } from '../../engine/game/seats.ts';
 import type { NotebookChange } from '../../protocols/paxos/play/commands.ts';
 import { letterSentBy, type GameEvent } from '../../protocols/paxos/play/events.ts';
 import type { Cue, CueAction, SeatScript, Stage } from './script.ts';
-import { fulfils, lettersMoved } from '../../engine/game/state.ts';
-import { matches } from '../../engine/game/network.ts';
+import { matchesUntil, lettersMoved } from '../../engine/game/state.ts';
+import { matchesLetter } from '../../engine/game/network.ts';
 
 /** One seat's script and its progress. */
 export interface Part {
@@ -48,7 +48,7 @@ export function followEvent(parts: Parts, event: GameEvent, find: Find): void {
   for (const [seat, part] of parts) {
     if (strays) part.astray ??= event.at;
     part.cues.forEach(({ when }, i) => {
-      if (when !== null) part.met[i] = (part.met[i] ?? 0) + moved.filter((one) => fulfils(when, one)).length;
+      if (when !== null) part.met[i] = (part.met[i] ?? 0) + moved.filter((one) => matchesUntil(when, one)).length;
     });
     const fit = fits.get(seat);
     if (fit?.done === true) part.done = fit.i + 1;
@@ -115,7 +115,7 @@ export interface AnswerCue {
 export function answerCue(part: Part, letter: Letter): AnswerCue | null {
   for (let i = part.done; i < part.cues.length; i += 1) {
     const action = part.cues[i]?.do;
-    if (action?.type === 'answer' && matches(action.letter, letter)) return { action, due: hasCome(part, i) };
+    if (action?.type === 'answer' && matchesLetter(action.letter, letter)) return { action, due: hasCome(part, i) };
   }
   return null;
 }
@@ -145,7 +145,7 @@ function doneBy(action: CueAction, event: GameEvent, seat: Seat, reached: Set<Se
     case 'answer': {
       if (event.type !== 'answered' || event.by !== seat) return null;
       const letter = find(event.re);
-      return (letter !== null && matches(action.letter, letter)) || null;
+      return (letter !== null && matchesLetter(action.letter, letter)) || null;
     }
   }
 }

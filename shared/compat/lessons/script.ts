@@ -5,12 +5,12 @@
 import type { Acceptor, Seat } from '../../engine/game/seats.ts';
 import type { ReplyDraft } from '../../protocols/paxos/answer.ts';
 import type { NotebookChange } from '../../protocols/paxos/play/commands.ts';
-import type { LetterMatch, Until } from '../../engine/game/network.ts';
+import type { LetterMatch, ReleaseTrigger } from '../../engine/game/network.ts';
 import type { SeatOrders } from '../../protocols/paxos/play/stage.ts';
-import type { PartView } from '../../engine/room/hosting.ts';
+import type { LessonPartView } from '../../engine/room/hosting.ts';
 
 /** This many events (by default 1) of this type with a matching letter, counted from the beginning of the game. */
-export interface LetterEvent extends Until {
+export interface LetterEvent extends ReleaseTrigger {
   readonly times?: number;
 }
 
@@ -62,7 +62,7 @@ export interface SeatScript extends SeatOrders {
 export type Stage = Readonly<Record<Seat, SeatScript>>;
 
 /** A seat's part as its player is sent it. Older clients expect these fields in every part, even in a mere secret order. */
-export interface ScriptView extends PartView {
+export interface ScriptView extends LessonPartView {
   readonly cues: readonly Cue[];
   readonly done: number;
   /** The next scripted act is due. */

@@ -5,7 +5,7 @@ import { viewAt } from '../../engine/game/state.ts';
 import type { MarchHeader } from '../../protocols/paxos/march/header.ts';
 import { dealNight } from '../../protocols/paxos/march/nights.ts';
 import type { Types as Today } from '../../protocols/paxos/march/protocol.ts';
-import type { HostingDefinition, NightTable } from '../../engine/room/hosting.ts';
+import type { HostingDefinition, NightSetup } from '../../engine/room/hosting.ts';
 import { LONG_LETTERS_SINCE } from '../../wire/wire.ts';
 import { FIRST_EDITION } from './nights.ts';
 import { isFirstEdition, protocol, type Types } from './protocol.ts';
@@ -15,7 +15,7 @@ import { hosting } from '../../protocols/paxos/march/hosted.ts';
 const AMBUSH = v.strictObject({ type: v.literal('ambush'), fort: number });
 
 /** After a restart, clients' versions are unknown until they reconnect, so the room keeps its previous edition. */
-function needsFirstEdition({ versions, previous }: Pick<NightTable, 'versions' | 'previous'>): boolean {
+function needsFirstEdition({ versions, previous }: Pick<NightSetup, 'versions' | 'previous'>): boolean {
   const wasFirst = previous?.protocol === 'march' && isFirstEdition(previous as MarchHeader);
   return versions.some((version) => (version === undefined ? wasFirst : version < LONG_LETTERS_SINCE));
 }

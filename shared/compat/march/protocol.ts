@@ -2,7 +2,7 @@
  * The march, with the rules of its first edition for a night whose header names no other. There, armies obey any order, one
  * player can accuse, a flood is seen only by its general, and the turncoat stops writing and ambushes replies.
  */
-import { chanceOf } from '../../engine/game/chance.ts';
+import { randomStreamOf } from '../../engine/game/chance.ts';
 import type { Stamp } from '../../engine/game/events.ts';
 import { letterOf } from '../../engine/game/message-log.ts';
 import type { Messenger } from '../../engine/game/network.ts';
@@ -135,7 +135,8 @@ export const protocol = defineProtocol<Types>({
   dispatch({ header, digest }, letter, drawn, acts, at) {
     if (!isFirstEdition(header)) return today.dispatch({ header }, letter, drawn, acts as MarchAct[], at);
     const drowns =
-      isFlooded(header, letter, at) && chanceOf(header.seed, `flood ${envelopeOf(letter)}`, digest).draw() < FLOOD_LOSS;
+      isFlooded(header, letter, at) &&
+      randomStreamOf(header.seed, `flood ${envelopeOf(letter)}`, digest).draw() < FLOOD_LOSS;
     const walkers = drowns ? drawn.map((one): Messenger => ({ ...one, fate: 'capture' })) : drawn;
     return today.dispatch({ header: { ...header, floods: [] } }, letter, walkers, acts as MarchAct[], at);
   },

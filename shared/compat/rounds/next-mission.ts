@@ -3,7 +3,7 @@ import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { RoomDecision } from '../../engine/room/decide.ts';
 import type { RoomEvent } from '../../engine/room/events.ts';
 import type { Hosting } from '../../engine/room/hosting.ts';
-import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
+import { nextInRing, rotationRing } from '../../engine/room/rotation.ts';
 import { programSeats, type RoomState } from '../../engine/room/state.ts';
 
 /** Returns `decision` unchanged, except that `start` after a mission of the ladder begins the next mission. */
@@ -26,9 +26,9 @@ export function withLadder(
 function nextMission(outline: Outline, hosting: Hosting, room: RoomState): readonly RoomEvent[] {
   const { settings, chairs } = room;
   const { mission = 0, armies } = settings;
-  const ring = ringOf(outline, armies, programSeats(room));
+  const ring = rotationRing(outline, armies, programSeats(room));
   const moves = [...chairs].map(([from, { member, program }]): RoomEvent => {
-    const seat = placeAfter(from, ring);
+    const seat = nextInRing(from, ring);
     return member === null
       ? { type: 'manned', seat, bot: true }
       : { type: 'sat', member, seat, ...(program && { program }) };

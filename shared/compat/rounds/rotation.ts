@@ -10,14 +10,14 @@ import {
   type Proposer,
   type Seat,
 } from '../../engine/game/seats.ts';
-import { placeAfter, ringOf } from '../../engine/room/rotation.ts';
+import { nextInRing, rotationRing } from '../../engine/room/rotation.ts';
 
 /** A pair moves together, and in Paxos people get the officers' seats first. */
 export function oldRotation(outline: Outline, armies: number, places: RoomPlaces): RoomPlaces {
   const taken = [...places.values()].flatMap(({ role, seat }) => (role === 'player' ? (seat ?? []) : []));
   const swapped = outline.seating === undefined ? nextSeats(taken, armies) : null;
   const next = (seat: Seat): Seat =>
-    swapped === null ? placeAfter(seat, ringOf(outline, armies)) : (swapped.get(seat) ?? seat);
+    swapped === null ? nextInRing(seat, rotationRing(outline, armies)) : (swapped.get(seat) ?? seat);
   return new Map([...places].map(([student, place]) => [student, { ...place, seat: place.seat && next(place.seat) }]));
 }
 

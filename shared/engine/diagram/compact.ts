@@ -3,21 +3,21 @@
  * too many letters.
  */
 import {
-  box,
-  bracket,
-  chain,
-  closed,
-  cross,
-  disc,
-  lineTo,
-  lozenge,
-  near,
-  pennant,
-  triangle,
+  boxPath,
+  bracketPath,
+  polylinePath,
+  polygonPath,
+  crossPath,
+  discPath,
+  linePath,
+  lozengePath,
+  roundToTenth,
+  pennantPath,
+  trianglePath,
   type Point,
 } from './geometry.ts';
-import type { Flight, Mark, Wait } from './space-time.ts';
-import { at, drawnOf, type View } from './view.ts';
+import type { Flight, Mark, AnswerWait } from './space-time.ts';
+import { at, drawFlight, type View } from './view.ts';
 
 /** The drawing order, from back to front. */
 const KINDS = [
@@ -43,7 +43,7 @@ export function smallShapes(
   view: View,
   across: Across,
   flights: readonly Flight[],
-  waits: readonly Wait[],
+  waits: readonly AnswerWait[],
   marks: readonly Mark[],
 ): readonly SmallShape[] {
   const shapes = new Map<string, SmallShape>();
@@ -53,14 +53,14 @@ export function smallShapes(
   };
   for (const flight of flights) {
     const { army, style, fate } = flight;
-    const { line, arrow } = drawnOf(view, flight, HEAD);
-    add(style, lineTo(arrow ?? line), army);
-    if (arrow !== null) add(style === 'dashed' ? 'open' : 'head', closed(arrow.head), army);
-    else if (fate === 'captured') add('cross', cross(line.end, 3.6));
-    else add('walker', disc(line.end, 2.4), army);
+    const { line, arrow } = drawFlight(view, flight, HEAD);
+    add(style, linePath(arrow ?? line), army);
+    if (arrow !== null) add(style === 'dashed' ? 'open' : 'head', polygonPath(arrow.head), army);
+    else if (fate === 'captured') add('cross', crossPath(line.end, 3.6));
+    else add('walker', discPath(line.end, 2.4), army);
   }
   for (const { letter, army, start, end } of waits)
-    add('waiting', lineTo({ start: at(view, start, letter.to), end: at(view, end ?? view.until, letter.to) }), army);
+    add('waiting', linePath({ start: at(view, start, letter.to), end: at(view, end ?? view.until, letter.to) }), army);
   for (const mark of marks) drawMark(view, across, mark, add);
   return [...shapes.values()].sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || a.army - b.army);
 }
@@ -69,23 +69,26 @@ function drawMark(view: View, [from, to]: Across, mark: Mark, add: Add): void {
   const point = at(view, mark.time, mark.seat);
   switch (mark.shape) {
     case 'bracket':
-      return add('promise', bracket(before(view, point, 2), 4, 12));
+      return add('promise', bracketPath(before(view, point, 2), 4, 12));
     case 'ring':
-      return add('refusal', disc(before(view, point, 3), 3));
+      return add('refusal', discPath(before(view, point, 3), 3));
     case 'stamp':
-      if (typeof mark.golden === 'number') add('glow', box(stampAt(view, point), 14, 14));
-      return add('vote', box(stampAt(view, point), 9, 9));
+      if (typeof mark.golden === 'number') add('glow', boxPath(stampAt(view, point), 14, 14));
+      return add('vote', boxPath(stampAt(view, point), 9, 9));
     case 'page':
-      return add('page', box(stampAt(view, point), 9, 9));
+      return add('page', boxPath(stampAt(view, point), 9, 9));
     case 'pennant':
-      return add('order', pennant(point, 9));
+      return add('order', pennantPath(point, 9));
     case 'triangle':
-      return add('violation', triangle({ x: point.x, y: Math.max(12, point.y - 3) }, 6.5, 11));
+      return add('violation', trianglePath({ x: point.x, y: Math.max(12, point.y - 3) }, 6.5, 11));
     case 'diamond': {
       const stamps = (mark.quorum ?? []).map((vote) => stampAt(view, at(view, vote.time, vote.seat)));
-      if (stamps.length > 0) add('thread', chain(stamps));
-      add('rule', view.frame.turned ? `M${from} ${near(point.y)}H${to}` : `M${near(point.x)} ${from}V${to}`);
-      return add('diamond', lozenge({ x: point.x + 2, y: point.y }, 5.5, 6.5));
+      if (stamps.length > 0) add('thread', polylinePath(stamps));
+      add(
+        'rule',
+        view.frame.turned ? `M${from} ${roundToTenth(point.y)}H${to}` : `M${roundToTenth(point.x)} ${from}V${to}`,
+      );
+      return add('diamond', lozengePath({ x: point.x + 2, y: point.y }, 5.5, 6.5));
     }
     default:
       // Other marks would be too small to tell apart. A double line shows that a seat knows something.

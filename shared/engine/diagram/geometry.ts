@@ -1,5 +1,5 @@
 /** The points, lines and arrowheads that draw a letter, given the positions of lanes and time. */
-import { progressOf, CAPTURED_AT } from './messenger-progress.ts';
+import { progressAt, CAPTURED_AT } from './messenger-progress.ts';
 import type { Flight } from './space-time.ts';
 
 export interface Point {
@@ -7,7 +7,7 @@ export interface Point {
   readonly y: number;
 }
 
-export interface HeadSize {
+export interface ArrowheadSize {
   readonly length: number;
   /** Half the arrowhead's width. */
   readonly half: number;
@@ -17,7 +17,7 @@ export interface HeadSize {
 }
 
 /** Maps time to one axis and lanes to the other. If `turned`, time runs down. */
-export interface Frame {
+export interface TimeAxis {
   readonly turned: boolean;
   /** Drawn time at the start of the picture, and how many units a millisecond takes. */
   readonly from: number;
@@ -25,12 +25,12 @@ export interface Frame {
   readonly scale: number;
 }
 
-export function along({ from, start, scale }: Frame, time: number): number {
+export function positionOnAxis({ from, start, scale }: TimeAxis, time: number): number {
   return start + (time - from) * scale;
 }
 
-export function pointAt(frame: Frame, time: number, lane: number): Point {
-  const place = along(frame, time);
+export function pointAt(frame: TimeAxis, time: number, lane: number): Point {
+  const place = positionOnAxis(frame, time);
   return frame.turned ? { x: lane, y: place } : { x: place, y: lane };
 }
 
@@ -41,7 +41,7 @@ export function reachOf(flight: Flight, lanesCrossed: number, now: number): numb
   if (fate === 'captured') return takenAt(lanesCrossed);
   // Without a messenger, the letter's progress is unknown. It stops half a lane short, which shows whom it is for.
   if (walker === null) return 1 - 0.5 / Math.max(1, lanesCrossed);
-  const gone = progressOf(walker, now);
+  const gone = progressAt(walker, now);
   return walker.messenger.fate === 'capture' ? (gone / CAPTURED_AT) * takenAt(lanesCrossed) : gone;
 }
 
@@ -61,7 +61,7 @@ export interface Arrow extends Line {
 }
 
 /** A line whose head ends just before the lane; a short one has a short head. */
-export function arrowOf(start: Point, goal: Point, turned: boolean, size: HeadSize, eye: boolean): Arrow {
+export function arrowOf(start: Point, goal: Point, turned: boolean, size: ArrowheadSize, eye: boolean): Arrow {
   const length = Math.hypot(goal.x - start.x, goal.y - start.y) || 1;
   const u = { x: (goal.x - start.x) / length, y: (goal.y - start.y) / length };
   const steep = Math.max(0.2, Math.abs(turned ? u.x : u.y));
@@ -77,29 +77,29 @@ export function arrowOf(start: Point, goal: Point, turned: boolean, size: HeadSi
 }
 
 /** Rounds to a tenth, to keep paths short. */
-export const near = (value: number): number => Math.round(value * 10) / 10;
+export const roundToTenth = (value: number): number => Math.round(value * 10) / 10;
 
-const placed = ({ x, y }: Point) => `${near(x)} ${near(y)}`;
+const placed = ({ x, y }: Point) => `${roundToTenth(x)} ${roundToTenth(y)}`;
 
-export const lineTo = ({ start, end }: Line): string => `M${placed(start)}L${placed(end)}`;
-export const chain = (points: readonly Point[]): string => `M${points.map(placed).join('L')}`;
-export const closed = (points: readonly Point[]): string => `${chain(points)}Z`;
+export const linePath = ({ start, end }: Line): string => `M${placed(start)}L${placed(end)}`;
+export const polylinePath = (points: readonly Point[]): string => `M${points.map(placed).join('L')}`;
+export const polygonPath = (points: readonly Point[]): string => `${polylinePath(points)}Z`;
 
 /** Paths of a cross, a disc, a lozenge and similar shapes, given a point and a size. */
-export function cross({ x, y }: Point, r: number): string {
+export function crossPath({ x, y }: Point, r: number): string {
   return `M${placed({ x: x - r, y: y - r })}l${2 * r} ${2 * r}M${placed({ x: x + r, y: y - r })}l${-2 * r} ${2 * r}`;
 }
 
-export function disc({ x, y }: Point, r: number): string {
+export function discPath({ x, y }: Point, r: number): string {
   return `M${placed({ x: x - r, y })}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
 }
 
-export function box({ x, y }: Point, width: number, height: number): string {
-  return `M${placed({ x: x - width / 2, y: y - height / 2 })}h${near(width)}v${near(height)}h${near(-width)}z`;
+export function boxPath({ x, y }: Point, width: number, height: number): string {
+  return `M${placed({ x: x - width / 2, y: y - height / 2 })}h${roundToTenth(width)}v${roundToTenth(height)}h${roundToTenth(-width)}z`;
 }
 
-export function lozenge({ x, y }: Point, r: number, tall: number): string {
-  return closed([
+export function lozengePath({ x, y }: Point, r: number, tall: number): string {
+  return polygonPath([
     { x, y: y - tall },
     { x: x + r, y },
     { x, y: y + tall },
@@ -108,15 +108,15 @@ export function lozenge({ x, y }: Point, r: number, tall: number): string {
 }
 
 /** A bracket that opens towards the number. */
-export function bracket({ x, y }: Point, wide: number, high: number): string {
+export function bracketPath({ x, y }: Point, wide: number, high: number): string {
   return `M${placed({ x, y: y - high / 2 })}h${-wide}v${high}h${wide}`;
 }
 
 /** A pennant on a pole that stands on the point. */
-export function pennant({ x, y }: Point, high: number): string {
-  return `M${placed({ x, y })}v${-high}l${near(high * 0.7)} ${near(high * 0.28)}l${near(-high * 0.7)} ${near(high * 0.28)}`;
+export function pennantPath({ x, y }: Point, high: number): string {
+  return `M${placed({ x, y })}v${-high}l${roundToTenth(high * 0.7)} ${roundToTenth(high * 0.28)}l${roundToTenth(-high * 0.7)} ${roundToTenth(high * 0.28)}`;
 }
 
-export function triangle({ x, y }: Point, half: number, high: number): string {
+export function trianglePath({ x, y }: Point, half: number, high: number): string {
   return `M${placed({ x, y: y - high })}l${half} ${high}h${-2 * half}z`;
 }

@@ -12,13 +12,13 @@ export interface Box {
   readonly height: number;
 }
 
-export interface Place {
+export interface LabelPosition {
   /** The start or end of the first text line, on its baseline. */
   readonly at: Point;
   readonly anchor: 'start' | 'end';
 }
 
-export interface Wanted {
+export interface LabelToPlace {
   readonly key: string;
   readonly lines: readonly string[];
   /** Shown instead of the lines if they fit nowhere. */
@@ -39,10 +39,10 @@ export interface Wanted {
   readonly alone?: boolean;
   /** The lines are a wrapped sentence, which may also be set as this one line. */
   readonly unwrapped?: string;
-  readonly places: readonly Place[];
+  readonly places: readonly LabelPosition[];
 }
 
-export interface Label extends Place {
+export interface Label extends LabelPosition {
   readonly key: string;
   readonly lines: readonly string[];
   readonly box: Box;
@@ -77,7 +77,7 @@ export function widthOf(words: string): number {
   return total;
 }
 
-function boxOf(lines: readonly string[], least: number, { at, anchor }: Place, size: number): Box {
+function boxOf(lines: readonly string[], least: number, { at, anchor }: LabelPosition, size: number): Box {
   const width = Math.max(least, ...lines.map(widthOf)) * size;
   const height = (ASCENT + DESCENT + (lines.length - 1) * LINE_HEIGHT) * size;
   return { x: anchor === 'start' ? at.x : at.x - width, y: at.y - ASCENT * size, width, height };
@@ -95,24 +95,24 @@ export interface Obstacles {
 
 /** `size` is the scale factor of the text. */
 export function placeLabels(
-  wanted: readonly Wanted[],
+  wanted: readonly LabelToPlace[],
   { within, lines, boxes, lanes = [], losses = [] }: Obstacles,
   size = 1,
 ): readonly Label[] {
-  const lineGrid = new Grid<Line>(lines, ({ start, end }) => boxBetween(start, end), crosses);
-  const taken = new Grid<Box>(boxes, (box) => box, overlap);
+  const lineGrid = new Grid<Line>(lines, ({ start, end }) => boxBetween(start, end), lineCrossesBox);
+  const taken = new Grid<Box>(boxes, (box) => box, boxesOverlap);
   const leaders: Line[] = [];
   const labels: Label[] = [];
   let searches = 0;
   const isClear = (box: Box, inLane = false, byCross = false): boolean =>
     contains(within, box) &&
-    (inLane || !lanes.some((lane) => overlap(lane, box))) &&
+    (inLane || !lanes.some((lane) => boxesOverlap(lane, box))) &&
     !taken.meets(padded(box)) &&
-    (byCross || !losses.some((loss) => overlap(loss, box))) &&
-    !leaders.some((leader) => crosses(leader, box));
+    (byCross || !losses.some((loss) => boxesOverlap(loss, box))) &&
+    !leaders.some((leader) => lineCrossesBox(leader, box));
 
   function beside(
-    { key, lines: words, width = 0, inLane, byCross, alone, places }: Wanted,
+    { key, lines: words, width = 0, inLane, byCross, alone, places }: LabelToPlace,
     onLetters = false,
   ): Label | undefined {
     for (const place of places) {
@@ -123,7 +123,7 @@ export function placeLabels(
     return undefined;
   }
 
-  function apart({ key, lines: given, unwrapped, width = 0, targets = [] }: Wanted): Label | undefined {
+  function apart({ key, lines: given, unwrapped, width = 0, targets = [] }: LabelToPlace): Label | undefined {
     const [middle] = targets;
     if (middle === undefined) return undefined;
     searches += 1;
@@ -139,16 +139,17 @@ export function placeLabels(
           const leader = leaderTo(box, targets);
           let cost = lengthOf(leader);
           if (cost < LEADER.step) continue;
-          if (lanes.some((lane) => overlap(lane, box))) cost += PENALTY.onLane;
+          if (lanes.some((lane) => boxesOverlap(lane, box))) cost += PENALTY.onLane;
           if (cost >= (best?.cost ?? Infinity)) continue;
           cost += lineGrid.count(box) * PENALTY.onLetter;
           if (
             boxes.some(
-              (mark) => crosses(leader, mark) && !overlap(padded(mark), { ...leader.end, width: 0, height: 0 }),
+              (mark) =>
+                lineCrossesBox(leader, mark) && !boxesOverlap(padded(mark), { ...leader.end, width: 0, height: 0 }),
             )
           )
             cost += PENALTY.throughMark;
-          if (labels.some((other) => crosses(leader, other.box))) cost += PENALTY.throughLabel;
+          if (labels.some((other) => lineCrossesBox(leader, other.box))) cost += PENALTY.throughLabel;
           if (cost < (best?.cost ?? Infinity)) best = { cost, box, leader, words };
         }
       }
@@ -207,7 +208,7 @@ function leaderTo({ x, y, width, height }: Box, targets: readonly Point[]): Line
 }
 
 /** Breaks a text into lines of about equal width, at spaces and between Chinese characters. */
-export function wrapped(text: string, most: number): readonly string[] {
+export function wrapText(text: string, most: number): readonly string[] {
   const even = widthOf(text) / Math.ceil(widthOf(text) / most);
   const lines = [''];
   for (const word of text.match(/“?(?:[\u4e00-\u9fff][，：”]*|[^\s\u4e00-\u9fff]+)\s*/g) ?? []) {
@@ -268,7 +269,7 @@ function boxBetween(a: Point, b: Point): Box {
   return { x: Math.min(a.x, b.x), y: Math.min(a.y, b.y), width: Math.abs(a.x - b.x), height: Math.abs(a.y - b.y) };
 }
 
-export function overlap(a: Box, b: Box): boolean {
+export function boxesOverlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
@@ -277,7 +278,7 @@ function contains(outer: Box, { x, y, width, height }: Box): boolean {
 }
 
 /** Whether the line meets the box. Clips the line against each side (Liang and Barsky) and checks for a remainder. */
-export function crosses({ start, end }: Line, { x, y, width, height }: Box): boolean {
+export function lineCrossesBox({ start, end }: Line, { x, y, width, height }: Box): boolean {
   const [dx, dy] = [end.x - start.x, end.y - start.y];
   let [from, to] = [0, 1];
   const sides = [

@@ -14,14 +14,14 @@ export interface MessengerProgress {
 const WAITS_AT = 0.45;
 
 /** The progress of a messenger that departs, or that is diverted at its current position. */
-export function walkOn(
+export function startProgress(
   before: MessengerProgress | null,
   messenger: Messenger,
   letter: Letter,
   at: number,
 ): MessengerProgress {
   if (messenger.byHand === true) return { messenger, letter, since: at, gone: WAITS_AT };
-  return { messenger, letter, since: at, gone: before === null ? 0 : progressOf(before, at) };
+  return { messenger, letter, since: at, gone: before === null ? 0 : progressAt(before, at) };
 }
 
 /** Whether a scene is holding the letter back before it sets out. The red army and the host only stop messengers on the way. */
@@ -38,7 +38,7 @@ export const isHeld = ({ messenger }: MessengerProgress): boolean => messenger.d
 /** A captured messenger never comes further than this. */
 export const CAPTURED_AT = 0.8;
 
-export function progressOf({ messenger: { due, fate }, since, gone }: MessengerProgress, now: number): number {
+export function progressAt({ messenger: { due, fate }, since, gone }: MessengerProgress, now: number): number {
   if (due === null) return gone;
   const goal = fate === 'capture' ? Math.max(gone, CAPTURED_AT) : 1;
   const part = due <= since ? 1 : Math.min(1, Math.max(0, (now - since) / (due - since)));

@@ -5,17 +5,17 @@ import { isProposer, type Seat } from '../game/seats.ts';
 import type { Line, Point } from './geometry.ts';
 import {
   LINE_HEIGHT,
-  overlap,
+  boxesOverlap,
   placeLabels,
   widthOf,
-  wrapped,
+  wrapText,
   type Box,
   type Label,
-  type Place,
-  type Wanted,
+  type LabelPosition,
+  type LabelToPlace,
 } from './labels.ts';
 import type { Mark, Mishap, Period, ProtocolMark } from './space-time.ts';
-import { at, markBox, TRIANGLE_LIFT, type Drawn, type View } from './view.ts';
+import { at, markBox, TRIANGLE_LIFT, type DrawnFlight, type View } from './view.ts';
 
 type LabelKind = 'letter' | 'captured' | 'knows' | 'order' | 'mishap' | 'chosen' | 'doubt' | 'breach';
 
@@ -40,7 +40,7 @@ export interface Words {
 /** Labels are placed in this order, so the moments that matter most to the game's account get the free space first. */
 const RANKS = ['decision', 'offence', 'proposal', 'breach', 'crucial', 'proof', 'refusal', 'routine'] as const;
 
-interface LabelRequest extends Wanted {
+interface LabelRequest extends LabelToPlace {
   readonly rank?: (typeof RANKS)[number];
   readonly kind: LabelKind;
   readonly army: number | null;
@@ -68,7 +68,7 @@ export const labelScale = ({ turned }: { readonly turned: boolean }): number => 
 /** All `flights` and `marks` are obstacles. Only those that are not `pale` get labels. */
 export function labelsIn(
   view: View,
-  flights: readonly (Drawn & { readonly pale: boolean })[],
+  flights: readonly (DrawnFlight & { readonly pale: boolean })[],
   marks: readonly (PlacedMark & { readonly pale: boolean })[],
   periods: readonly Period[],
   words: Words,
@@ -133,8 +133,8 @@ function mishapLabel(
   // If time runs down, a raid's bars lie below its mark.
   const places = [
     ...(frame.turned ? sidePlaces({ x, y: y + 5 }, 18) : []),
-    ...[32, -22].map((dy): Place => ({ at: { x: x - 12, y: y + dy }, anchor: 'start' })),
-    ...[32, -22].map((dy): Place => ({ at: { x: x + 12, y: y + dy }, anchor: 'end' })),
+    ...[32, -22].map((dy): LabelPosition => ({ at: { x: x - 12, y: y + dy }, anchor: 'start' })),
+    ...[32, -22].map((dy): LabelPosition => ({ at: { x: x + 12, y: y + dy }, anchor: 'end' })),
   ];
   return [
     {
@@ -157,7 +157,7 @@ function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: 
   const { turned } = view.frame;
   const width = widthOf(words.doubt) * (turned ? TURNED_SCALE : 1);
   const room = turned ? to.y - from.y - 20 : to.x - from.x - width;
-  const places = Array.from({ length: Math.min(12, Math.max(0, Math.floor(room / 20))) }, (_, i): Place => {
+  const places = Array.from({ length: Math.min(12, Math.max(0, Math.floor(room / 20))) }, (_, i): LabelPosition => {
     const by = 8 + 20 * i;
     return {
       at: turned ? { x: from.x - width / 2, y: from.y + by + 12 } : { x: from.x + by, y: from.y + 5 },
@@ -209,7 +209,7 @@ function ruleLabels({ state, frame }: View, marks: readonly PlacedMark[], words:
     const rule = mark.shape === 'triangle' ? mark.rules.find((id) => isMistakeIn(state.outline, id)) : undefined;
     if (rule === undefined || named.has(`${mark.seat} ${rule}`)) return [];
     named.add(`${mark.seat} ${rule}`);
-    const lines = wrapped(words.rule(rule), RULE_WIDTH);
+    const lines = wrapText(words.rule(rule), RULE_WIDTH);
     const targets = [-8, 8].map((dx) => ({ x: centre.x + dx, y: centre.y - TRIANGLE_LIFT }));
     return [
       {
@@ -229,7 +229,7 @@ function ruleLabels({ state, frame }: View, marks: readonly PlacedMark[], words:
 
 function letterLabels(
   view: View,
-  flights: readonly Drawn[],
+  flights: readonly DrawnFlight[],
   marks: readonly PlacedMark[],
   words: Words,
 ): readonly LabelRequest[] {
@@ -287,7 +287,7 @@ function letterLabels(
 function pointsOn({ within }: View, { start, end }: Line, isReply: boolean): readonly Point[] {
   return (isReply ? [0.5, 0, 0.3, 0.75] : [0, 0.3])
     .map((part) => ({ x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part }))
-    .filter((point) => overlap(within, { ...point, width: 0, height: 0 }));
+    .filter((point) => boxesOverlap(within, { ...point, width: 0, height: 0 }));
 }
 
 function boxAround(view: View, { mark, point }: PlacedMark): Box {
@@ -297,7 +297,7 @@ function boxAround(view: View, { mark, point }: PlacedMark): Box {
 }
 
 /** The box at the end of a line, around a walking messenger's letter or a captured one's cross. */
-function endBox({ flight, line: { end } }: Drawn): readonly Box[] {
+function endBox({ flight, line: { end } }: DrawnFlight): readonly Box[] {
   return flight.fate !== 'arrived' ? [{ x: end.x - 10, y: end.y - 7.5, width: 20, height: 15 }] : [];
 }
 
@@ -305,7 +305,7 @@ function endBox({ flight, line: { end } }: Drawn): readonly Box[] {
  * One label for an officer's letters, where they leave. It stands outside the outer lane, or above the letters if time runs
  * down.
  */
-function fanPlaces({ frame, lanes }: View, seat: Seat, line: Line): readonly Place[] {
+function fanPlaces({ frame, lanes }: View, seat: Seat, line: Line): readonly LabelPosition[] {
   const { x, y } = line.start;
   if (frame.turned) {
     const sides = sidePlaces({ x, y: y - 6 }, 8);
@@ -313,16 +313,16 @@ function fanPlaces({ frame, lanes }: View, seat: Seat, line: Line): readonly Pla
   }
   const above = lanes[0]?.seat === seat;
   const rows = above ? [-14, -32] : [22, 40];
-  return rows.flatMap((dy): Place[] => [
+  return rows.flatMap((dy): LabelPosition[] => [
     { at: { x: x - 6, y: y + dy }, anchor: 'start' },
-    ...[70, 40, 6].map((dx): Place => ({ at: { x: x + dx, y: y + dy }, anchor: 'end' })),
+    ...[70, 40, 6].map((dx): LabelPosition => ({ at: { x: x + dx, y: y + dy }, anchor: 'end' })),
   ]);
 }
 
 /** Positions 9 units beside the line. Those near the middle come first, and right comes before left. */
-function besidePlaces(view: View, line: Line): readonly Place[] {
+function besidePlaces(view: View, line: Line): readonly LabelPosition[] {
   const { start, end } = line;
-  return partsOf(view, line).flatMap((part): Place[] => {
+  return partsOf(view, line).flatMap((part): LabelPosition[] => {
     const middle = { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part + 4 };
     // A slanted line drifts towards the text over the text's height, so add that much clearance.
     const lean = Math.min(60, Math.abs((end.x - start.x) / (end.y - start.y || 1)) * 9);
@@ -334,7 +334,7 @@ function besidePlaces(view: View, line: Line): readonly Place[] {
 }
 
 /** To the right of a point, and to its left. */
-function sidePlaces({ x, y }: Point, gap: number): readonly Place[] {
+function sidePlaces({ x, y }: Point, gap: number): readonly LabelPosition[] {
   return [
     { at: { x: x + gap, y }, anchor: 'start' },
     { at: { x: x - gap, y }, anchor: 'end' },
@@ -342,7 +342,7 @@ function sidePlaces({ x, y }: Point, gap: number): readonly Place[] {
 }
 
 /** Positions at which a corner of the label all but touches a descending line: first above it, then below it. */
-function cornerPlaces({ start, end }: Line, lines: number): readonly Place[] {
+function cornerPlaces({ start, end }: Line, lines: number): readonly LabelPosition[] {
   const way = end.x < start.x ? -1 : 1;
   const [ahead, behind] = way > 0 ? (['start', 'end'] as const) : (['end', 'start'] as const);
   const rise = 5 + (lines - 1) * LINE_HEIGHT * TURNED_SCALE;
@@ -366,13 +366,13 @@ function partsOf({ lanes }: View, { start, end }: Line): readonly number[] {
 }
 
 /** Positions at the end of the line that crosses all lanes. */
-function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly Place[] {
+function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly LabelPosition[] {
   if (frame.turned) {
     const side = { x: within.x + within.width - 4, y: y + 16 };
     return [
       { at: side, anchor: 'end' },
       { at: { ...side, y: y - 8 }, anchor: 'end' },
-      ...[16, -8].map((dy): Place => ({ at: { x: within.x + 4, y: y + dy }, anchor: 'start' })),
+      ...[16, -8].map((dy): LabelPosition => ({ at: { x: within.x + 4, y: y + dy }, anchor: 'start' })),
     ];
   }
   const above = (lanes[0]?.at ?? 0) - 40;
@@ -396,7 +396,7 @@ function laneBoxes({ frame, lanes, within }: View, marks: readonly PlacedMark[])
   });
 }
 
-function aroundPlaces({ x, y }: Point): readonly Place[] {
+function aroundPlaces({ x, y }: Point): readonly LabelPosition[] {
   return [
     { at: { x: x + 8, y: y + 28 }, anchor: 'start' },
     { at: { x: x + 8, y: y - 21 }, anchor: 'start' },

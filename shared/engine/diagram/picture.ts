@@ -2,23 +2,23 @@
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import type { Flight, LineStyle, SpaceTime } from './space-time.ts';
-import { timeOfSeq, timeOf } from './time-scale.ts';
-import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';
-import { along, closed, lineTo, type Frame, type Point } from './geometry.ts';
+import { timeOfSeq, drawnTimeOf } from './time-scale.ts';
+import { letterPassesFilter, markPassesFilter, EMPTY_FILTER, type Filter } from './filter.ts';
+import { positionOnAxis, polygonPath, linePath, type TimeAxis, type Point } from './geometry.ts';
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
 import { labelsIn, type PictureLabel, type Words, type PlacedMark } from './picture-labels.ts';
 import { binarySearch } from './binary-search.ts';
 import { smallShapes, type SmallShape } from './compact.ts';
-import { IN_VIEW, type Viewport } from './viewport.ts';
+import { VIEWPORT_MS, type Viewport } from './viewport.ts';
 import {
   at,
   centreOf,
-  drawnOf,
+  drawFlight,
   laneOf,
   placePeriods,
-  marksIn,
+  marksBetween,
   spansIn,
-  type Detail,
+  type DetailLevel,
   type PlacedPeriod,
   type View,
 } from './view.ts';
@@ -53,7 +53,7 @@ interface Since {
 }
 
 export interface Picture {
-  readonly detail: Detail;
+  readonly detail: DetailLevel;
   readonly turned: boolean;
   readonly width: number;
   readonly height: number;
@@ -80,10 +80,10 @@ export interface Picture {
   /** Where the prelude ends. */
   readonly prelude?: number;
   readonly labels: readonly PictureLabel[];
-  readonly frame: Frame;
+  readonly frame: TimeAxis;
 }
 
-export interface Look {
+export interface PictureOptions {
   /** Game time: the end of what is drawn. */
   readonly moment: number;
   readonly viewport: Viewport;
@@ -93,20 +93,20 @@ export interface Look {
   readonly breadth?: number;
   readonly filter?: Filter;
   /** By default, the detail depends on how crowded the picture is. */
-  readonly detail?: Detail;
+  readonly detail?: DetailLevel;
 }
 
 /** On a page narrower than this, time runs down. */
-export const TURNED_BELOW = 760;
+export const VERTICAL_BELOW_PX = 760;
 
 /** The picture's width in units: one for each pixel, within limits, so that text keeps its size. */
-export function unitsFor(width: number): number {
-  return width === 0 ? UNITS : Math.min(1300, Math.max(TURNED_BELOW, width)) - EDGE - AFTER;
+export function unitsForWidth(width: number): number {
+  return width === 0 ? UNITS : Math.min(1300, Math.max(VERTICAL_BELOW_PX, width)) - EDGE - AFTER;
 }
 
 /** The units that a viewport needs on paper. The scale is somewhat larger than usual, because paper has room. */
-export function unitsOf({ length }: Viewport): number {
-  return MARGIN + Math.ceil((Math.max(IN_VIEW / 2, length) * UNITS * 1.25) / IN_VIEW);
+export function unitsForPrint({ length }: Viewport): number {
+  return MARGIN + Math.ceil((Math.max(VIEWPORT_MS / 2, length) * UNITS * 1.25) / VIEWPORT_MS);
 }
 
 /** The default length of the time axis, in units. */
@@ -129,14 +129,14 @@ const LEAST_SKIPPED = 10_000;
 /** How many letters can be read in a picture of the usual length, with large labels and with small ones. */
 const READABLE = { full: 70, less: 260 };
 
-export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
-  const { moment, viewport, turned, filter = EVERYTHING } = look;
-  const { spacing, lanes, edge, units, width, height, frame } = sheetOf(state, look);
+export function pictureOf(state: SpaceTime, look: PictureOptions, words: Words): Picture {
+  const { moment, viewport, turned, filter = EMPTY_FILTER } = look;
+  const { spacing, lanes, edge, units, width, height, frame } = pictureLayoutOf(state, look);
   const view: View = {
     ...{ state, frame, lanes, moment, gap: spacing.gap },
     detail: look.detail ?? detailOf(state, viewport, units),
     from: Math.max(0, viewport.start - MARGIN / frame.scale),
-    until: timeOf(state, moment),
+    until: drawnTimeOf(state, moment),
     within: turned
       ? { x: 0, y: edge, width, height: height - edge }
       : { x: edge, y: 0, width: width - edge - 6, height },
@@ -147,12 +147,12 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
   const since = (when: ReadonlyMap<Seat, number>) =>
     [...when]
       .filter(([, time]) => time <= to)
-      .map(([seat, time]) => ({ seat, lane: laneOf(view, seat), since: Math.max(edge, along(frame, time)) }));
+      .map(([seat, time]) => ({ seat, lane: laneOf(view, seat), since: Math.max(edge, positionOnAxis(frame, time)) }));
   return {
     ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail },
     bound: since(state.bound),
     knows: since(state.knowing),
-    ...(state.prelude !== undefined && { prelude: along(frame, timeOfSeq(state, state.prelude)) }),
+    ...(state.prelude !== undefined && { prelude: positionOnAxis(frame, timeOfSeq(state, state.prelude)) }),
     folds: foldsIn(view, to),
     ...contents(view, to, filter, words, across),
   };
@@ -164,7 +164,10 @@ interface Sheet extends Pick<Picture, 'lanes' | 'edge' | 'width' | 'height' | 'f
 }
 
 /** The size of a picture, and where time runs on it. This costs little: nothing is drawn yet. */
-export function sheetOf(state: SpaceTime, { turned, units = UNITS, breadth = 0, viewport }: Look): Sheet {
+export function pictureLayoutOf(
+  state: SpaceTime,
+  { turned, units = UNITS, breadth = 0, viewport }: PictureOptions,
+): Sheet {
   const spacing = turned ? turnedSpacing(state, breadth) : SPACING;
   const lanes = lanesOf(state, spacing);
   const edge = turned ? TURNED_EDGE : EDGE;
@@ -189,7 +192,7 @@ function turnedSpacing(state: SpaceTime, breadth: number): Spacing {
 }
 
 /** Depends on the whole game, so the style does not change while the reader scrolls. */
-function detailOf({ flights: { done, open }, time }: SpaceTime, { length }: Viewport, units: number): Detail {
+function detailOf({ flights: { done, open }, time }: SpaceTime, { length }: Viewport, units: number): DetailLevel {
   const letters = (done.length + open.size) * Math.min(1, length / Math.max(1, time));
   const crowd = (letters / units) * UNITS;
   if (crowd <= READABLE.full) return 'full';
@@ -202,12 +205,12 @@ function contents(view: View, to: number, filter: Filter, words: Words, [first, 
   const { state, frame, from, until, detail } = view;
   const head = detail === 'full' ? HEAD : SMALL_HEAD;
   const flights = spansIn(state.flights, from, to).map((flight) => ({
-    ...drawnOf(view, flight, head),
-    pale: !wantsLetter(filter, flight.letter),
+    ...drawFlight(view, flight, head),
+    pale: !letterPassesFilter(filter, flight.letter),
   }));
-  const marks = marksIn(state, from, to).map((mark): PictureMark => {
+  const marks = marksBetween(state, from, to).map((mark): PictureMark => {
     const point = at(view, mark.time, mark.seat);
-    const pale = !wantsMark(filter, mark);
+    const pale = !markPassesFilter(filter, mark);
     return {
       key: `${mark.seq} ${mark.type} ${mark.seat}`,
       mark,
@@ -221,7 +224,7 @@ function contents(view: View, to: number, filter: Filter, words: Words, [first, 
   const least = detail === 'least';
   const small = (least ? [true, false] : []).map((pale) => {
     const letters = flights.filter((each) => each.pale === pale).map(({ flight }) => flight);
-    const lying = waits.filter(({ letter }) => wantsLetter(filter, letter) !== pale);
+    const lying = waits.filter(({ letter }) => letterPassesFilter(filter, letter) !== pale);
     const own = marks.filter((each) => each.pale === pale).map(({ mark }) => mark);
     return { pale, shapes: smallShapes(view, [first - 48, last], letters, lying, own) };
   });
@@ -230,8 +233,8 @@ function contents(view: View, to: number, filter: Filter, words: Words, [first, 
       ...{ key: flight.nth, letter: flight.letter, army: flight.army, pale },
       ...{ style: flight.style, fate: flight.fate, sent: flight.sent, ended: flight.ended },
       // At the least detail, letters are drawn as merged paths. Only their positions are needed here.
-      shaft: least ? '' : lineTo(arrow ?? line),
-      head: least || arrow === null ? '' : closed(arrow.head),
+      shaft: least ? '' : linePath(arrow ?? line),
+      head: least || arrow === null ? '' : polygonPath(arrow.head),
       ...line,
     })),
     marks,
@@ -240,7 +243,7 @@ function contents(view: View, to: number, filter: Filter, words: Words, [first, 
       ? []
       : waits.map(({ letter, army, start, end }) => {
           const ends = { start: at(view, start, letter.to), end: at(view, end ?? until, letter.to) };
-          return { key: letter.id, army, d: lineTo(ends), pale: !wantsLetter(filter, letter) };
+          return { key: letter.id, army, d: linePath(ends), pale: !letterPassesFilter(filter, letter) };
         }),
     threads: least
       ? []
@@ -248,9 +251,9 @@ function contents(view: View, to: number, filter: Filter, words: Words, [first, 
           .filter(({ time, quorum }) => time >= from && (quorum?.[0]?.time ?? time) <= to)
           .map((mark) => ({
             seq: mark.seq,
-            pale: !wantsMark(filter, mark),
+            pale: !markPassesFilter(filter, mark),
             points: (mark.quorum ?? []).map((vote) => centreOf(view, 'stamp', at(view, vote.time, vote.seat))),
-            rule: along(frame, mark.time),
+            rule: positionOnAxis(frame, mark.time),
           })),
     small,
     labels: labelsIn(view, flights, marks, periods, words),
@@ -265,7 +268,7 @@ function foldsIn({ state: { folds }, frame, from }: View, to: number): Picture['
     )
     .filter(({ skipped }) => skipped >= LEAST_SKIPPED)
     .map(({ time, skipped }, i, all) => {
-      const place = along(frame, time);
-      return { place, skipped, room: along(frame, all[i + 1]?.time ?? to) - place };
+      const place = positionOnAxis(frame, time);
+      return { place, skipped, room: positionOnAxis(frame, all[i + 1]?.time ?? to) - place };
     });
 }

@@ -7,13 +7,13 @@ import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import type { JudgedEvent } from '../game/verdict.ts';
 import { binarySearch } from './binary-search.ts';
-import { MARGIN, type Look } from './picture.ts';
+import { MARGIN, type PictureOptions } from './picture.ts';
 import { drawNow, newSpaceTime, type Mark, type SpaceTime } from './space-time.ts';
 import { passTime } from './time-scale.ts';
 import { markBox } from './view.ts';
 
 /** Drawn milliseconds in a unit of the picture. */
-export const PER_UNIT = 50;
+export const MS_PER_UNIT = 50;
 
 /** In units. */
 const ROOM = {
@@ -36,7 +36,7 @@ const OPEN_ROWS = 12;
 const FULL_SIZE = { detail: 'full', frame: { turned: true, from: 0, start: 0, scale: 1 } } as const;
 
 /** `drawing` is the fold of `seen` in game time. It says which marks each event has. */
-export function inRows(drawing: SpaceTime, setting: Setting, seen: readonly JudgedEvent[]): SpaceTime {
+export function layOutInRows(drawing: SpaceTime, setting: Setting, seen: readonly JudgedEvent[]): SpaceTime {
   const state = newSpaceTime(drawing.outline, drawing.notation, setting);
   /** Where each lane is free again. */
   const free = new Map<Seat, number>();
@@ -58,7 +58,7 @@ export function inRows(drawing: SpaceTime, setting: Setting, seen: readonly Judg
       if (posted !== undefined) {
         const { letter, flights } = posted;
         const lines = state.notation.isCrucial?.(letter) === true ? 2 : 1;
-        row = Math.max(row, (flights.get(event.copy) ?? posted).start / PER_UNIT + ROOM.walk);
+        row = Math.max(row, (flights.get(event.copy) ?? posted).start / MS_PER_UNIT + ROOM.walk);
         needs.push({ seat: letter.to, above: ROOM.label * lines, below: 0 });
       }
     }
@@ -71,7 +71,7 @@ export function inRows(drawing: SpaceTime, setting: Setting, seen: readonly Judg
     if (marks.some(({ shape }) => shape === 'triangle')) floor = row + ROOM.breach;
     // Game time takes no room.
     state.longest = 0;
-    passTime(state, event.seq, event.at, row * PER_UNIT);
+    passTime(state, event.seq, event.at, row * MS_PER_UNIT);
     drawNow(state, judged);
   }
   row = Math.max(row, floor);
@@ -79,9 +79,10 @@ export function inRows(drawing: SpaceTime, setting: Setting, seen: readonly Judg
   open.forEach((flight, i) => {
     // Ignore the messenger's progress. A held one may still be on its lane, where its line wouldn't show whom the letter is for.
     flight.walker = null;
-    flight.end = (row + ROOM.label * (1 + (i % OPEN_ROWS))) * PER_UNIT;
+    flight.end = (row + ROOM.label * (1 + (i % OPEN_ROWS))) * MS_PER_UNIT;
   });
-  state.time = (Math.max(row + ROOM.label * Math.min(OPEN_ROWS, open.length), ...free.values()) + ROOM.tail) * PER_UNIT;
+  state.time =
+    (Math.max(row + ROOM.label * Math.min(OPEN_ROWS, open.length), ...free.values()) + ROOM.tail) * MS_PER_UNIT;
   // No wait is to scale, so none is marked as shortened.
   return { ...state, folds: [] };
 }
@@ -96,8 +97,8 @@ function needOf(mark: Mark): { readonly seat: Seat; readonly above: number; read
 }
 
 /** Shows `length` units of the rows, beginning at `from`. */
-export function lookAtRows({ at }: SpaceTime, breadth: number, from: number, length: number): Look {
-  const viewport = { start: from * PER_UNIT, length: length * PER_UNIT };
+export function rowPictureOptions({ at }: SpaceTime, breadth: number, from: number, length: number): PictureOptions {
+  const viewport = { start: from * MS_PER_UNIT, length: length * MS_PER_UNIT };
   return { moment: at, viewport, turned: true, breadth, units: MARGIN + length, detail: 'full' };
 }
 

@@ -10,13 +10,13 @@ import type { Outline } from '../game/outline.ts';
 import { armyOf, isProposer, type Proposer, type Seat } from '../game/seats.ts';
 import type { JudgedEvent } from '../game/verdict.ts';
 import { LONGEST_WAIT, newTimeScale, passTime, type TimeScale } from './time-scale.ts';
-import { walkOn, type MessengerProgress } from './messenger-progress.ts';
+import { startProgress, type MessengerProgress } from './messenger-progress.ts';
 
 /** How a letter is drawn. Phase 1 is thin, phase 2 thick, a refusal dashed, and any other letter dotted. */
 export type LineStyle = 'thin' | 'thick' | 'dashed' | 'dotted';
 
 /** A protocol's part in the diagram. The engine draws the lanes, the letters, raids, rain and broken rules. */
-export interface Notation {
+export interface DiagramNotation {
   /** For each kind of letter. */
   readonly lines: Readonly<Record<string, LineStyle>>;
   /** Whether the letter lies on its addressee's lane until it is answered. */
@@ -53,7 +53,7 @@ export interface Flight {
 }
 
 /** The period in which a seat has received a letter but has not answered it. */
-export interface Wait {
+export interface AnswerWait {
   readonly letter: Letter;
   readonly army: number;
   readonly start: number;
@@ -70,7 +70,7 @@ export interface Period {
   end: number | null;
 }
 
-export interface MarkAt {
+export interface MarkPosition {
   readonly seq: number;
   readonly seat: Seat;
   /** In drawn time. */
@@ -83,7 +83,7 @@ export interface MarkAt {
  * A protocol's mark, in one of the engine's shapes. A bracket shows `n`, a stamp `n` and `value`, and a page the mark's
  * label. A diamond is a decision for the whole game, with a line across all lanes. An eye shows what a seat has learned.
  */
-export interface ProtocolMark extends MarkAt {
+export interface ProtocolMark extends MarkPosition {
   readonly type: string;
   readonly shape: 'bracket' | 'stamp' | 'page' | 'ring' | 'lozenge' | 'dot' | 'pennant' | 'diamond' | 'eye';
   /** The ballot number, in a protocol that has them. */
@@ -92,7 +92,7 @@ export interface ProtocolMark extends MarkAt {
   /** For a stamp: the seq of the event that made it part of a diamond's quorum. */
   golden?: number | null;
   /** For a diamond: the stamps of its quorum, which are joined by a line. */
-  readonly quorum?: readonly MarkAt[];
+  readonly quorum?: readonly MarkPosition[];
 }
 
 /** Something that happens to a seat, and is nobody's move. */
@@ -103,8 +103,8 @@ export interface Mishap {
 
 export type Mark =
   | ProtocolMark
-  | (MarkAt & Mishap & { readonly type: 'mishap'; readonly shape: 'badge' })
-  | (MarkAt & {
+  | (MarkPosition & Mishap & { readonly type: 'mishap'; readonly shape: 'badge' })
+  | (MarkPosition & {
       readonly type: 'violation';
       readonly shape: 'triangle';
       readonly n: number | null;
@@ -124,19 +124,19 @@ export interface Spans<T> {
   longest: number;
 }
 
-export interface Posted {
+export interface PostedLetter {
   readonly letter: Letter;
   readonly seq: number;
   readonly start: number;
   /** The flights under way, by copy number. The key is 0 until an event names the messenger. */
   readonly flights: Map<number, Flight>;
-  wait: Wait | null;
+  wait: AnswerWait | null;
   answered: boolean;
 }
 
 /** Mutated in place by its single owner. */
 export interface SpaceTime extends TimeScale {
-  readonly notation: Notation;
+  readonly notation: DiagramNotation;
   readonly outline: Outline;
   readonly armies: number;
   /** The officer who wrote first has the lane above. */
@@ -150,19 +150,19 @@ export interface SpaceTime extends TimeScale {
   /** The drawn time of each seat's first eye. Its lane is doubled from then on. */
   readonly knowing: Map<Seat, number>;
   readonly flights: Spans<Flight>;
-  readonly waits: Spans<Wait>;
+  readonly waits: Spans<AnswerWait>;
   readonly periods: Spans<Period>;
   /** In the order in which they were made. */
   readonly marks: Mark[];
   /** The diamonds among the marks. */
   readonly chosen: ProtocolMark[];
-  readonly posted: Map<string, Posted>;
+  readonly posted: Map<string, PostedLetter>;
   /** For each seat: when a letter last arrived, and when the seat last answered one. */
   readonly arrived: Map<Seat, number>;
   readonly replied: Map<Seat, number>;
 }
 
-export function newSpaceTime(outline: Outline, notation: Notation, setting: Setting): SpaceTime {
+export function newSpaceTime(outline: Outline, notation: DiagramNotation, setting: Setting): SpaceTime {
   const state: SpaceTime = {
     ...{ ...newTimeScale(), notation, outline, armies: setting.armies },
     ...{ first: null, active: new Set(), bound: new Map(), knowing: new Map() },
@@ -211,14 +211,14 @@ function earliest(state: SpaceTime, event: GameEvent): number {
   if (mishapOf(event) !== null) return state.time + MIN_GAP.mishap;
   const by = actorOf(event);
   if (by === null) return 0;
-  const read = roomAfter(state.arrived.get(by), MIN_GAP.act);
-  return event.type === 'answered' ? Math.max(read, roomAfter(state.replied.get(by), MIN_GAP.answers)) : read;
+  const read = earliestAfter(state.arrived.get(by), MIN_GAP.act);
+  return event.type === 'answered' ? Math.max(read, earliestAfter(state.replied.get(by), MIN_GAP.answers)) : read;
 }
 
 /** The drawn time that leaves this much room after an earlier one, if there is any. */
-export const roomAfter = (time: number | undefined, room: number): number => (time === undefined ? 0 : time + room);
+export const earliestAfter = (time: number | undefined, room: number): number => (time === undefined ? 0 : time + room);
 
-export function draw(state: SpaceTime, judged: JudgedEvent): void {
+export function drawEvent(state: SpaceTime, judged: JudgedEvent): void {
   const { event } = judged;
   passTime(state, event.seq, event.at, Math.max(earliest(state, event), state.notation.earliest(state, judged)));
   drawNow(state, judged);
@@ -232,12 +232,12 @@ export function drawNow(state: SpaceTime, judged: JudgedEvent): void {
   state.longest = isLull(state) ? LONGEST_LULL : LONGEST_WAIT;
   const mishap = mishapOf(event);
   if (mishap !== null)
-    marks.push({ ...here(state, event.seq, mishap.seat), ...mishap, type: 'mishap', shape: 'badge' });
+    marks.push({ ...markNow(state, event.seq, mishap.seat), ...mishap, type: 'mishap', shape: 'badge' });
   notation.draw(state, judged);
   const by = actorOf(event);
   if (by === null || broken.length === 0) return;
   marks.push({
-    ...here(state, event.seq, by),
+    ...markNow(state, event.seq, by),
     type: 'violation',
     shape: 'triangle',
     n: numberOf(event),
@@ -276,7 +276,7 @@ function updateSpans(state: SpaceTime, event: GameEvent): void {
   }
 }
 
-export function here({ time, prelude }: SpaceTime, seq: number, seat: Seat): MarkAt {
+export function markNow({ time, prelude }: SpaceTime, seq: number, seat: Seat): MarkPosition {
   return seq === prelude ? { seq, seat, time, isPrelude: true } : { seq, seat, time };
 }
 
@@ -286,7 +286,7 @@ export function addMark(state: SpaceTime, mark: ProtocolMark): void {
   if (mark.shape === 'eye' && !state.knowing.has(mark.seat)) state.knowing.set(mark.seat, mark.time);
 }
 
-export function bind({ bound, time }: SpaceTime, general: Seat): void {
+export function markCommitted({ bound, time }: SpaceTime, general: Seat): void {
   if (!bound.has(general)) bound.set(general, time);
 }
 
@@ -304,12 +304,12 @@ function post(state: SpaceTime, seq: number, letter: Letter): void {
   const { from, to, id } = letter;
   state.active.add(from).add(to);
   if (state.first === null && isProposer(from)) state.first = from;
-  const posted: Posted = { letter, seq, start: state.time, flights: new Map(), wait: null, answered: false };
+  const posted: PostedLetter = { letter, seq, start: state.time, flights: new Map(), wait: null, answered: false };
   state.posted.set(id, posted);
   addFlight(state, posted, 0, state.time);
 }
 
-function addFlight(state: SpaceTime, posted: Posted, copy: number, start: number): Flight {
+function addFlight(state: SpaceTime, posted: PostedLetter, copy: number, start: number): Flight {
   const { letter, seq: sent, flights } = posted;
   const nth = state.flights.done.length + state.flights.open.size;
   const flight: Flight = {
@@ -331,18 +331,18 @@ function trackMessenger(state: SpaceTime, messenger: Messenger, at: number): voi
     flights.set(messenger.copy, unnamed);
   }
   const flight = flights.get(messenger.copy) ?? addFlight(state, posted, messenger.copy, state.time);
-  flight.walker = walkOn(flight.walker, messenger, letter, at);
+  flight.walker = startProgress(flight.walker, messenger, letter, at);
 }
 
 type Landing = Extract<GameEvent, { type: 'delivered' | 'captured' }>;
 
 /** Finds the flight of this copy, or else any flight under way. A record without messengers has no copy numbers. */
-function underWay({ flights }: Posted, copy: number): readonly [number, Flight] | undefined {
+function underWay({ flights }: PostedLetter, copy: number): readonly [number, Flight] | undefined {
   const named = flights.get(copy);
   return named === undefined ? [...flights][0] : [copy, named];
 }
 
-function land(state: SpaceTime, { seq, letter, copy }: Landing, fate: 'arrived' | 'captured'): Posted | null {
+function land(state: SpaceTime, { seq, letter, copy }: Landing, fate: 'arrived' | 'captured'): PostedLetter | null {
   const posted = state.posted.get(letter);
   if (posted === undefined) return null;
   const { flights, start } = posted;
@@ -393,11 +393,11 @@ export function mishapOf(event: GameEvent): Mishap | null {
 }
 
 /** The ballot number of a letter, a move or a mark. Null if it has none. */
-export function numberIn(any: object | null): number | null {
+export function ballotNumberOf(any: object | null): number | null {
   return any !== null && 'n' in any && typeof any.n === 'number' ? any.n : null;
 }
 
 /** The number that a move was about. A move without a letter may have one of its own. */
 function numberOf(event: GameEvent): number | null {
-  return numberIn(event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : event);
+  return ballotNumberOf(event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : event);
 }

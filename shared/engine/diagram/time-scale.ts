@@ -33,7 +33,7 @@ export function newTimeScale(): TimeScale {
 export const LONGEST_WAIT = 8000;
 
 /** The drawn time of a moment, after all events of that moment. */
-export function timeOf({ at, time, longest, folds }: TimeScale, moment: number): number {
+export function drawnTimeOf({ at, time, longest, folds }: TimeScale, moment: number): number {
   if (moment >= at) return time + Math.min(moment - at, longest);
   const fold = folds[binarySearch(folds, (each) => each.at > moment) - 1];
   return fold === undefined ? moment : fold.time + Math.max(0, moment - fold.at - fold.skipped);

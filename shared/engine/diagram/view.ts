@@ -1,21 +1,30 @@
 /** A view of a game: the visible part, the scale, and the position of a moment on a lane. */
 import type { Seat } from '../game/seats.ts';
 import { binarySearch } from './binary-search.ts';
-import { along, arrowOf, pointAt, reachOf, type Frame, type HeadSize, type Line, type Point } from './geometry.ts';
+import {
+  positionOnAxis,
+  arrowOf,
+  pointAt,
+  reachOf,
+  type TimeAxis,
+  type ArrowheadSize,
+  type Line,
+  type Point,
+} from './geometry.ts';
 import type { Box } from './labels.ts';
 import type { Lane } from './lanes.ts';
 import type { Flight, Mark, Period, SpaceTime, Span, Spans } from './space-time.ts';
 
 /** The level of detail: readable stamps, small stamps, or plain squares. */
-export type Detail = 'full' | 'less' | 'least';
+export type DetailLevel = 'full' | 'less' | 'least';
 
 export interface View {
   readonly state: SpaceTime;
-  readonly frame: Frame;
+  readonly frame: TimeAxis;
   readonly lanes: readonly Lane[];
   /** Between two lanes. */
   readonly gap: number;
-  readonly detail: Detail;
+  readonly detail: DetailLevel;
   /** Game time. */
   readonly moment: number;
   /** In drawn time. */
@@ -35,14 +44,14 @@ export function at(view: Pick<View, 'lanes' | 'frame'>, time: number, seat: Seat
 
 type Ways = Pick<View, 'lanes' | 'frame' | 'gap' | 'moment' | 'until'>;
 
-export interface Drawn {
+export interface DrawnFlight {
   readonly flight: Flight;
   readonly line: Line;
   readonly arrow: ReturnType<typeof arrowOf> | null;
 }
 
 /** A letter's line, from its sender to the point that it has reached. */
-export function drawnOf(view: Ways, flight: Flight, head: HeadSize): Drawn {
+export function drawFlight(view: Ways, flight: Flight, head: ArrowheadSize): DrawnFlight {
   const { letter, start, end } = flight;
   const [a, b] = [laneOf(view, letter.from), laneOf(view, letter.to)];
   const lane = a + (b - a) * reachOf(flight, Math.abs(b - a) / view.gap, view.moment);
@@ -65,7 +74,7 @@ export function placePeriods(view: Ways, periods: readonly Period[]): readonly P
     .sort((a, b) => Number(a.kind === 'down') - Number(b.kind === 'down'))
     .map(({ kind, seq, seat, start, end }) => ({
       ...{ kind, seq, seat, lane: laneOf(view, seat) },
-      ...{ from: along(view.frame, start), to: along(view.frame, end ?? view.until) },
+      ...{ from: positionOnAxis(view.frame, start), to: positionOnAxis(view.frame, end ?? view.until) },
     }));
 }
 
@@ -100,13 +109,13 @@ const LESS: Readonly<Record<Mark['shape'], MarkSize>> = {
   eye: { before: 0, width: 16, height: 16 },
 };
 
-export function sizeOf({ detail }: Pick<View, 'detail'>, shape: Mark['shape']): MarkSize {
+export function markSizeOf({ detail }: Pick<View, 'detail'>, shape: Mark['shape']): MarkSize {
   return detail === 'full' ? FULL[shape] : LESS[shape];
 }
 
 /** The centre of a mark. The mark ends at its act. */
 export function centreOf(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shape'], { x, y }: Point): Point {
-  const { before, width, height } = sizeOf(view, shape);
+  const { before, width, height } = markSizeOf(view, shape);
   if (!view.frame.turned) return { x: x - before, y };
   // The move's own mark is above the act, so the warning goes below it.
   if (shape === 'triangle') return { x, y: y + TRIANGLE_LIFT + 22 };
@@ -120,7 +129,7 @@ export const TRIANGLE_LIFT = 20;
 
 /** What the mark of an act at this point covers. */
 export function markBox(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shape'], point: Point): Box {
-  const [{ width, height }, { x, y }] = [sizeOf(view, shape), centreOf(view, shape, point)];
+  const [{ width, height }, { x, y }] = [markSizeOf(view, shape), centreOf(view, shape, point)];
   if (shape === 'pennant') return { x, y: y - height, width, height };
   const top = y - height / 2 - (shape === 'triangle' ? TRIANGLE_LIFT : 0);
   return { x: x - width / 2, y: top, width, height };
@@ -135,7 +144,7 @@ export function spansIn<T extends Span>({ open, done, longest }: Spans<T>, from:
   return [...ended, ...open].filter(({ start }) => start <= to);
 }
 
-export function marksIn({ marks }: SpaceTime, from: number, to: number): readonly Mark[] {
+export function marksBetween({ marks }: SpaceTime, from: number, to: number): readonly Mark[] {
   return marks.slice(
     binarySearch(marks, ({ time }) => time >= from),
     binarySearch(marks, ({ time }) => time > to),

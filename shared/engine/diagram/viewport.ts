@@ -6,7 +6,7 @@ export interface Viewport {
 }
 
 /** Milliseconds of drawn time in one picture, at the usual scale. */
-export const IN_VIEW = 60_000;
+export const VIEWPORT_MS = 60_000;
 
 /** The shortest viewport. It shows a few acts. */
 const CLOSEST = 4000;
@@ -15,12 +15,12 @@ const CLOSEST = 4000;
 const SHORTEST = 20_000;
 
 /** The viewport for the whole of a finished game. */
-export function wholeOf(total: number): Viewport {
+export function wholeViewport(total: number): Viewport {
   return { start: 0, length: Math.max(SHORTEST, total) };
 }
 
 /** Clamps the wanted viewport to the whole game and to the shortest length. */
-export function within({ start, length }: Viewport, whole: Viewport): Viewport {
+export function clampViewport({ start, length }: Viewport, whole: Viewport): Viewport {
   const fitting = Math.min(whole.length, Math.max(CLOSEST, length));
   return { start: Math.min(whole.length - fitting, Math.max(0, start)), length: fitting };
 }

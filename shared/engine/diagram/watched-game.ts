@@ -5,7 +5,7 @@ import { letterOf } from '../game/message-log.ts';
 import type { Protocol } from '../game/protocol.ts';
 import { messengerKey, type Referee } from '../game/state.ts';
 import type { JudgedEvent, RuleId } from '../game/verdict.ts';
-import { walkOn, type MessengerProgress } from './messenger-progress.ts';
+import { startProgress, type MessengerProgress } from './messenger-progress.ts';
 
 /** Mutated in place by its single owner. A protocol's own code may narrow `referee` and `seen`. */
 export interface WatchedGame {
@@ -34,7 +34,7 @@ function walk({ referee, walkers }: WatchedGame, event: GameEvent): void {
   if (event.type === 'departed' || event.type === 'diverted') {
     const letter = letterOf(referee.messages, event.letter);
     const key = messengerKey(event);
-    if (letter !== null) walkers.set(key, walkOn(walkers.get(key) ?? null, event, letter, event.at));
+    if (letter !== null) walkers.set(key, startProgress(walkers.get(key) ?? null, event, letter, event.at));
   }
   if (event.type === 'delivered' || event.type === 'captured') walkers.delete(messengerKey(event));
 }

@@ -5,7 +5,7 @@
 import { sha256 as hash } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 
-export interface Chance {
+export interface RandomStream {
   /** An opaque id: 60 bits, in letters and digits. */
   readonly id: string;
   /** The next number, 0 ≤ x < 1. At most five can be drawn. */
@@ -21,12 +21,12 @@ export type Sha256 = (text: string) => string;
 export const sha256: Sha256 = (text) => String.fromCharCode(...hash(utf8ToBytes(text)));
 
 /** `seed` is secret as long as the game runs: at least 128 random bits, as text. */
-export function chanceOf(seed: string, name: string, digest: Sha256): Chance {
+export function randomStreamOf(seed: string, name: string, digest: Sha256): RandomStream {
   return new Draws(blockOf(seed, name, digest));
 }
 
 /** Draws numbers from the bytes of a block that the id does not use. */
-class Draws implements Chance {
+class Draws implements RandomStream {
   readonly id: string;
   readonly #bytes: string;
   #at = ID_LENGTH;

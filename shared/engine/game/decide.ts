@@ -17,7 +17,7 @@ import {
   type Move,
   type RaidCommand,
 } from './commands.ts';
-import { arrivals, departures, divert, releases, sendOn } from './delivery.ts';
+import { arrivals, departures, divert, releases, releaseForStep } from './delivery.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
 import type { Protocol } from './protocol.ts';
 import type { Refusal } from './refusal.ts';
@@ -42,7 +42,7 @@ export function decide(protocol: Protocol, state: GameState, command: Command, a
   const happened = released.length === 0 ? outcome : [...outcome, ...released];
   return {
     ok: true,
-    events: happened.map((event, i) => stamp(event, state.seq + i + 1, at)),
+    events: happened.map((event, i) => stampEvent(event, state.seq + i + 1, at)),
   };
 }
 
@@ -153,7 +153,7 @@ function beginStep(protocol: Protocol, state: GameState, index: number, at: numb
     if (step.do === 'raid' && !isDown) events.push({ type: 'crashed', seat });
     if (step.do === 'recover' && isDown) events.push({ type: 'recovered', seat });
   }
-  return [...events, ...sendOn(protocol, state, step, at)];
+  return [...events, ...releaseForStep(protocol, state, step, at)];
 }
 
 /** Only the first answer counts. */
@@ -206,7 +206,7 @@ function refuse(code: Refusal['code'], params: Refusal['params']): Refusal {
  * Adds the sequence number and time to an event. Each field is copied by name, so nothing else gets into the log.
  * Spreading would also cost several times as much.
  */
-export function stamp(event: UnstampedEvent, seq: number, at: number): GameEvent {
+export function stampEvent(event: UnstampedEvent, seq: number, at: number): GameEvent {
   switch (event.type) {
     case 'sent':
       return { seq, at, type: 'sent', letter: event.letter };

@@ -3,18 +3,18 @@ import type { RedCommand } from './commands.ts';
 import { letterSentBy, type UnstampedEvent } from './events.ts';
 import { letterOf, type Letter } from './message-log.ts';
 import { messengersFor } from './fates.ts';
-import { matches, staysInCamp, type Messenger, type ScriptProgress } from './network.ts';
-import type { Fate, Protocol } from './protocol.ts';
+import { matchesLetter, staysInCamp, type Messenger, type ScriptProgress } from './network.ts';
+import type { LetterFate, Protocol } from './protocol.ts';
 import type { Refusal } from './refusal.ts';
-import type { Step } from './scene/scene.ts';
+import type { SceneStep } from './scene/scene.ts';
 import {
-  chanceOfNext,
+  nextLetterChance,
   endsHold,
-  fulfils,
+  matchesUntil,
   lettersMoved,
   messengerKey,
   type GameState,
-  type LetterMoved,
+  type LetterMovement,
   type SceneState,
 } from './state.ts';
 
@@ -36,10 +36,10 @@ export function departures(
   for (const letter of letters) {
     valley.script.forEach(({ match }, i) => {
       const line = progress[i];
-      if (line && matches(match, letter)) line.met += 1;
+      if (line && matchesLetter(match, letter)) line.met += 1;
     });
     if (isAtOnce(protocol, state, letter)) continue;
-    const drawn = messengersFor(valley, chanceOfNext(state, letter), letter, at, progress);
+    const drawn = messengersFor(valley, nextLetterChance(state, letter), letter, at, progress);
     const messengers = protocol.dispatch(state, letter, drawn, acts, at);
     for (const { copy, due, fate, until } of directed(protocol, state, letter, messengers, at)) {
       happened.push({ type: 'departed', letter: letter.id, copy, due, fate, until });
@@ -73,8 +73,14 @@ function directed(
 }
 
 /** `waiting`: the letter was held back in an earlier step. */
-function fateOf({ scenes }: Protocol, scene: SceneState, step: Step, letter: Letter, waiting: boolean): Fate {
-  const rule = step.letters?.find(({ match }) => matches(match, letter));
+function fateOf(
+  { scenes }: Protocol,
+  scene: SceneState,
+  step: SceneStep,
+  letter: Letter,
+  waiting: boolean,
+): LetterFate {
+  const rule = step.letters?.find(({ match }) => matchesLetter(match, letter));
   return rule?.do ?? (step.do === 'play' ? 'pass' : scenes.fateOf(scene, step, letter, waiting));
 }
 
@@ -84,9 +90,9 @@ const OFFSTAGE_SPEED = 5;
 /** Gives an ordinary messenger the fate and the speed that it has in this step. */
 function inScene(
   { people }: SceneState,
-  step: Step,
+  step: SceneStep,
   { from, to }: Letter,
-  fate: Fate,
+  fate: LetterFate,
   messenger: Messenger,
   at: number,
 ): Messenger {
@@ -97,7 +103,12 @@ function inScene(
 }
 
 /** Sends on the held messengers whose turn comes with this step of the scene. */
-export function sendOn(protocol: Protocol, state: GameState, step: Step, at: number): readonly UnstampedEvent[] {
+export function releaseForStep(
+  protocol: Protocol,
+  state: GameState,
+  step: SceneStep,
+  at: number,
+): readonly UnstampedEvent[] {
   const { scene, referee, header } = state;
   return [...state.messengers.values()].flatMap((messenger): readonly UnstampedEvent[] => {
     const letter = letterOf(referee.messages, messenger.letter);
@@ -123,7 +134,7 @@ function scriptAfter(
 }
 
 /** The letter events of one decision, including those of the letters that it sends. */
-function movedBy({ referee }: GameState, happened: readonly UnstampedEvent[]): readonly LetterMoved[] {
+function movedBy({ referee }: GameState, happened: readonly UnstampedEvent[]): readonly LetterMovement[] {
   const leaving = new Map(lettersSealed(happened).map((letter) => [letter.id, letter]));
   return happened.flatMap((event) => lettersMoved(event, (id) => leaving.get(id) ?? letterOf(referee.messages, id)));
 }
@@ -163,7 +174,7 @@ export function releases(state: GameState, happened: readonly UnstampedEvent[], 
   if (waiting.length === 0) return [];
   const moved = movedBy(state, happened);
   return waiting
-    .filter(({ until }) => moved.some((event) => until !== null && fulfils(until, event)))
+    .filter(({ until }) => moved.some((event) => until !== null && matchesUntil(until, event)))
     .map((messenger) => ({ type: 'diverted', ...messenger, due: at, until: null }));
 }
 

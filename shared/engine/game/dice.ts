@@ -1,4 +1,4 @@
-import { chanceOf, sha256 } from './chance.ts';
+import { randomStreamOf, sha256 } from './chance.ts';
 
 /** Random choices that depend only on the seed. */
 export class Dice {
@@ -12,7 +12,7 @@ export class Dice {
   /** An integer from 0 to `count` - 1. */
   below(count: number): number {
     this.#rolls += 1;
-    return Math.floor(chanceOf(this.#seed, String(this.#rolls), sha256).draw() * count);
+    return Math.floor(randomStreamOf(this.#seed, String(this.#rolls), sha256).draw() * count);
   }
 
   pick<const T>(items: readonly T[]): T {

@@ -4,7 +4,7 @@ import { RED_MOVES, redMoveIn } from './commands.ts';
 import { letterSentBy, type GameEvent } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { letterOf, type Letter } from './message-log.ts';
-import { matches } from './network.ts';
+import { matchesLetter } from './network.ts';
 import type { Protocol } from './protocol.ts';
 import { redact, type PlayerEvent, type Viewer, type ViewEvent } from './redact.ts';
 import { isTurn, stepAt, type Scene } from './scene/scene.ts';
@@ -12,9 +12,9 @@ import {
   endsHold,
   lettersMoved,
   messengerKey,
-  wayOf,
+  routeKey,
   type GameState,
-  type LetterMoved,
+  type LetterMovement,
   type Referee,
   type SceneState,
 } from './state.ts';
@@ -114,7 +114,7 @@ export function evolve(protocol: Protocol, state: GameState, event: GameEvent): 
 }
 
 function countLetter({ written }: GameState, letter: Letter): void {
-  const way = wayOf(letter);
+  const way = routeKey(letter);
   written.set(way, (written.get(way) ?? 0) + 1);
 }
 
@@ -124,11 +124,11 @@ function removeMessenger(state: GameState, key: string): void {
   else state.messengers.delete(key);
 }
 
-function followScript(state: GameState, { type, letter }: LetterMoved): void {
+function followScript(state: GameState, { type, letter }: LetterMovement): void {
   state.header.valley.script.forEach((line, i) => {
     const progress = state.script[i];
     if (!progress) return;
-    if (type === 'sent' && matches(line.match, letter)) progress.met += 1;
+    if (type === 'sent' && matchesLetter(line.match, letter)) progress.met += 1;
     if (endsHold(line, { type, letter })) progress.over = true;
   });
 }

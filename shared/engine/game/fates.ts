@@ -1,7 +1,7 @@
 /** Draws the fate of a letter's messengers, by chance and by the valley's script. */
-import type { Chance } from './chance.ts';
+import type { RandomStream } from './chance.ts';
 import type { Letter } from './message-log.ts';
-import { matches, type Messenger, type NetworkSettings, type ScriptProgress } from './network.ts';
+import { matchesLetter, type Messenger, type NetworkSettings, type ScriptProgress } from './network.ts';
 
 /** A messenger is captured after this fraction of its walk. */
 const CAPTURED_AT = 0.8;
@@ -9,7 +9,7 @@ const CAPTURED_AT = 0.8;
 /** The messengers that leave with a letter at game time `at`. `progress` already includes this letter. */
 export function messengersFor(
   valley: NetworkSettings,
-  chance: Chance,
+  chance: RandomStream,
   letter: Letter,
   at: number,
   progress: readonly Readonly<ScriptProgress>[],
@@ -33,7 +33,7 @@ export function messengersFor(
   // The script overrides chance.
   for (const [i, line] of valley.script.entries()) {
     const { met = 1, over = false } = progress[i] ?? {};
-    if (!matches(line.match, letter) || (line.match.nth ?? met) !== met) continue;
+    if (!matchesLetter(line.match, letter) || (line.match.nth ?? met) !== met) continue;
     switch (line.do) {
       case 'capture':
         first = { ...first, fate: 'capture', due: at + Math.round(walk * CAPTURED_AT), until: null };

@@ -15,7 +15,7 @@ export interface Setting extends Named {
 }
 
 /** Line 1 of a record: everything that a replay needs to know before the first event. */
-export interface Header extends Setting {
+export interface BaseHeader extends Setting {
   readonly format: typeof RECORD_FORMAT | typeof PROTOCOL_RECORD_FORMAT;
   /** An opaque id, unique for each session. */
   readonly id: string;
@@ -36,7 +36,7 @@ export function isBlocked(level: HelpLevel, { severity, certain }: { severity: S
 }
 
 /** For a forked game: the game that it continues, and their last common event. */
-export interface Parent {
+export interface ForkOrigin {
   readonly session: string;
   readonly seq: number;
 }
@@ -58,7 +58,7 @@ export interface RedLimits {
 }
 
 /** The header of a game that is played here, and not only judged. */
-export interface GameHeader extends Header {
+export interface GameHeader extends BaseHeader {
   /** At least 128 random bits as text; the fates of all messengers follow from it. No player ever sees it. */
   readonly seed: string;
   readonly valley: NetworkSettings;
@@ -76,12 +76,12 @@ export interface GameHeader extends Header {
   /** The scene of the story that a battle follows. */
   readonly story?: string;
   /** Set if this game was forked from another one. */
-  readonly parent?: Parent;
+  readonly parent?: ForkOrigin;
 }
 
 /** The header as one player gets it: with the rules and its own secrets, but without the seed and the network. */
 export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'story' | 'redLimits'> {
-  readonly format: Header['format'];
+  readonly format: BaseHeader['format'];
   readonly id: string;
   readonly level: HelpLevel;
   /** At the level `exam`: the only rules about which the referee is silent. */

@@ -42,7 +42,7 @@ export interface LetterMatch {
 }
 
 /** The first event of this type for a matching letter releases the held messengers. */
-export interface Until extends Omit<LetterMatch, 'nth'> {
+export interface ReleaseTrigger extends Omit<LetterMatch, 'nth'> {
   readonly type: 'sent' | 'delivered' | 'answered';
 }
 
@@ -50,7 +50,7 @@ export type ScriptAction =
   | { readonly do: 'capture' }
   | { readonly do: 'delay'; readonly by: number }
   | { readonly do: 'copy'; readonly after: number }
-  | { readonly do: 'hold'; readonly until: Until | null };
+  | { readonly do: 'hold'; readonly until: ReleaseTrigger | null };
 
 export type ScriptLine = { readonly match: LetterMatch } & ScriptAction;
 
@@ -63,12 +63,12 @@ export interface Messenger {
   readonly due: number | null;
   readonly fate: 'arrive' | 'capture';
   /** The event that releases it, while it is held. */
-  readonly until: Until | null;
+  readonly until: ReleaseTrigger | null;
   /** In a side line: it waits in the valley for the reader. */
   readonly byHand?: true;
 }
 
-export function matches(match: LetterMatch, letter: Letter): boolean {
+export function matchesLetter(match: LetterMatch, letter: Letter): boolean {
   return (
     (match.from === undefined || match.from === letter.from) &&
     (match.to === undefined || match.to === letter.to) &&

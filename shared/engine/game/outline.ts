@@ -83,7 +83,7 @@ export interface Syllabus {
 export type Outlined = readonly { readonly outline: Outline }[];
 
 /** The protocols that a user chooses between. */
-export const subjectsAmong = <P extends Outlined[number]>(protocols: readonly P[]): readonly P[] =>
+export const selectableProtocols = <P extends Outlined[number]>(protocols: readonly P[]): readonly P[] =>
   protocols.filter(({ outline }) => outline.campaignOf === undefined);
 
 /** The protocol that these settings name or, if that is only a campaign, the one whose campaign it is. */

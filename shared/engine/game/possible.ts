@@ -52,7 +52,7 @@ export interface Routing {
 export type PhysicalEvent = Unstamped<Sent | Delivered | Captured | Answered | Wrote | Crashed | Recovered | Ended>;
 
 /** Why an event cannot happen in this game, or null if it can. */
-export function impossible(routing: Routing, messages: MessageLog, event: PhysicalEvent): Impossible | null {
+export function impossibilityOf(routing: Routing, messages: MessageLog, event: PhysicalEvent): Impossible | null {
   if (messages.ended) return refuse('after-end', {});
   switch (event.type) {
     case 'sent':
@@ -64,11 +64,11 @@ export function impossible(routing: Routing, messages: MessageLog, event: Physic
       return event.type === 'delivered' ? seatDown(messages, letter.to) : null;
     }
     case 'answered':
-      return unableToMove(routing, messages, event.by) ?? impossibleToAnswer(routing, messages, event);
+      return whyUnableToMove(routing, messages, event.by) ?? impossibleToAnswer(routing, messages, event);
     case 'wrote':
-      return unableToMove(routing, messages, event.by);
+      return whyUnableToMove(routing, messages, event.by);
     case 'crashed':
-      return unableToMove(routing, messages, event.seat);
+      return whyUnableToMove(routing, messages, event.seat);
     case 'recovered': {
       const { seat } = event;
       return unknownSeat(routing, messages, seat) ?? (messages.down.has(seat) ? null : refuse('seat-up', { seat }));
@@ -80,7 +80,7 @@ export function impossible(routing: Routing, messages: MessageLog, event: Physic
 
 function impossibleToSend(routing: Routing, messages: MessageLog, letter: Letter): Impossible | null {
   const { id, kind, from, to } = letter;
-  const noSeat = unableToMove(routing, messages, from) ?? unknownSeat(routing, messages, to);
+  const noSeat = whyUnableToMove(routing, messages, from) ?? unknownSeat(routing, messages, to);
   if (noSeat) return noSeat;
   if (!routing.maySend(letter)) return refuse('wrong-way', { kind, from, to });
   return messages.letters.has(id) ? refuse('id-reused', { id }) : null;
@@ -111,7 +111,7 @@ function unfit({ replies }: Routing, letter: Letter, reply: Reply): Impossible |
   return reply.to === letter.from ? null : refuse('reply-misaddressed', { id, want: letter.from });
 }
 
-export function unableToMove(routing: Routing, messages: MessageLog, seat: Seat): Impossible | null {
+export function whyUnableToMove(routing: Routing, messages: MessageLog, seat: Seat): Impossible | null {
   return unknownSeat(routing, messages, seat) ?? seatDown(messages, seat);
 }
 

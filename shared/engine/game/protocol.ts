@@ -4,23 +4,23 @@
  */
 import type { Actor, Command, Move } from './commands.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
-import { playerHeaderWith, type GameHeader, type Header, type PlayerHeader } from './header.ts';
+import { playerHeaderWith, type GameHeader, type BaseHeader, type PlayerHeader } from './header.ts';
 import { addToLog, newMessageLog, type Letter } from './message-log.ts';
 import type { Outline } from './outline.ts';
 import type { RecordFormat } from './record-format.ts';
 import type { SessionRecord } from './record.ts';
 import type { PlayerEvent } from './redact.ts';
 import type { Refusal } from './refusal.ts';
-import type { LetterRule, Step, Turn } from './scene/scene.ts';
+import type { LetterRule, SceneStep, SceneTurn } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 import type { GameState, Referee, SceneState } from './state.ts';
-import { isClean, type JudgedEvent, type Progress, type Stars, type Verdict } from './verdict.ts';
-import { blankView, followInView, type PlayerView } from './view.ts';
+import { isClean, type JudgedEvent, type MarchProgress, type Stars, type Verdict } from './verdict.ts';
+import { blankView, evolveBaseView, type PlayerView } from './view.ts';
 import type { Messenger } from './network.ts';
 
 /** A protocol's types as the engine sees them. A protocol names narrower ones, and `defineProtocol` erases them. */
 export interface ErasedTypes {
-  readonly recordHeader: Header;
+  readonly recordHeader: BaseHeader;
   readonly header: GameHeader;
   readonly playerHeader: PlayerHeader;
   readonly letter: Letter;
@@ -34,8 +34,8 @@ export interface ErasedTypes {
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
-  readonly step: Step;
-  readonly turn: Turn;
+  readonly step: SceneStep;
+  readonly turn: SceneTurn;
 }
 
 type Types = Readonly<Record<keyof ErasedTypes, unknown>>;
@@ -71,7 +71,7 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
     at: number,
   ) => readonly Messenger[];
   /** The next events that occur without anybody's move. Once they are applied, they must not be returned again. */
-  readonly nextHappening?: (state: T['state']) => Happening<T['act'] | UnstampedEvent> | null;
+  readonly nextHappening?: (state: T['state']) => TimedEvents<T['act'] | UnstampedEvent> | null;
 
   /** A referee follows a running game, so that a wrong move can be blocked or shown at once. */
   readonly newReferee?: (header: T['header']) => T['referee'];
@@ -90,16 +90,16 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
   readonly viewEvent?: (view: T['view'], event: T['seen']) => void;
 
   readonly stars?: (verdict: T['verdict']) => Stars;
-  readonly progress?: (verdict: T['verdict']) => Progress | null;
+  readonly progress?: (verdict: T['verdict']) => MarchProgress | null;
   /** For a game of many consensus instances: an ordinary record of each, with the id `GAME.N`, where N counts from 1. */
   readonly instances?: (record: SessionRecord<T['recordHeader']>) => readonly SessionRecord[];
   /** The state after each event, for `judge --timeline`. */
   readonly timeline?: (record: SessionRecord<T['recordHeader']>) => Iterable<object>;
   /** For a protocol with lessons. */
-  readonly scenes?: Scenes<T>;
+  readonly scenes?: SceneRules<T>;
 }
 
-export interface Happening<Event = UnstampedEvent> {
+export interface TimedEvents<Event = UnstampedEvent> {
   readonly at: number;
   readonly events: readonly Event[];
 }
@@ -132,7 +132,7 @@ export function defineProtocol<Own extends Partial<Types>>(typed: ProtocolDefini
     playerHeader: (header) => playerHeaderWith(header, {}),
     revealer: () => () => null,
     newView: (header, seat) => blankView(header, seat, blankNotebook),
-    viewEvent: followInView,
+    viewEvent: evolveBaseView,
 
     stars({ outcome, violations }) {
       const agreed = outcome !== 'broken' && outcome !== 'undecided';
@@ -155,21 +155,21 @@ export function defineProtocol<Own extends Partial<Types>>(typed: ProtocolDefini
 }
 
 /** What the director does next: issue a command, wait for people or letters, or go on to the next step. */
-export type Direction = readonly [command: Command, actor: Actor] | 'wait' | 'done';
+export type DirectorAction = readonly [command: Command, actor: Actor] | 'wait' | 'done';
 
-export type Fate = 'pass' | LetterRule['do'];
+export type LetterFate = 'pass' | LetterRule['do'];
 
 /** A protocol's part in directing a scene. */
-export interface Scenes<T extends Types = ErasedTypes> {
+export interface SceneRules<T extends Types = ErasedTypes> {
   /** The next action that needn't wait for letters in transit, such as a bot's answer or a `play` step. Null if none. */
-  readonly atOnce: (state: T['state'], scene: T['scene'], step: T['step']) => Direction | null;
+  readonly atOnce: (state: T['state'], scene: T['scene'], step: T['step']) => DirectorAction | null;
   /** Whether the scene has to wait for this player to answer a letter. */
   readonly owesAnswer: (view: T['view']) => boolean;
   /** Advances a turn. Called whenever no letter is in transit or awaits an answer, until it returns `done`. */
-  readonly takeTurn: (state: T['state'], scene: T['scene'], turn: T['turn']) => Direction;
+  readonly takeTurn: (state: T['state'], scene: T['scene'], turn: T['turn']) => DirectorAction;
   /** A measure of a turn's progress. Its value at the start of the step is kept as the scene's `baseline`. */
   readonly progress?: (state: T['state'], scene: T['scene'], turn: T['turn']) => number;
   /** The fate of a letter that no rule of the step matches. `waiting`: it was held back in an earlier step. */
-  readonly fateOf: (scene: T['scene'], step: T['step'], letter: T['letter'], waiting: boolean) => Fate;
+  readonly fateOf: (scene: T['scene'], step: T['step'], letter: T['letter'], waiting: boolean) => LetterFate;
   readonly isBroken: (referee: T['referee']) => boolean;
 }

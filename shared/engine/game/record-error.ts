@@ -25,7 +25,7 @@ export type RecordErrorCode =
   | ImpossibleCode;
 
 /** The expected type of a field. Each one has a text in every language. */
-export type Want =
+export type ExpectedType =
   | 'text'
   | 'positive-integer'
   | 'whole-number'

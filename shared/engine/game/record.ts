@@ -2,11 +2,11 @@
  * The session record: JSON Lines, with a header and then one event per line (SPEC.md, "The record"). The reader rejects
  * an invalid record and names the line. It never throws.
  */
-import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type Header } from './header.ts';
+import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type BaseHeader } from './header.ts';
 import { addToLog, newMessageLog } from './message-log.ts';
 import type { RecordError } from './record-error.ts';
 import type { RecordFormat } from './record-format.ts';
-import { faultIn, STAMP, isObject, type Fault, type JsonObject, type Table } from './record-validation.ts';
+import { faultIn, STAMP, isObject, type FieldFault, type JsonObject, type RecordSeats } from './record-validation.ts';
 
 /** Any line after the header: a protocol event, or an event of another type. */
 export interface RecordEvent {
@@ -15,24 +15,24 @@ export interface RecordEvent {
   readonly type: string;
 }
 
-export interface SessionRecord<H = Header> {
+export interface SessionRecord<H = BaseHeader> {
   readonly header: H;
   readonly events: readonly RecordEvent[];
 }
 
-export type ReadResult<H = Header> =
+export type ReadResult<H = BaseHeader> =
   | { readonly ok: true; readonly record: SessionRecord<H> }
   | { readonly ok: false; readonly flaw: RecordError };
 
 /** The maximum line length, in characters. Normal lines are far shorter. Longer lines are rejected without parsing. */
 export const MAX_LINE = 1 << 20;
 
-const NO_TABLE: Table = { armies: 0, seats: [] };
+const NO_TABLE: RecordSeats = { armies: 0, seats: [] };
 
 /** Maps the header's `protocol` (undefined in the first format) to its record format. Null for an unknown protocol. */
 export type FormatOf = (protocol: string | undefined) => RecordFormat | null;
 
-export function readRecord(text: string, formatOf: FormatOf): ReadResult {
+export function parseRecord(text: string, formatOf: FormatOf): ReadResult {
   const reading = readByLine(text, formatOf);
   for (;;) {
     const step = reading.next();
@@ -53,7 +53,7 @@ export function* readByLine(text: string, formatOf: FormatOf): Generator<string,
   if ('code' in first) return refuse(1, first);
   const format = formatIn(first.object, formatOf);
   if ('code' in format) return refuse(1, format);
-  const header = { ...format.defaults, ...first.object } as Header & { protocol?: string };
+  const header = { ...format.defaults, ...first.object } as BaseHeader & { protocol?: string };
   // The first format has no `protocol` field, so there it is ignored like any other unknown field.
   if (header.format === RECORD_FORMAT) delete header.protocol;
   const wrong = faultIn(header, format.header, NO_TABLE);
@@ -79,7 +79,7 @@ export function* readByLine(text: string, formatOf: FormatOf): Generator<string,
   return { ok: true, record: { header, events } };
 }
 
-function formatIn({ format, protocol }: JsonObject, formatOf: FormatOf): RecordFormat | Fault {
+function formatIn({ format, protocol }: JsonObject, formatOf: FormatOf): RecordFormat | FieldFault {
   const isNamed = format === PROTOCOL_RECORD_FORMAT && typeof protocol === 'string';
   const found = isNamed ? formatOf(protocol) : format === RECORD_FORMAT ? formatOf(undefined) : null;
   const got = isNamed ? protocol : format;
@@ -101,7 +101,7 @@ function* linesOf(text: string): Generator<string, void> {
   }
 }
 
-function readLine(line: string, doubtful: boolean): { readonly object: JsonObject } | Fault {
+function readLine(line: string, doubtful: boolean): { readonly object: JsonObject } | FieldFault {
   if (line.length > MAX_LINE) return { code: 'line-too-long', params: { limit: MAX_LINE } };
   let value: unknown;
   try {
@@ -128,14 +128,14 @@ function hasReservedKey(value: unknown): boolean {
   return false;
 }
 
-function outOfOrder({ seq, at }: RecordEvent, last: RecordEvent | undefined): Fault | null {
+function outOfOrder({ seq, at }: RecordEvent, last: RecordEvent | undefined): FieldFault | null {
   const [want, before] = [(last?.seq ?? 0) + 1, last?.at ?? 0];
   if (seq !== want) return { code: 'seq-gap', params: { want, got: seq } };
   if (at < before) return { code: 'time-runs-back', params: { before, at } };
   return last?.type === 'ended' ? { code: 'after-end', params: {} } : null;
 }
 
-function refuse(line: number, { code, params }: Fault): ReadResult {
+function refuse(line: number, { code, params }: FieldFault): ReadResult {
   return { ok: false, flaw: { line, code, params } };
 }
 
@@ -157,7 +157,7 @@ export function timesIn(text: string): readonly string[] {
 }
 
 /** For a shared game: replaces a player's pseudonym with the seat. Members of the room could map it to a name. */
-export function seatsOnly(event: RecordEvent): RecordEvent {
+export function stripPseudonyms(event: RecordEvent): RecordEvent {
   const { type, seat, player } = event as RecordEvent & JsonObject;
   return type === 'seated' && player !== null ? ({ ...event, player: seat } as RecordEvent) : event;
 }

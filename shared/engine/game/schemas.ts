@@ -3,7 +3,7 @@
  * schema's message names the expected value. Only code that lists faults reads it.
  */
 import * as v from 'valibot';
-import type { NetworkSettings, ScriptLine, Until } from './network.ts';
+import type { NetworkSettings, ScriptLine, ReleaseTrigger } from './network.ts';
 import { MAX_ARMIES, MIN_ARMIES, type Acceptor, type Seat } from './seats.ts';
 
 const HOUR = 60 * 60 * 1000;
@@ -13,7 +13,7 @@ export const number = v.pipe(
   v.safeInteger('positive-integer'),
   v.minValue(1, 'positive-integer'),
 );
-export const numberOrNone = v.pipe(
+export const wholeNumber = v.pipe(
   v.number('whole-number'),
   v.safeInteger('whole-number'),
   v.minValue(0, 'whole-number'),
@@ -22,14 +22,14 @@ export const armiesBetween = (least: number, most: number) =>
   v.pipe(v.number('armies'), v.integer('armies'), v.minValue(least, 'armies'), v.maxValue(most, 'armies'));
 export const armies = armiesBetween(MIN_ARMIES, MAX_ARMIES);
 const chance = v.pipe(v.number('chance'), v.minValue(0, 'chance'), v.maxValue(1, 'chance'));
-export const milliseconds = v.pipe(
+export const durationSchema = v.pipe(
   v.number('an-hour'),
   v.safeInteger('an-hour'),
   v.minValue(0, 'an-hour'),
   v.maxValue(HOUR, 'an-hour'),
 );
 export const span = v.pipe(
-  v.strictTuple([milliseconds, milliseconds], 'span'),
+  v.strictTuple([durationSchema, durationSchema], 'span'),
   v.check(([low, high]) => low <= high, 'span'),
 );
 
@@ -49,12 +49,12 @@ export function networkSchemas(kinds: readonly string[]) {
   };
   const letterMatch = v.strictObject({ ...match, nth: v.exactOptional(number) });
   const happening = { ...match, type: v.picklist(['sent', 'delivered', 'answered']) };
-  const until: v.GenericSchema<unknown, Until | null> = v.nullable(v.strictObject(happening));
+  const until: v.GenericSchema<unknown, ReleaseTrigger | null> = v.nullable(v.strictObject(happening));
 
   const scriptLine: v.GenericSchema<unknown, ScriptLine> = v.variant('do', [
     v.strictObject({ match: letterMatch, do: v.literal('capture') }),
-    v.strictObject({ match: letterMatch, do: v.literal('delay'), by: milliseconds }),
-    v.strictObject({ match: letterMatch, do: v.literal('copy'), after: milliseconds }),
+    v.strictObject({ match: letterMatch, do: v.literal('delay'), by: durationSchema }),
+    v.strictObject({ match: letterMatch, do: v.literal('copy'), after: durationSchema }),
     v.strictObject({ match: letterMatch, do: v.literal('hold'), until }),
   ]);
 

@@ -9,7 +9,7 @@ import type { Scene } from './scene/scene.ts';
 export type SettingTable = Readonly<Record<string, SettingRow>>;
 
 export interface SettingRow {
-  readonly is: Shape;
+  readonly is: SettingShape;
   /** A new room's value. Only a setting with a default is required. */
   readonly default?: unknown;
   /** The value to assume when the setting is left out. It is never stored. */
@@ -26,10 +26,10 @@ export interface SettingRow {
 }
 
 /** A setting's type: one of the listed values, a text that matches a pattern, a list, or a named schema. */
-export type Shape =
+export type SettingShape =
   | readonly (string | boolean)[]
   | RegExp
-  | { readonly each: Shape; readonly least?: number; readonly most: number }
+  | { readonly each: SettingShape; readonly least?: number; readonly most: number }
   | keyof NamedShapes;
 
 export interface NamedShapes {
@@ -38,12 +38,12 @@ export interface NamedShapes {
   readonly milliseconds: number;
   readonly span: readonly [number, number];
   readonly valley: NetworkSettings;
-  readonly lesson: LessonNote;
+  readonly lesson: RoomLesson;
   readonly scene: Scene;
 }
 
 /** Content for the players, which the room itself does not read. */
-export interface LessonNote {
+export interface RoomLesson {
   readonly id: string;
   readonly [further: string]: unknown;
 }

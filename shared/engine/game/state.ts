@@ -2,12 +2,12 @@
  * The state of a game: a fold of its log. `evolve` changes it in place, because copying ten thousand letters for each
  * act would be slow. The state has one owner.
  */
-import { chanceOf, type Chance, type Sha256 } from './chance.ts';
+import { randomStreamOf, type RandomStream, type Sha256 } from './chance.ts';
 import type { UnstampedEvent } from './events.ts';
 import type { GameHeader } from './header.ts';
 import type { Letter, MessageLog } from './message-log.ts';
-import { matches, type Messenger, type ScriptLine, type ScriptProgress, type Until } from './network.ts';
-import type { Scene, Step } from './scene/scene.ts';
+import { matchesLetter, type Messenger, type ScriptLine, type ScriptProgress, type ReleaseTrigger } from './network.ts';
+import type { Scene, SceneStep } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 import type { PlayerView } from './view.ts';
 
@@ -33,7 +33,7 @@ export interface GameState {
   messengers: Map<string, Messenger>;
   /** For each copied letter: the total number of messengers that left with it. */
   readonly copies: Map<string, number>;
-  /** The letter count per sender and addressee, keyed by `wayOf`. It determines the next letter's random numbers. */
+  /** The letter count per sender and addressee, keyed by `routeKey`. It determines the next letter's random numbers. */
   readonly written: Map<string, number>;
   readonly script: readonly ScriptProgress[];
   /** The game time at which each raided seat recovers by itself. */
@@ -50,7 +50,7 @@ export interface SceneState {
   readonly people: Set<Seat>;
   /** -1 before the first step. */
   index: number;
-  step: Step | null;
+  step: SceneStep | null;
   /** The protocol's measure of the turn's progress when the step began. */
   baseline: number;
   /** How many letters, other than replies, have been sent in this step. */
@@ -73,23 +73,26 @@ export function messengerKey({ letter, copy }: Pick<Messenger, 'letter' | 'copy'
   return `${letter} ${copy}`;
 }
 
-export const wayOf = ({ from, to }: Pick<Letter, 'from' | 'to'>): string => `${from} ${to}`;
+export const routeKey = ({ from, to }: Pick<Letter, 'from' | 'to'>): string => `${from} ${to}`;
 
 /**
  * The random numbers for the next letter from one seat to another. They depend only on the seed, the two seats and their
  * letter count, so letters to other seats do not change what this addressee sees.
  */
-export function chanceOfNext({ header, digest, written }: GameState, way: Pick<Letter, 'from' | 'to'>): Chance {
-  const name = wayOf(way);
-  return chanceOf(header.seed, `${name} ${(written.get(name) ?? 0) + 1}`, digest);
+export function nextLetterChance(
+  { header, digest, written }: GameState,
+  way: Pick<Letter, 'from' | 'to'>,
+): RandomStream {
+  const name = routeKey(way);
+  return randomStreamOf(header.seed, `${name} ${(written.get(name) ?? 0) + 1}`, digest);
 }
 
 export function hasEnded({ referee }: GameState): boolean {
   return referee.messages.ended;
 }
 
-export interface LetterMoved {
-  readonly type: Until['type'];
+export interface LetterMovement {
+  readonly type: ReleaseTrigger['type'];
   readonly letter: Letter;
 }
 
@@ -97,7 +100,7 @@ export interface LetterMoved {
 export function lettersMoved(
   any: { readonly type: string },
   find: (id: string) => Letter | null,
-): readonly LetterMoved[] {
+): readonly LetterMovement[] {
   const event = any as UnstampedEvent;
   switch (event.type) {
     case 'sent':
@@ -108,7 +111,7 @@ export function lettersMoved(
     }
     case 'answered': {
       const letter = find(event.re);
-      const answered: LetterMoved[] = letter === null ? [] : [{ type: 'answered', letter }];
+      const answered: LetterMovement[] = letter === null ? [] : [{ type: 'answered', letter }];
       return event.reply === null ? answered : [...answered, { type: 'sent', letter: event.reply }];
     }
     default:
@@ -117,11 +120,11 @@ export function lettersMoved(
 }
 
 /** Whether this letter event is the one that a held messenger waits for. */
-export function fulfils(until: Until, { type, letter }: LetterMoved): boolean {
-  return until.type === type && matches(until, letter);
+export function matchesUntil(until: ReleaseTrigger, { type, letter }: LetterMovement): boolean {
+  return until.type === type && matchesLetter(until, letter);
 }
 
 /** Whether this letter event ends the hold of this script line. */
-export function endsHold(line: ScriptLine, happened: LetterMoved): boolean {
-  return line.do === 'hold' && line.until !== null && fulfils(line.until, happened);
+export function endsHold(line: ScriptLine, happened: LetterMovement): boolean {
+  return line.do === 'hold' && line.until !== null && matchesUntil(line.until, happened);
 }

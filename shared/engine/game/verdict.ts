@@ -65,7 +65,7 @@ export interface Stars {
 }
 
 /** How far the army got, in a game of many instances. */
-export interface Progress {
+export interface MarchProgress {
   readonly taken: number;
   readonly of: number;
   /** The seed with which others can play the same game. */

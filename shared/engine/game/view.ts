@@ -74,7 +74,7 @@ export function blankView<L, H, N, C>(header: H, seat: Seat, notebook: N): Playe
 }
 
 /** Applies an event to the engine's fields of a view. Events of a protocol's own types are only counted. */
-export function followInView(view: PlayerView, any: { readonly type: string; readonly at: number }): void {
+export function evolveBaseView(view: PlayerView, any: { readonly type: string; readonly at: number }): void {
   const event = any as PlayerEvent;
   view.count += 1;
   view.at = event.at;
@@ -97,7 +97,7 @@ export function followInView(view: PlayerView, any: { readonly type: string; rea
       const received = view.received.get(event.re);
       if (received) received.answered = true;
       view.notebook = event.notebook;
-      return event.reply === null ? noteMove(view) : noteSent(view, event.reply);
+      return event.reply === null ? clearCue(view) : noteSent(view, event.reply);
     }
     case 'wrote':
       view.notebook = event.notebook;
@@ -121,14 +121,14 @@ export function followInView(view: PlayerView, any: { readonly type: string; rea
 }
 
 /** A move clears the player's current cue. If the move didn't complete the step, the scene issues another. */
-export function noteMove(view: PlayerView): void {
+export function clearCue(view: PlayerView): void {
   view.narration = null;
   view.mishap = null;
   if (view.cue?.task !== 'ask' && view.cue?.task !== 'play') view.cue = null;
 }
 
 function noteSent(view: PlayerView, letter: Letter): void {
-  noteMove(view);
+  clearCue(view);
   view.sent.push(letter);
   view.lastSentAt = view.at;
 }

@@ -2,20 +2,20 @@
 import type { FileText } from '../../files/text-file.ts';
 import type { Outlined } from '../game/outline.ts';
 import type { RecordError } from '../game/record-error.ts';
-import { readRecord as readWith, type FormatOf, type ReadResult } from '../game/record.ts';
+import { parseRecord, type FormatOf, type ReadResult } from '../game/record.ts';
 import type { Verdict } from '../game/verdict.ts';
 import { protocolIdOf, findProtocol, protocolIn } from '../game/protocol-id.ts';
 import type { Protocol } from '../game/protocol.ts';
 
 /** How much of a game was judged. An unfinished record is judged as far as it goes. */
-export interface Extent {
+export interface JudgedExtent {
   readonly armies: number;
   readonly events: number;
   readonly ended: boolean;
 }
 
-export type Judged =
-  | { readonly ok: true; readonly verdict: Verdict; readonly extent: Extent }
+export type JudgeResult =
+  | { readonly ok: true; readonly verdict: Verdict; readonly extent: JudgedExtent }
   | { readonly ok: false; readonly flaw: RecordError };
 
 /** The second format is only for protocols other than the default, so a record can be written in just one way. */
@@ -27,7 +27,7 @@ function namedIn<P extends Outlined[number]>(protocols: readonly P[], protocol: 
 
 /** A record of a protocol that isn't in the list has an unknown format. */
 export function readRecord(protocols: readonly Protocol[], text: string): ReadResult {
-  return readWith(text, formatsOf(protocols));
+  return parseRecord(text, formatsOf(protocols));
 }
 
 export function formatsOf(protocols: readonly Protocol[]): FormatOf {
@@ -38,7 +38,7 @@ export function formatsOf(protocols: readonly Protocol[]): FormatOf {
 export function protocolOfRecord<P extends Outlined[number]>(protocols: readonly P[], text: string): P | undefined {
   let found: P | undefined;
   // Without a format, the reader stops after the header.
-  readWith(text, (protocol) => {
+  parseRecord(text, (protocol) => {
     found = namedIn(protocols, protocol);
     return null;
   });
@@ -66,12 +66,12 @@ function hasTooManyObjects(text: string): boolean {
 }
 
 /** Judges a parsed record, or passes on the reader's error. */
-export function judge(protocols: readonly Protocol[], read: ReadResult): Judged {
+export function judge(protocols: readonly Protocol[], read: ReadResult): JudgeResult {
   if (!read.ok) return read;
   const { header, events } = read.record;
   const extent = { armies: header.armies, events: events.length, ended: events.at(-1)?.type === 'ended' };
   return { ok: true, verdict: protocolIn(protocols, header).judge(read.record), extent };
 }
 
-export const judgeText = (protocols: readonly Protocol[], text: string): Judged =>
+export const judgeText = (protocols: readonly Protocol[], text: string): JudgeResult =>
   judge(protocols, readRecord(protocols, text));

@@ -15,7 +15,7 @@ export interface Move {
 }
 
 /** Who plays a seat after the event `seq`: a person, by pseudonym, or a bot if `player` is null. */
-export interface Seating extends Move {
+export interface SeatChange extends Move {
   readonly player: string | null;
 }
 
@@ -26,7 +26,7 @@ export interface Mistake<Rule extends string = string> extends Violation<Rule> {
 }
 
 /** The judge's violations, sorted into three kinds. The verdict alone decides them. */
-export interface Faults<Rule extends string = string> {
+export interface SortedViolations<Rule extends string = string> {
   readonly mistakes: readonly Mistake<Rule>[];
   /** Safe moves that differ from the textbook's. They are not mistakes. */
   readonly safeMoves: readonly Violation<Rule>[];
@@ -35,12 +35,12 @@ export interface Faults<Rule extends string = string> {
 }
 
 /** A move that contributed to the victory. `type` is the protocol's name for it. */
-export interface Deed extends Move {
+export interface Contribution extends Move {
   readonly type: string;
 }
 
 /** Without the record, an account has no seatings, deeds or catches. Its outcome, stars and mistakes are the same. */
-export interface Account<Rule extends string = string> extends Faults<Rule> {
+export interface Account<Rule extends string = string> extends SortedViolations<Rule> {
   readonly outcome: Verdict['outcome'];
   /** The armies succeeded, and so the red army lost. */
   readonly won: boolean;
@@ -50,8 +50,8 @@ export interface Account<Rule extends string = string> extends Faults<Rule> {
   /** If one move is blamed: the later mistakes of which any one, corrected alone, would repair the game just as well. */
   readonly alsoBlamed?: readonly Violation<Rule>[];
   /** None unless the armies won. */
-  readonly deeds: readonly Deed[];
-  readonly seatings: readonly Seating[];
+  readonly deeds: readonly Contribution[];
+  readonly seatings: readonly SeatChange[];
   /** The events up to this one happened before the players sat down. */
   readonly prelude?: number;
   /** The letters that the red army's commander caught. */
@@ -64,10 +64,10 @@ export interface Account<Rule extends string = string> extends Faults<Rule> {
  * Sorts violations into mistakes, safe moves and the rain's effects. `originsOf` names the rules whose last breach by the
  * same seat may have caused a violation. A violation without such a cause counts as a separate mistake.
  */
-export function faultsIn<Rule extends string>(
+export function sortViolations<Rule extends string>(
   violations: readonly Violation<Rule>[],
   originsOf: (violation: Violation<Rule>) => readonly Rule[] = () => [],
-): Faults<Rule> {
+): SortedViolations<Rule> {
   type Growing = Mistake<Rule> & { readonly sequels: Violation<Rule>[] };
   const mistakes: Growing[] = [];
   const byRule = new Map<string, Growing>();
@@ -113,18 +113,26 @@ export function partiesIn(
 }
 
 /** Undefined if the record doesn't say who made the move. */
-export function seatingAt({ seatings }: Pick<Account, 'seatings'>, { seat, seq }: Move): Seating | undefined {
+export function seatingAt({ seatings }: Pick<Account, 'seatings'>, { seat, seq }: Move): SeatChange | undefined {
   return seatings.findLast((one) => one.seat === seat && one.seq <= seq);
 }
 
 /** The account of a protocol that gives none of its own. */
-export function plainAccount({ outcome, violations }: Verdict, stars: Stars, index: SessionIndex | null): Account {
-  return { outcome, won: stars.agreed, stars, blame: [], deeds: [], ...faultsIn(violations), ...partiesIn(index, []) };
+export function defaultAccount({ outcome, violations }: Verdict, stars: Stars, index: SessionIndex | null): Account {
+  return {
+    outcome,
+    won: stars.agreed,
+    stars,
+    blame: [],
+    deeds: [],
+    ...sortViolations(violations),
+    ...partiesIn(index, []),
+  };
 }
 
-/** A game has this many turning points, and up to `MOST_POINTS` if that many decided the game. */
+/** A game has this many turning points, and up to `MOST_TURNING_POINTS` if that many decided the game. */
 const USUAL_POINTS = 4;
-export const MOST_POINTS = 6;
+export const MOST_TURNING_POINTS = 6;
 
 /**
  * Takes the `decisive` points, fills up with the first `others`, and sorts them in game order. An event is shown only
@@ -138,11 +146,11 @@ export function turningPoints<P extends { readonly seq: number; readonly result?
   const placeOf = ({ seq, result }: P): number => (result ? seq + 0.5 : seq);
   const once = (points: readonly P[]): readonly P[] =>
     points.filter((point, i) => points.findIndex((one) => placeOf(one) === placeOf(point)) === i);
-  const count = Math.min(MOST_POINTS, Math.max(wanted, once(decisive).length));
+  const count = Math.min(MOST_TURNING_POINTS, Math.max(wanted, once(decisive).length));
   return once([...decisive, ...others])
     .slice(0, count)
     .sort((a, b) => placeOf(a) - placeOf(b));
 }
 
 /** The moves without which safety would have held. */
-export const causesIn = ({ blame, alsoBlamed = [] }: Account): readonly Violation[] => [...blame, ...alsoBlamed];
+export const blamedMovesIn = ({ blame, alsoBlamed = [] }: Account): readonly Violation[] => [...blame, ...alsoBlamed];

@@ -2,7 +2,7 @@
  * A fold that can be read at any event of its log, in any order. Forwards it continues from where it is; backwards it
  * starts from the nearest checkpoint. So a step costs the same everywhere in the log.
  */
-export interface Folding<State, Event> {
+export interface FoldDefinition<State, Event> {
   readonly start: () => State;
   /** Applies one event to the state, in place. */
   readonly step: (state: State, event: Event) => void;
@@ -14,13 +14,13 @@ const EVERY = 128;
 
 export class CheckpointedFold<State, Event> {
   readonly #events: readonly Event[];
-  readonly #folding: Folding<State, Event>;
+  readonly #folding: FoldDefinition<State, Event>;
   /** Checkpoints after 0, EVERY, 2 × EVERY … events, up to the furthest event read so far. */
   readonly #copies: State[];
   #state: State;
   #count = 0;
 
-  constructor(events: readonly Event[], folding: Folding<State, Event>) {
+  constructor(events: readonly Event[], folding: FoldDefinition<State, Event>) {
     this.#events = events;
     this.#folding = folding;
     this.#state = folding.start();

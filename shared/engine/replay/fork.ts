@@ -11,7 +11,7 @@ import type { Letter } from '../game/message-log.ts';
 import { RAID_MS } from '../game/commands.ts';
 
 /** `events` are those of the record up to the moment. `seats` are the events that seat the players of the new room. */
-export function beginningOf(
+export function forkedEvents(
   events: readonly GameEvent[],
   valley: NetworkSettings,
   seats: readonly UnstampedEvent[],

@@ -70,7 +70,7 @@ export interface Hitch<L extends Letter = Letter> {
 }
 
 /** Why the letter hadn't arrived by the event `by`. Null if it had. */
-export function hitchOnRoad<L extends Letter>(trail: Trail<L>, by = Infinity): Hitch<L> | null {
+export function deliveryFailure<L extends Letter>(trail: Trail<L>, by = Infinity): Hitch<L> | null {
   const { letter, sent, raided, captured, caught } = trail;
   if (arrivedBy(trail, by)) return null;
   if (raided !== undefined && raided <= by) return { type: 'raided', seq: raided, letter, sent };
@@ -80,23 +80,23 @@ export function hitchOnRoad<L extends Letter>(trail: Trail<L>, by = Infinity): H
 }
 
 /** Why a request's reply wasn't back by the event `by`. Null if it was. */
-export function hitchInExchange<L extends Letter>(
+export function exchangeFailure<L extends Letter>(
   trails: readonly Trail<L>[],
   request: Trail<L>,
   by = Infinity,
 ): Hitch<L> | null {
   const { letter, sent, arrived, raided } = request;
-  if (arrived === undefined || arrived > by) return hitchOnRoad(request, by);
+  if (arrived === undefined || arrived > by) return deliveryFailure(request, by);
   const reply = trails.find((one) => 're' in one.letter && one.letter.re === letter.id && one.sent <= by);
-  if (reply !== undefined) return hitchOnRoad(reply, by);
+  if (reply !== undefined) return deliveryFailure(reply, by);
   return raided !== undefined && raided <= by
     ? { type: 'raided', seq: raided, letter, sent }
     : { type: 'unanswered', seq: arrived, letter, sent };
 }
 
 /** The commander's last catch of a letter that never arrived. */
-export function lastCatch<L extends Letter>(trails: readonly Trail<L>[]): readonly Hitch<L>[] {
-  return trails.flatMap((trail) => (trail.caught ? (hitchOnRoad(trail) ?? []) : [])).slice(-1);
+export function lastRedCapture<L extends Letter>(trails: readonly Trail<L>[]): readonly Hitch<L>[] {
+  return trails.flatMap((trail) => (trail.caught ? (deliveryFailure(trail) ?? []) : [])).slice(-1);
 }
 
 /** The last raid on each of the first two seats that were raided. */
@@ -108,7 +108,7 @@ export function raidsIn({ events }: Pick<Game, 'events'>): readonly { readonly s
 const TELLING: readonly Hitch['type'][] = ['raided', 'captured', 'unanswered', 'late'];
 
 /** One hitch of each type, the most significant first. A late letter is included only if nothing else went wrong. */
-export function mostTelling<L extends Letter>(hitches: readonly (Hitch<L> | null)[]): readonly Hitch<L>[] {
+export function mainFailures<L extends Letter>(hitches: readonly (Hitch<L> | null)[]): readonly Hitch<L>[] {
   const catchesFirst = [...hitches.filter((one) => one?.caught), ...hitches];
   const each = TELLING.flatMap((type) => catchesFirst.find((one) => one?.type === type) ?? []);
   return each.filter(({ type }, i) => type !== 'late' || i === 0);

@@ -3,22 +3,22 @@
  * and the state after it. It is immutable, and every moment costs about the same to read.
  */
 import type { MessengerProgress } from '../diagram/messenger-progress.ts';
-import { draw, newSpaceTime, type Notation, type SpaceTime } from '../diagram/space-time.ts';
+import { drawEvent, newSpaceTime, type DiagramNotation, type SpaceTime } from '../diagram/space-time.ts';
 import { newWatchedGame, watchEvent } from '../diagram/watched-game.ts';
 import type { GameEvent } from '../game/events.ts';
-import type { Header } from '../game/header.ts';
+import type { BaseHeader } from '../game/header.ts';
 import type { Protocol } from '../game/protocol.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
 import type { Referee } from '../game/state.ts';
 import type { JudgedEvent } from '../game/verdict.ts';
-import { replayable } from './tolerant-reader.ts';
-import { newTimeline, note, type ValueTimeline } from './value-timeline.ts';
+import { replayableEvents } from './tolerant-reader.ts';
+import { newTimeline, setValueFrom, type ValueTimeline } from './value-timeline.ts';
 
 /** A protocol may add timelines of its own. */
 export interface SessionIndex {
   readonly protocol: Protocol;
-  readonly header: Header;
+  readonly header: BaseHeader;
   /** In order. A seq may be missing if the record holds events that this game does not know. */
   readonly events: readonly GameEvent[];
   readonly seqs: readonly number[];
@@ -44,10 +44,10 @@ const MOVEMENTS: ReadonlySet<string> = new Set(['departed', 'diverted', 'deliver
 export function indexRecord(
   protocol: Protocol,
   { header, events: lines }: SessionRecord,
-  notation: Notation,
+  notation: DiagramNotation,
   each?: (judged: JudgedEvent, referee: Referee) => void,
 ): SessionIndex {
-  const events = replayable(protocol, lines, header);
+  const events = replayableEvents(protocol, lines, header);
   const game = newWatchedGame(protocol, header);
   const index: SessionIndex = {
     protocol,
@@ -61,10 +61,10 @@ export function indexRecord(
   };
   for (const event of events) {
     const judged = watchEvent(game, event);
-    draw(index.drawing, judged);
-    if (MOVEMENTS.has(event.type)) note(index.walkers, event.seq, [...game.walkers.values()].slice(-WALKERS));
+    drawEvent(index.drawing, judged);
+    if (MOVEMENTS.has(event.type)) setValueFrom(index.walkers, event.seq, [...game.walkers.values()].slice(-WALKERS));
     if (event.type === 'crashed' || event.type === 'recovered') {
-      note(index.down, event.seq, [...game.referee.messages.down.keys()]);
+      setValueFrom(index.down, event.seq, [...game.referee.messages.down.keys()]);
     }
     each?.(judged, game.referee);
   }

@@ -2,7 +2,7 @@
  * A side line is a game that shares its beginning with one that was played, and then goes another way. It holds events
  * and not the commands that made them, so it opens without the engine, and no later release can change its outcome.
  */
-import { chanceOf, sha256 } from '../game/chance.ts';
+import { randomStreamOf, sha256 } from '../game/chance.ts';
 import type { Move } from '../game/commands.ts';
 import type { RecordEvent, SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
@@ -32,7 +32,7 @@ export function sideLineOf(played: SessionRecord, events: readonly RecordEvent[]
 
 /** Turns a side line into a record. It gets its own id, so that importing it never replaces the game as played. */
 export function recordOfLine({ header, events }: SessionRecord, line: SideLine): SessionRecord {
-  const id = `line-${chanceOf(header.id, JSON.stringify(line.events), sha256).id}`;
+  const id = `line-${randomStreamOf(header.id, JSON.stringify(line.events), sha256).id}`;
   const parent = events.length > 0 && { parent: { session: header.id, seq: line.from } };
   return { header: { ...header, id, ...parent }, events: [...events.slice(0, line.from), ...line.events] };
 }

@@ -5,7 +5,7 @@ import type { PlayerEvent } from '../game/redact.ts';
 import type { SessionIndex } from './session-index.ts';
 import { countUpTo } from './value-timeline.ts';
 
-export interface Steps {
+export interface ReplayStops {
   /** The last event of each act, ascending: letters that one officer sends at one time are one act. So are rain and raids. */
   readonly acts: readonly number[];
   /** Every event in which a letter leaves, arrives or is captured. */
@@ -13,9 +13,9 @@ export interface Steps {
 }
 
 /** An event with a seq, from a whole record or from one player's log. */
-export type Steppable = GameEvent | (PlayerEvent & { readonly seq: number });
+export type SequencedEvent = GameEvent | (PlayerEvent & { readonly seq: number });
 
-export function stepsOf(events: readonly Steppable[]): Steps {
+export function replayStopsOf(events: readonly SequencedEvent[]): ReplayStops {
   const acts: number[] = [];
   const letters: number[] = [];
   events.forEach((event, i) => {
@@ -26,7 +26,7 @@ export function stepsOf(events: readonly Steppable[]): Steps {
 }
 
 /** The first stop after an event, or the last one before it. The event itself if there is none. */
-export function stepFrom(steps: readonly number[], seq: number, by: 1 | -1): number {
+export function adjacentStop(steps: readonly number[], seq: number, by: 1 | -1): number {
   const upTo = countUpTo(steps, by === 1 ? seq : seq - 1);
   return steps[by === 1 ? upTo : upTo - 1] ?? seq;
 }
@@ -49,7 +49,7 @@ export function endOfMove({ events, seqs }: Pick<SessionIndex, 'events' | 'seqs'
 export const arriveTogether = (one: GameEvent, other: GameEvent): boolean =>
   one.type === 'delivered' && other.type === 'delivered' && one.byHand === true && one.at === other.at;
 
-function isMovement(event: Steppable): boolean {
+function isMovement(event: SequencedEvent): boolean {
   return event.type === 'answered' ? event.reply !== null : ['sent', 'delivered', 'captured'].includes(event.type);
 }
 
@@ -59,12 +59,12 @@ const NO_ACTS: ReadonlySet<string> = new Set([
   ...['seated', 'stepped', 'narrated', 'cued', 'chose'],
 ]);
 
-export function isAct({ type }: Steppable): boolean {
+export function isAct({ type }: SequencedEvent): boolean {
   return !NO_ACTS.has(type);
 }
 
 /** The next event, skipping the departures and deliveries that lie between the letters of one command. */
-function nextAct(events: readonly Steppable[], from: number): Steppable | null {
+function nextAct(events: readonly SequencedEvent[], from: number): SequencedEvent | null {
   for (let i = from; i < events.length; i += 1) {
     const event = events[i];
     if (event === undefined || event.type === 'departed' || event.type === 'delivered') continue;
@@ -75,7 +75,7 @@ function nextAct(events: readonly Steppable[], from: number): Steppable | null {
 
 /** Accepts any protocol's events. */
 export function isSameAct(first: { readonly type: string }, second: { readonly type: string } | null): boolean {
-  const [event, next] = [first as Steppable, second as Steppable | null];
+  const [event, next] = [first as SequencedEvent, second as SequencedEvent | null];
   if (event.type !== 'sent' || next?.type !== 'sent') return false;
   const [one, other] = [event.letter, next.letter];
   const same = one.from === other.from && one.kind === other.kind && one.to !== other.to;

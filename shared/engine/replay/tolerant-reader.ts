@@ -37,7 +37,7 @@ const SHAPES: Readonly<Record<string, (fields: Fields, seats: readonly Seat[]) =
 };
 
 /** The events that can be replayed, in order. Each keeps its seq, and a synthesized event shares that of the one before. */
-export function replayable(
+export function replayableEvents(
   { record, outline }: Protocol,
   events: readonly RecordEvent[],
   setting: Setting,

@@ -17,7 +17,7 @@ export function newTimeline<T>(first: T): ValueTimeline<T> {
 }
 
 /** Sets the value from this event on. If one event sets it twice, the last value wins. */
-export function note<T>({ first, seqs, values }: ValueTimeline<T>, seq: number, value: T): void {
+export function setValueFrom<T>({ first, seqs, values }: ValueTimeline<T>, seq: number, value: T): void {
   if (seqs.at(-1) === seq) {
     seqs.pop();
     values.pop();

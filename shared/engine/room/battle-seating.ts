@@ -1,13 +1,13 @@
 /** Who plays where in a battle among friends, and how much they have played before. */
 import type { Outline } from '../game/outline.ts';
 import { acceptorOf, armyOf, isProposer, proposerOf, type Seat } from '../game/seats.ts';
-import { NO_SETS } from './battle-set.ts';
+import { NO_SET_STANDINGS } from './battle-set.ts';
 import { neededSeat } from './campaign-seating.ts';
 import type { Member, RoomEvent } from './events.ts';
-import type { Experience } from './hosting.ts';
-import { placeAfter, ringOf } from './rotation.ts';
+import type { PlayHistory } from './hosting.ts';
+import { nextInRing, rotationRing } from './rotation.ts';
 import type { RoomSettings } from './settings.ts';
-import { programSeats, seatOf, sightOf, type RoomState } from './state.ts';
+import { programSeats, seatOf, seatOrRedOf, type RoomState } from './state.ts';
 
 /** Those of these seats that have a part in the room's next game. */
 function withParts({ story }: Outline, { settings }: RoomState, seats: readonly Seat[]): readonly Seat[] {
@@ -27,7 +27,7 @@ export function seatsForNewcomer(outline: Outline, room: RoomState, open: readon
  */
 export function seatForBattle(outline: Outline, room: RoomState, swap: boolean): readonly RoomEvent[] {
   const programs = programSeats(room);
-  const ring = ringOf(outline, room.settings.armies, programs);
+  const ring = rotationRing(outline, room.settings.armies, programs);
   const parts = withParts(outline, room, ring);
   const wanted = ring.flatMap((seat) => {
     const member = room.chairs.get(seat)?.member ?? null;
@@ -51,7 +51,7 @@ export function seatForBattle(outline: Outline, room: RoomState, swap: boolean):
 
 /** Swaps an army's officer and general. If the protocol's officer has no general, everyone rotates by one seat instead. */
 export function otherRole({ officerCampsAlone }: Outline, seat: Seat, ring: readonly Seat[]): Seat {
-  if (officerCampsAlone) return placeAfter(seat, ring);
+  if (officerCampsAlone) return nextInRing(seat, ring);
   return (isProposer(seat) ? acceptorOf : proposerOf)(armyOf(seat));
 }
 
@@ -59,8 +59,8 @@ export function otherRole({ officerCampsAlone }: Outline, seat: Seat, ring: read
  * Works out the players' experience. A veteran has faced the cunning red army in both roles, and gets no coaching. The
  * opening varies once half of the people are veterans, so that one latecomer doesn't make everyone start again.
  */
-export function experienceOf(room: RoomState): Experience {
-  const { settings, chairs, seatsFought, learnt, sets = NO_SETS } = room;
+export function playHistoryOf(room: RoomState): PlayHistory {
+  const { settings, chairs, seatsFought, learnt, sets = NO_SET_STANDINGS } = room;
   const people = [...chairs].flatMap(([seat, { member, program }]) =>
     member === null || program ? [] : [{ seat, member }],
   );
@@ -86,7 +86,7 @@ export function experienceOf(room: RoomState): Experience {
 }
 
 /** Whether a seat has a program or an older client, which expects the red army only to delay and copy. */
-export function isLossless(room: RoomState): boolean {
+export function needsLossless(room: RoomState): boolean {
   const isSeated = (member: Member): boolean => seatOf(room, member) !== null || room.partners.has(member);
   return programSeats(room).length > 0 || room.older?.some(isSeated) === true;
 }
@@ -97,7 +97,8 @@ export const NEWER_SETTINGS = ['drawn', 'versus', 'predictions', 'standingOrders
 /** The settings of the next game. While a program or an older client takes part, the newer ones have no effect. */
 export function settingsInEffect(room: RoomState): RoomSettings {
   const { settings, older = [], setsOnly = [] } = room;
-  const hasOlder = programSeats(room).length > 0 || [...older, ...setsOnly].some((one) => sightOf(room, one) !== null);
+  const hasOlder =
+    programSeats(room).length > 0 || [...older, ...setsOnly].some((one) => seatOrRedOf(room, one) !== null);
   const isKept = ([name]: readonly [string, unknown]): boolean => !NEWER_SETTINGS.some((newer) => newer === name);
   return hasOlder ? (Object.fromEntries(Object.entries(settings).filter(isKept)) as RoomSettings) : settings;
 }

@@ -29,18 +29,18 @@ export interface VersusResult {
   readonly winner: Winner;
 }
 
-export type Score = Readonly<Record<'blue' | 'red', number>>;
+export type BattleScore = Readonly<Record<'blue' | 'red', number>>;
 
 export interface Sets {
   /** The finished battles of the latest set. `alone`: one person played, so the result says whether they erred. */
   readonly battles: readonly (BattleResult & { readonly session: string; readonly alone?: true })[];
   /** The room's score. It covers every set and every game against a friend, less the battles that were played alone. */
-  readonly total: Score;
+  readonly total: BattleScore;
   /** For each part, the members who have had it in any set, the latest last. */
   readonly turns: BattleResult['parts'];
 }
 
-export const NO_SETS: Sets = { battles: [], total: { blue: 0, red: 0 }, turns: {} };
+export const NO_SET_STANDINGS: Sets = { battles: [], total: { blue: 0, red: 0 }, turns: {} };
 
 /** The finished battles of the set in progress. Empty if the next battle starts a new set. */
 export const setSoFar = ({ battles }: Sets): Sets['battles'] => (battles.length < TRICKS.length ? battles : []);
@@ -87,25 +87,30 @@ export function nextTrick(sets: Sets, hasOfficer: boolean, isLossless: boolean, 
   return isLossless && trick === 'capture' ? 'delay' : isLossless && trick === 'raid' ? 'copy' : trick;
 }
 
-export function scoreOf(battles: readonly { readonly winner: Winner }[]): Score {
+export function scoreOf(battles: readonly { readonly winner: Winner }[]): BattleScore {
   const wins = (side: Winner): number => battles.filter(({ winner }) => winner === side).length;
   return { blue: wins('blue'), red: wins('red') };
 }
 
-export function sumOf(scores: readonly Score[]): Score {
+export function sumOf(scores: readonly BattleScore[]): BattleScore {
   return scores.reduce((sum, { blue, red }) => ({ blue: sum.blue + blue, red: sum.red + red }), { blue: 0, red: 0 });
 }
 
 /** What a game is listed as: its protocol, and its battle's trick or its scene of the story. */
-export interface Subject {
+export interface GameLabel {
   readonly protocol?: string;
   readonly trick?: Trick | undefined;
   readonly scene?: string | undefined;
 }
 
 /** Reads the subject from the header of a record or of a seat's log. The header may come from a file, so it isn't trusted. */
-export function subjectIn(header: object): Subject {
-  const { protocol, story, ambush, trick = ambush?.trick } = header as Subject & { story?: unknown; ambush?: Subject };
+export function gameLabelIn(header: object): GameLabel {
+  const {
+    protocol,
+    story,
+    ambush,
+    trick = ambush?.trick,
+  } = header as GameLabel & { story?: unknown; ambush?: GameLabel };
   return {
     ...(protocol !== undefined && { protocol }),
     trick: TRICKS.find((one) => one === trick),

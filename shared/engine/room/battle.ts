@@ -7,10 +7,10 @@ import type { Outline } from '../game/outline.ts';
 import { defaultSettings, type RoomSettings } from './settings.ts';
 
 /** In a class, a bot takes over from an idle or absent player after this long, in milliseconds of game time. */
-export const COVER_IN_SERIES = { idle: 90_000, absent: 30_000 };
+export const BOT_TAKEOVER_MS = { idle: 90_000, absent: 30_000 };
 
 /** How long those who are still reading the last game's ending are warned before the next game, in milliseconds. */
-export const NOTICE_MS = 5000;
+export const NEXT_GAME_NOTICE_MS = 5000;
 
 /** Adapts settings for a battle: fast messengers and bots, no instant delivery within a camp, and no leftover script. */
 export function asBattle(settings: RoomSettings): RoomSettings {
@@ -44,7 +44,7 @@ export const storySettings = (outline: Outline, story: string): RoomSettings => 
 });
 
 /** A battle generates its own plot, so it can't also be a mission or a lesson. A story scene needs the default army count. */
-export function isSoundBattle(outline: Outline, settings: RoomSettings): boolean {
+export function isValidBattle(outline: Outline, settings: RoomSettings): boolean {
   const { battle, story, armies, mission, campaign, lesson, scene } = settings;
   if (battle === undefined) return story === undefined;
   const fitsStory = story === undefined || armies === defaultSettings(outline).armies;

@@ -1,10 +1,10 @@
 /** Who plays where in a campaign among friends. The game grows with the number of players, seats rotate, and bots fill the rest. */
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
-import { campaignSettings, FEWEST_WITH_RED, nightOf } from './campaign.ts';
+import { campaignSettings, MIN_PLAYERS_FOR_RED, nightOf } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
-import { redIn } from './finished-nights.ts';
-import { placeAfter, ringOf } from './rotation.ts';
-import { programSeats, seatOf, type RoomState, type Sight } from './state.ts';
+import { redCommanderIn } from './finished-nights.ts';
+import { nextInRing, rotationRing } from './rotation.ts';
+import { programSeats, seatOf, type RoomState, type SeatOrRed } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 
 const USUAL_ARMIES = 3;
@@ -39,7 +39,7 @@ export function addArmy(outline: Outline, { chairs, phase }: RoomState, member: 
 interface Lineup {
   readonly mission: number;
   readonly armies: number;
-  readonly places: ReadonlyMap<Member, Sight>;
+  readonly places: ReadonlyMap<Member, SeatOrRed>;
 }
 
 /** The night that `start` would begin. After a night, everyone moves on by one seat, unless it is played again. */
@@ -51,7 +51,9 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
   const people = [...seated.map(([member]) => member), ...(red === null ? [] : [red])];
   const programs = programSeats(room);
   const keepsRed =
-    !outline.noRedSeat && red !== null && (!movesOn || people.length === 1 || redIn(room.nights.at(-1)) !== red);
+    !outline.noRedSeat &&
+    red !== null &&
+    (!movesOn || people.length === 1 || redCommanderIn(room.nights.at(-1)) !== red);
   const draftsRed =
     !outline.noRedSeat && !keepsRed && hasRedArmy(outline, room, mission, people.length - programs.length);
   const blue = people.length - (keepsRed || draftsRed ? 1 : 0);
@@ -59,10 +61,10 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
   const least = Math.max(movesOn ? 0 : settings.armies, ...programs.map(armyOf));
   const armies = Math.max(least, armiesSeating(outline, blue));
 
-  const ring = ringOf(outline, armies, programs);
-  const places = new Map<Member, Sight>();
+  const ring = rotationRing(outline, armies, programs);
+  const places = new Map<Member, SeatOrRed>();
   for (const [member, seat] of seated) {
-    if (armyOf(seat) <= armies) places.set(member, movesOn ? placeAfter(seat, ring) : seat);
+    if (armyOf(seat) <= armies) places.set(member, movesOn ? nextInRing(seat, ring) : seat);
   }
   const commander = keepsRed ? red : draftsRed ? draft(room, places, ring) : null;
   if (commander !== null) places.set(commander, 'red');
@@ -80,15 +82,15 @@ export function nextLineup(outline: Outline, room: RoomState): Lineup {
 /** Whether a person commands the red army in this mission. A chosen commander stays, but a drafted one serves only one night. */
 function hasRedArmy(outline: Outline, { red, nights }: RoomState, mission: number, people: number): boolean {
   const isItsNight = (number: number): boolean => nightOf(outline, number).id === outline.redNight;
-  const wasDrafted = isItsNight(mission - 1) && redIn(nights.at(-2)) === null;
-  return (red !== null && !wasDrafted) || (isItsNight(mission) && people >= FEWEST_WITH_RED);
+  const wasDrafted = isItsNight(mission - 1) && redCommanderIn(nights.at(-2)) === null;
+  return (red !== null && !wasDrafted) || (isItsNight(mission) && people >= MIN_PLAYERS_FOR_RED);
 }
 
 /** Picks the red army's commander: an officer if possible, and among those whoever has commanded it least often. */
 function draft({ nights }: RoomState, places: Lineup['places'], ring: readonly Seat[]): Member | null {
   const movable = [...places].filter(([, place]) => ring.some((seat) => seat === place));
   const officers = movable.filter(([, place]) => place !== 'red' && isProposer(place));
-  const turns = (member: Member): number => nights.filter((night) => redIn(night) === member).length;
+  const turns = (member: Member): number => nights.filter((night) => redCommanderIn(night) === member).length;
   const [first] = (officers.length > 0 ? officers : movable)
     .map(([member]) => member)
     .sort((a, b) => turns(a) - turns(b));

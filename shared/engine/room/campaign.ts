@@ -1,21 +1,21 @@
 /** A campaign: a protocol's nights in order, with a running score. After the finale, the room starts another. */
-import { defaultSettings, tableOf, type RoomSettings } from './settings.ts';
+import { defaultSettings, settingTableOf, type RoomSettings } from './settings.ts';
 import type { Outline } from '../game/outline.ts';
 import { pickSettings } from '../game/setting-table.ts';
 import type { Dice } from '../game/dice.ts';
 
 /** The next night starts this long after half of the players are ready or, in a class, after dawn. In milliseconds. */
-export const READY_MS = 45_000;
+export const READY_WAIT_MS = 45_000;
 /** Nobody can hold the room for longer than this after the first player is ready. */
-export const FIRST_READY_MS = 120_000;
+export const MAX_READY_WAIT_MS = 120_000;
 /** How long a night's picture is shown where no lobby or Ready comes first. */
 export const PREVIEW_MS = 10_000;
 
 /** The paces of a campaign. A room's host or a class's plan chooses one. */
-export const CLOCKS = ['brisk', 'relaxed', 'none'] as const;
+export const CAMPAIGN_PACES = ['brisk', 'relaxed', 'none'] as const;
 
 /** With fewer players, nobody is drafted to command the red army on its night, and the catches are scripted. */
-export const FEWEST_WITH_RED = 4;
+export const MIN_PLAYERS_FOR_RED = 4;
 
 /**
  * A campaign's room settings. Each night's other settings are generated when it starts, so these reveal nothing to the
@@ -23,7 +23,7 @@ export const FEWEST_WITH_RED = 4;
  */
 export function campaignSettings(outline: Outline, armies?: number, mission = 1, chosen: object = {}): RoomSettings {
   const defaults = defaultSettings(outline);
-  const kept = pickSettings(tableOf(outline), chosen, (row) => row.inCampaign);
+  const kept = pickSettings(settingTableOf(outline), chosen, (row) => row.inCampaign);
   return { ...defaults, ...kept, armies: armies ?? defaults.armies, mission, campaign: true };
 }
 

@@ -1,7 +1,7 @@
 /** The commands of a room. The sender is a separate argument, never part of the command. */
 import type { Seat } from '../game/seats.ts';
 import type { BattleResult, VersusResult } from './battle-set.ts';
-import type { Aid, Member, Prediction, Reply, Reaction, Score } from './events.ts';
+import type { PlayerHelp, Member, Prediction, LessonAnswer, Reaction, Score } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
 export type RoomCommand =
@@ -37,9 +37,9 @@ export type RoomCommand =
   | { readonly type: 'react'; readonly with: Reaction }
   /** A general's secret prediction, allowed once in each battle. */
   | ({ readonly type: 'predict' } & Prediction)
-  | Aid
+  | PlayerHelp
   /** In an attempt: an answer to a question of the lesson. */
-  | ({ readonly type: 'reply' } & Omit<Reply, 'seq'>);
+  | ({ readonly type: 'reply' } & Omit<LessonAnswer, 'seq'>);
 
 /** Commands that the server issues itself. */
 export type InternalRoomCommand =

@@ -3,11 +3,19 @@ import { isAcceptor, type Seat } from '../game/seats.ts';
 import { seatForBattle, seatsForNewcomer, settingsInEffect } from './battle-seating.ts';
 import { addArmy, neededSeat, seatForNight } from './campaign-seating.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
-import type { Aid, Member, Prediction, RoomEvent } from './events.ts';
+import type { PlayerHelp, Member, Prediction, RoomEvent } from './events.ts';
 import { mayRepeat } from './finished-nights.ts';
-import { grow, rotate, shrink } from './seating.ts';
-import { tableOf, type RoomSettings } from './settings.ts';
-import { awaitsHost, heldBy, isCovered, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
+import { grow, rotateSeats, shrinkSeating } from './seating.ts';
+import { settingTableOf, type RoomSettings } from './settings.ts';
+import {
+  awaitsHost,
+  seenSeatOrRed,
+  isCoveredByBot,
+  seatOf,
+  seatOrRedOf,
+  type RoomState,
+  type SeatOrRed,
+} from './state.ts';
 import { changeSides } from './versus.ts';
 import type { Outline } from '../game/outline.ts';
 
@@ -36,7 +44,7 @@ export function decideRoom(
     case 'command':
       return outline.noRedSeat || room.settings.story !== undefined ? refuse('unknown-seat') : takeRed(room, by);
     case 'stand':
-      return done(...(sightOf(room, by) === null ? [] : [{ type: 'stood', member: by } as const]));
+      return done(...(seatOrRedOf(room, by) === null ? [] : [{ type: 'stood', member: by } as const]));
     case 'leave':
       return by === room.host ? refuse('host-stays') : done({ type: 'left', member: by });
     case 'take-over':
@@ -111,7 +119,7 @@ function decideForHost(outline: Outline, room: RoomState, command: HostsCommand,
       if (room.settings.battle && room.class === null)
         return done(...seatForBattle(outline, room, command.swap === true), { type: 'begun', session });
       const empty = [...room.chairs.values()].some(({ member, bot }) => member === null && !bot);
-      const reseated = empty ? shrink(outline, room) : rotate(outline, room);
+      const reseated = empty ? shrinkSeating(outline, room) : rotateSeats(outline, room);
       return reseated === null ? refuse('seats-empty') : done(...reseated, { type: 'begun', session });
     }
   }
@@ -130,7 +138,7 @@ function startWithRed(outline: Outline, room: RoomState, red: Member | null, ses
 function settle(outline: Outline, room: RoomState, settings: RoomSettings): RoomDecision {
   const continues =
     room.intermission !== null &&
-    Object.values(tableOf(outline)).some((row) => row.inCampaign) &&
+    Object.values(settingTableOf(outline)).some((row) => row.inCampaign) &&
     (['protocol', 'campaign', 'mission'] as const).every((name) => settings[name] === room.settings[name]);
   return done({ type: 'settled', settings, ...(continues && { continues }) });
 }
@@ -139,7 +147,7 @@ function settle(outline: Outline, room: RoomState, settings: RoomSettings): Room
 const MOST_AIDS = 200;
 
 /** A report that comes too late is dropped rather than refused, because the player did not ask to send it. */
-function noteAid(room: RoomState, aid: Aid, member: Member, seq: number): RoomDecision {
+function noteAid(room: RoomState, aid: PlayerHelp, member: Member, seq: number): RoomDecision {
   const plays = room.phase === 'playing' && seatOf(room, member) !== null;
   const isFull = room.aids.filter((one) => one.member === member).length >= MOST_AIDS;
   return plays && !isFull ? done({ type: 'aided', member, aid, seq }) : done();
@@ -165,7 +173,7 @@ function afterDawn(
   }
   if (room.ready.includes(member) === on) return done();
   // A player who says that they are ready takes their seat back from its bot.
-  const seat = room.keepsBots && isCovered(room, member) ? seatOf(room, member) : null;
+  const seat = room.keepsBots && isCoveredByBot(room, member) ? seatOf(room, member) : null;
   return done({ type: 'readied', member, on }, ...(seat ? [{ type: 'manned', seat, bot: false } as const] : []));
 }
 
@@ -208,7 +216,7 @@ function sit(
   if (chair.member === by && chair.program !== program) return done(sat);
   if (chair.member === by) return done(...(chair.bot ? [{ type: 'manned', seat, bot: false } as const] : []));
   if (chair.member !== null) return refuse('seat-taken');
-  if (!mayTake(room, by, seat)) return refuse('seen-too-much');
+  if (!mayTakeSeatOrRed(room, by, seat)) return refuse('seen-too-much');
   return done(sat);
 }
 
@@ -220,14 +228,14 @@ function takeRed(room: RoomState, by: Member): RoomDecision {
 }
 
 /** During a game, members may only take the seat that they have seen. A host without a seat has seen everything. */
-export function mayTake(room: RoomState, by: Member, sight: Sight): boolean {
+export function mayTakeSeatOrRed(room: RoomState, by: Member, sight: SeatOrRed): boolean {
   if (room.phase !== 'playing') return true;
-  const before = heldBy(room, by);
+  const before = seenSeatOrRed(room, by);
   return before === null ? by !== room.host && room.formerHosts?.includes(by) !== true : before === sight;
 }
 
 function freeSeat(outline: Outline, room: RoomState, by: Member, wanted: 'any' | 'needed'): Seat | null {
-  const kept = room.phase === 'playing' ? heldBy(room, by) : null;
+  const kept = room.phase === 'playing' ? seenSeatOrRed(room, by) : null;
   if (kept !== null && kept !== 'red') return kept;
   const current = seatOf(room, by);
   if (current !== null) return current;

@@ -3,13 +3,13 @@ import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
 import type { BattleResult, VersusResult } from './battle-set.ts';
 import type { RoomSettings } from './settings.ts';
-import type { Progress, Stars } from '../game/verdict.ts';
+import type { MarchProgress, Stars } from '../game/verdict.ts';
 
 /** A pseudonym, `m1`, `m2` … Names are stored separately, so they can be deleted without changing any log. */
 export type Member = string;
 
 /** An answer to the lesson's question with this index (from 0). `seq` is the game's last event at that time. */
-export interface Reply {
+export interface LessonAnswer {
   readonly question: number;
   /** Yes or no, or who knows it; null: "I cannot tell". */
   readonly answer: boolean | readonly Seat[] | null;
@@ -17,16 +17,16 @@ export interface Reply {
 }
 
 /** Help that a player received. Their page reports it, because it leaves no trace in the game's record. */
-export type Aid =
+export type PlayerHelp =
   /** The referee objected to this move before it was sent. */
   | { readonly type: 'stopped'; readonly command: Move }
   /** The player asked for help with the answer to letter `re`, or with their next move if that is null. */
   | { readonly type: 'helped'; readonly re: string | null };
 
 /** `seq` is the game's last event at that time. */
-export interface Aided {
+export interface HelpReceived {
   readonly member: Member;
-  readonly aid: Aid;
+  readonly aid: PlayerHelp;
   readonly seq: number;
 }
 
@@ -34,7 +34,7 @@ export const REACTIONS = ['cheer', 'laugh', 'gasp', 'sorry'] as const;
 export type Reaction = (typeof REACTIONS)[number];
 
 /** A waiting player's guess about the running game. Only older clients make one. */
-export interface Hunch {
+export interface SpectatorGuess {
   readonly member: Member;
   readonly yes: boolean;
   readonly right: boolean;
@@ -50,7 +50,7 @@ export interface Score {
   readonly stars: Stars;
   /** In milliseconds of game time. */
   readonly length: number;
-  readonly progress?: Progress;
+  readonly progress?: MarchProgress;
 }
 
 export type RoomEvent =
@@ -100,10 +100,10 @@ export type RoomEvent =
   | { readonly type: 'paced'; readonly speed: number }
   /** `again`: this game replaces the last night. */
   | { readonly type: 'begun'; readonly session: string; readonly again?: true }
-  | (Aided & { readonly type: 'aided' })
-  | (Reply & { readonly type: 'replied' })
+  | (HelpReceived & { readonly type: 'aided' })
+  | (LessonAnswer & { readonly type: 'replied' })
   /** `seq` is the game's last event at that time. */
-  | (Hunch & { readonly type: 'guessed'; readonly seq: number })
+  | (SpectatorGuess & { readonly type: 'guessed'; readonly seq: number })
   | (Prediction & { readonly type: 'predicted'; readonly member: Member })
   | {
       readonly type: 'over';

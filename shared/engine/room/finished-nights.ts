@@ -2,7 +2,7 @@ import type { Outline } from '../game/outline.ts';
 import { isProposer } from '../game/seats.ts';
 import { nightOf } from './campaign.ts';
 import type { Member } from './events.ts';
-import type { FinishedNight, RoomState, Sight } from './state.ts';
+import type { FinishedNight, RoomState, SeatOrRed } from './state.ts';
 
 /** The finished nights of the campaign that is on, or that has just ended, including any that were replaced. */
 export function nightsSoFar(outline: Outline, { settings, nights, intermission }: RoomState): readonly FinishedNight[] {
@@ -35,11 +35,16 @@ export function mayOpenGame(
 }
 
 /** Whether this seat has a role that the member has yet to play in the room's campaigns. */
-export function isNewRole(outline: Outline, { seatsHeld }: RoomState, member: Member, place: Sight | null): boolean {
+export function isNewRole(
+  outline: Outline,
+  { seatsHeld }: RoomState,
+  member: Member,
+  place: SeatOrRed | null,
+): boolean {
   if (outline.campaignOf === undefined || place === null || place === 'red') return false;
   return [...(seatsHeld?.get(member) ?? [])].every((seat) => isProposer(seat) !== isProposer(place));
 }
 
-export function redIn(night: FinishedNight | undefined): Member | null {
+export function redCommanderIn(night: FinishedNight | undefined): Member | null {
   return [...(night?.places ?? [])].find(([, place]) => place === 'red')?.[0] ?? null;
 }

@@ -3,7 +3,7 @@ import type { GenericSchema } from 'valibot';
 import type { Move } from '../game/commands.ts';
 import type { Dice } from '../game/dice.ts';
 import type { GameEvent } from '../game/events.ts';
-import type { Header, NightRules } from '../game/header.ts';
+import type { BaseHeader, NightRules } from '../game/header.ts';
 import type { ErasedTypes, Narrowed } from '../game/protocol.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RuleId } from '../game/verdict.ts';
@@ -19,11 +19,11 @@ export interface HostingDefinition<T extends Types = ErasedTypes> {
   /** Creates the hooks for one game. It gets the game's initial state, which the engine then updates in place. */
   readonly forGame: (state: Narrowed<T>['state']) => HostedGame<T>;
   /** Generates the settings and plot for a night of a campaign. */
-  readonly dealNight?: (table: NightTable, dice: Dice) => DealtNight;
+  readonly dealNight?: (table: NightSetup, dice: Dice) => DealtNight;
   /** Whether older clients make `dealNight` keep the first edition of the rules. */
-  readonly needsFirstEdition?: (table: Pick<NightTable, 'versions' | 'previous'>) => boolean;
+  readonly needsFirstEdition?: (table: Pick<NightSetup, 'versions' | 'previous'>) => boolean;
   /** Generates the plot of a battle. The result overrides the room's settings in the game's header. */
-  readonly dealBattle?: (table: BattleTable, dice: Dice) => Partial<RoomSettings>;
+  readonly dealBattle?: (table: BattleSetup, dice: Dice) => Partial<RoomSettings>;
   /** The settings of a mission, counted from 1, in the fixed sequence that older clients play. */
   readonly missionSettings?: (number: number, armies: number) => RoomSettings;
 }
@@ -31,7 +31,7 @@ export interface HostingDefinition<T extends Types = ErasedTypes> {
 export type Hosting = HostingDefinition & Required<Pick<HostingDefinition, 'dealNight'>>;
 
 /** The input to `dealNight`: who is about to play which night. */
-export interface NightTable {
+export interface NightSetup {
   readonly id: string;
   readonly armies: number;
   readonly people: readonly Seat[];
@@ -39,7 +39,7 @@ export interface NightTable {
   /** The wire versions of the host and the players. Undefined for one who hasn't connected since the room was loaded. */
   readonly versions: readonly (number | undefined)[];
   /** The header of the room's last game. */
-  readonly previous: Header | null;
+  readonly previous: BaseHeader | null;
   /** A person commands the red army. */
   readonly red: boolean;
   /** The room's last few nights: their lengths in game time, and whether a person commanded the red army. */
@@ -47,7 +47,7 @@ export interface NightTable {
 }
 
 /** What a room's players have played before, which decides how its next battle differs from the first. */
-export interface Experience {
+export interface PlayHistory {
   readonly isVaried: boolean;
   /** The seats whose players no longer get the coach's warnings. */
   readonly uncoached: readonly Seat[];
@@ -59,7 +59,7 @@ export interface Experience {
   readonly sets: (Sets & { readonly members: ReadonlyMap<Seat, Member> }) | null;
 }
 
-export interface BattleTable extends Pick<NightTable, 'people' | 'settings' | 'previous' | 'red'>, Experience {
+export interface BattleSetup extends Pick<NightSetup, 'people' | 'settings' | 'previous' | 'red'>, PlayHistory {
   /** A seat's client expects the red army only to delay and copy. */
   readonly isLossless: boolean;
 }
@@ -92,7 +92,7 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   /** Gets every event, after the engine. */
   readonly follow?: (event: Narrowed<T>['event']) => void;
   /** The seats' lesson parts. Each stays the same object until it changes, so that its player is sent no needless update. */
-  readonly parts?: () => PartViews;
+  readonly parts?: () => LessonPartViews;
 }
 
 /** What a bot knows besides its view. It affects only the bot's timing. */
@@ -113,16 +113,16 @@ export interface BotPolicy<M = Move> {
 }
 
 /** What a lesson asks of one seat. Only that seat's player is sent it. */
-export interface PartView {
+export interface LessonPartView {
   /** The rule that this seat's player is told to break. The other players do not know it. */
   readonly breaks: RuleId | null;
 }
 
-export type PartViews = ReadonlyMap<Seat, PartView>;
+export type LessonPartViews = ReadonlyMap<Seat, LessonPartView>;
 
 /** How a new game continues from a record, which may come from anywhere. */
-export interface Forking {
-  readonly settingsOf: (header: Header) => RoomSettings;
+export interface ForkSupport {
+  readonly settingsOf: (header: BaseHeader) => RoomSettings;
   /** Returns the event without unknown fields, or null if no player could have caused it. */
   readonly playableEvent: (event: unknown) => GameEvent | null;
 }

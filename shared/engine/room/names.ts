@@ -100,7 +100,7 @@ export function sameName(a: string, b: string): boolean {
   return nameKey(a) === nameKey(b);
 }
 
-/** Removes the number that `numbered` adds. */
+/** Removes the number that `uniqueName` adds. */
 export function withoutNumber(name: string): string {
   return name.replace(/(?<last>\S) ?[(（]\d{1,3}[)）]$/, '$<last>');
 }
@@ -112,7 +112,7 @@ export function isNamesake(label: string, name: string): boolean {
 }
 
 /** The name itself if it is free, or else the first free one of "Ann (2)", "Ann (3)" and so on. */
-export function numbered(name: string, taken: readonly string[]): string {
+export function uniqueName(name: string, taken: readonly string[]): string {
   const keys = new Set(taken.map(nameKey));
   let label = name;
   for (let number = 2; keys.has(nameKey(label)); number += 1) label = `${withoutNumber(name)} (${number})`;

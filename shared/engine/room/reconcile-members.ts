@@ -1,8 +1,8 @@
 /** Changes a room's members and seats to match what its class wants. Pure and idempotent. */
 import type { Seat } from '../game/seats.ts';
-import { mayTake } from './decide.ts';
+import { mayTakeSeatOrRed } from './decide.ts';
 import type { Member, RoomEvent } from './events.ts';
-import { evolveRoom, isCovered, sightOf, seatOf, type RoomState, type Sight } from './state.ts';
+import { evolveRoom, isCoveredByBot, seatOrRedOf, seatOf, type RoomState, type SeatOrRed } from './state.ts';
 import type { Outlined } from '../game/outline.ts';
 
 /** Somebody who belongs in the room, by the hash of their token. */
@@ -37,19 +37,19 @@ export function reconcileMembers(
     return one !== undefined && !isThere(state, member, one) ? [{ member, one }] : [];
   });
   // All moving members stand up first, so that two can swap seats.
-  for (const { member } of moves) if (sightOf(state, member) !== null) add({ type: 'stood', member });
+  for (const { member } of moves) if (seatOrRedOf(state, member) !== null) add({ type: 'stood', member });
   for (const { member, one } of moves) {
     if (one.seat !== null && !state.chairs.has(one.seat)) continue;
     const move = moveTo(member, one);
-    if (move === null || !mayTake(state, member, sightIn(one) ?? 'red')) continue;
+    if (move === null || !mayTakeSeatOrRed(state, member, sightIn(one) ?? 'red')) continue;
     add(move);
-    if (move.type === 'sat' && room.keepsBots && isCovered(room, member))
+    if (move.type === 'sat' && room.keepsBots && isCoveredByBot(room, member))
       add({ type: 'manned', seat: move.seat, bot: true, ...(room.idle?.includes(member) && { idle: true }) });
   }
   return events;
 }
 
-function sightIn({ as, seat }: DesiredMember): Sight | null {
+function sightIn({ as, seat }: DesiredMember): SeatOrRed | null {
   return as === 'red' ? 'red' : seat;
 }
 
@@ -62,7 +62,7 @@ function isThere(room: RoomState, member: Member, { as, seat }: DesiredMember): 
     case 'red':
       return room.red === member;
     case 'watcher':
-      return sightOf(room, member) === null;
+      return seatOrRedOf(room, member) === null;
   }
 }
 

@@ -1,20 +1,20 @@
 /** Seating for free play when a protocol's outline has a `seating`: the game grows with the number of people, and seats rotate. */
 import type { Member, RoomEvent } from './events.ts';
-import { placeAfter, ringOf } from './rotation.ts';
-import { heldBy, programSeats, type RoomState, type Sight } from './state.ts';
+import { nextInRing, rotationRing } from './rotation.ts';
+import { seenSeatOrRed, programSeats, type RoomState, type SeatOrRed } from './state.ts';
 import type { Outline } from '../game/outline.ts';
 
 export interface Seating {
   readonly armies: number;
   /** In order of rotation. Bots take the seats that are left over, and people who are left over watch. */
-  readonly places: readonly Sight[];
+  readonly places: readonly SeatOrRed[];
 }
 
 /** Null if the protocol's seats don't depend on the number of people. */
 export function seatingFor(outline: Outline, people: number): Seating | null {
   if (outline.seating === undefined) return null;
   const { armies, red } = outline.seating(people);
-  const ring = ringOf(outline, armies);
+  const ring = rotationRing(outline, armies);
   return { armies, places: red ? [...ring, 'red'] : ring };
 }
 
@@ -25,12 +25,12 @@ function seatingIn(outline: Outline, room: RoomState, people: number): Seating |
 }
 
 /** Each place with its player. Null for a bot, or for nobody. */
-function playersIn({ chairs, red }: RoomState): ReadonlyMap<Sight, Member | null> {
-  const players = new Map<Sight, Member | null>([...chairs].map(([seat, { member }]) => [seat, member]));
+function playersIn({ chairs, red }: RoomState): ReadonlyMap<SeatOrRed, Member | null> {
+  const players = new Map<SeatOrRed, Member | null>([...chairs].map(([seat, { member }]) => [seat, member]));
   return red === null ? players : players.set('red', red);
 }
 
-function placed(member: Member | null, place: Sight): readonly RoomEvent[] {
+function placed(member: Member | null, place: SeatOrRed): readonly RoomEvent[] {
   if (place === 'red') return member === null ? [] : [{ type: 'commanded', member }];
   return [member === null ? { type: 'manned', seat: place, bot: true } : { type: 'sat', member, seat: place }];
 }
@@ -54,7 +54,7 @@ export function armiesFor({ armies, seating, seats }: Outline, seated: number): 
 }
 
 /** Removes the empty seats, by moving their neighbours up. Null if too few seats would be left. */
-export function shrink(outline: Outline, room: RoomState): readonly RoomEvent[] | null {
+export function shrinkSeating(outline: Outline, room: RoomState): readonly RoomEvent[] | null {
   const taken = [...room.chairs].filter(([, { member, bot }]) => member !== null || bot);
   const armies = seatingIn(outline, room, taken.length) && armiesFor(outline, taken.length);
   if (armies === null) return null;
@@ -64,17 +64,17 @@ export function shrink(outline: Outline, room: RoomState): readonly RoomEvent[] 
 }
 
 /** Moves everyone on by one place after a game, unless one person plays alone or the players have changed seats by hand. */
-export function rotate(outline: Outline, room: RoomState): readonly RoomEvent[] {
-  const seats = ringOf(outline, room.settings.armies, programSeats(room));
-  const ring: readonly Sight[] = room.red === null ? seats : [...seats, 'red'];
+export function rotateSeats(outline: Outline, room: RoomState): readonly RoomEvent[] {
+  const seats = rotationRing(outline, room.settings.armies, programSeats(room));
+  const ring: readonly SeatOrRed[] = room.red === null ? seats : [...seats, 'red'];
   const players = [...playersIn(room)].filter(([place]) => ring.includes(place));
   const played = players.flatMap(([place, member]) => {
-    const held = member === null ? null : heldBy(room, member);
+    const held = member === null ? null : seenSeatOrRed(room, member);
     return held === null ? [] : [held === place];
   });
   if (room.phase !== 'over' || played.length < 2 || played.includes(false) || !seatingIn(outline, room, players.length))
     return [];
-  const moves = players.flatMap(([place, member]) => placed(member, placeAfter(place, ring)));
+  const moves = players.flatMap(([place, member]) => placed(member, nextInRing(place, ring)));
   // Seat the players first, because a seat that a player leaves loses its bot.
   return [...moves.filter(({ type }) => type !== 'manned'), ...moves.filter(({ type }) => type === 'manned')];
 }

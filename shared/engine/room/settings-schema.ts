@@ -2,9 +2,9 @@
 import * as v from 'valibot';
 import type { Outline, Outlined } from '../game/outline.ts';
 import { findProtocol } from '../game/protocol-id.ts';
-import { armiesBetween, milliseconds, number, span } from '../game/schemas.ts';
-import { eachSetting, type NamedShapes, type Shape } from '../game/setting-table.ts';
-import { tableOf, type RoomSettings } from './settings.ts';
+import { armiesBetween, durationSchema, number, span } from '../game/schemas.ts';
+import { eachSetting, type NamedShapes, type SettingShape } from '../game/setting-table.ts';
+import { settingTableOf, type RoomSettings } from './settings.ts';
 
 type Schemas = Record<keyof NamedShapes, v.GenericSchema>;
 
@@ -21,9 +21,16 @@ export function settingSchemas<Settings = RoomSettings>(
   plot?: Pick<Schemas, 'lesson' | 'scene'>,
 ): Entries<Settings> {
   const armies = armiesBetween(outline.armies.least, outline.armies.most);
-  const named = { armies, count: v.pipe(number, v.maxValue(1_000_000)), milliseconds, span, valley, ...plot };
+  const named = {
+    armies,
+    count: v.pipe(number, v.maxValue(1_000_000)),
+    milliseconds: durationSchema,
+    span,
+    valley,
+    ...plot,
+  };
 
-  function schemaOf(shape: Shape): v.GenericSchema {
+  function schemaOf(shape: SettingShape): v.GenericSchema {
     if (typeof shape === 'string') return named[shape] ?? v.never();
     if (shape instanceof RegExp) return v.pipe(v.string(), v.regex(shape));
     if ('each' in shape)
@@ -31,7 +38,7 @@ export function settingSchemas<Settings = RoomSettings>(
     return v.picklist(shape as readonly string[]);
   }
 
-  return eachSetting(tableOf(outline), (row) => {
+  return eachSetting(settingTableOf(outline), (row) => {
     if (row.plot && plot === undefined) return undefined;
     return 'default' in row ? schemaOf(row.is) : v.exactOptional(schemaOf(row.is));
   }) as Entries<Settings>;
@@ -52,7 +59,7 @@ export type SettingsSources = readonly { readonly outline: Outline; readonly set
 export const protocolId = (protocols: Outlined) => v.picklist(protocols.map(({ outline }) => outline.id));
 
 /** The schema of room settings for any of these protocols. The input's `protocol` field selects which applies. */
-export function roomSettings(protocols: SettingsSources): SettingsSchema {
+export function anySettingsSchema(protocols: SettingsSources): SettingsSchema {
   // The fallback for an unknown protocol. It always fails, with an error on the `protocol` field.
   const unknown = v.looseObject({ protocol: protocolId(protocols) }) as unknown as SettingsSchema;
   return v.lazy((input) => findProtocol(protocols, input ?? {})?.settingsSchema ?? unknown);

@@ -55,7 +55,7 @@ export interface RoomSettings extends Setting, CommonSettings, SettingsOf<typeof
 }
 
 /** Every setting of a room that plays this protocol. */
-export function tableOf(outline: Outline): SettingTable {
+export function settingTableOf(outline: Outline): SettingTable {
   const { least, most } = outline.armies;
   const offers = (most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).filter((n) => n >= least && n <= most);
   return {
@@ -74,7 +74,7 @@ const defaultsOf = (table: SettingTable): object => eachSetting(table, (row) => 
 export const COMMON_DEFAULTS = defaultsOf(COMMON_SETTINGS) as CommonSettings;
 
 export function defaultSettings(outline: Outline): RoomSettings {
-  return { ...protocolField({ protocol: outline.id }), ...defaultsOf(tableOf(outline)) } as RoomSettings;
+  return { ...protocolField({ protocol: outline.id }), ...defaultsOf(settingTableOf(outline)) } as RoomSettings;
 }
 
 /** The record keeps every setting, so a game that is forked from it has the same ones. */

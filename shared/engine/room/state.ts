@@ -1,16 +1,25 @@
 /** The state of a room, computed by folding its event log. */
 import type { Seat } from '../game/seats.ts';
-import { NO_SETS, withResult, withVersusResult, type Sets, type VersusResult } from './battle-set.ts';
+import { NO_SET_STANDINGS, withResult, withVersusResult, type Sets, type VersusResult } from './battle-set.ts';
 import { bestRun, type BestRun } from './best-run.ts';
-import type { Aided, Member, Reply, RoomEvent, Hunch, Prediction, Reaction, Score } from './events.ts';
+import type {
+  HelpReceived,
+  Member,
+  LessonAnswer,
+  RoomEvent,
+  SpectatorGuess,
+  Prediction,
+  Reaction,
+  Score,
+} from './events.ts';
 import { COMMON_DEFAULTS, type RoomSettings } from './settings.ts';
 import type { Outlined } from '../game/outline.ts';
 import { protocolIn } from '../game/protocol-id.ts';
 import { countStars } from '../game/verdict.ts';
 
-export type Phase = 'lobby' | 'playing' | 'over';
+export type RoomGamePhase = 'lobby' | 'playing' | 'over';
 
-export interface Chair {
+export interface SeatOccupant {
   readonly member: Member | null;
   readonly bot: boolean;
   /** The member is a student's program. */
@@ -18,15 +27,15 @@ export interface Chair {
 }
 
 /** The part of a game that a member may see, and so has seen: a seat's log, or the red army's. */
-export type Sight = Seat | 'red';
+export type SeatOrRed = Seat | 'red';
 
 export interface FinishedNight {
   readonly session: string;
   readonly mission: number;
-  readonly places: ReadonlyMap<Member, Sight>;
+  readonly places: ReadonlyMap<Member, SeatOrRed>;
   /** Everyone who was in the room at dawn, watchers included. */
   readonly witnesses: readonly Member[];
-  readonly hunches: readonly Hunch[];
+  readonly hunches: readonly SpectatorGuess[];
   /** Null until the game is judged. */
   readonly score: Score | null;
   /** The night was played again, and this game no longer counts. */
@@ -46,7 +55,7 @@ export interface RoomState {
   /** The number of the assignment of its class that somebody plays alone here; null in other rooms. */
   readonly attempt: number | null;
   readonly settings: RoomSettings;
-  readonly phase: Phase;
+  readonly phase: RoomGamePhase;
   /** The game that is played, or was played last. */
   readonly session: string | null;
   readonly host: Member | null;
@@ -56,7 +65,7 @@ export interface RoomState {
   readonly members: ReadonlyMap<Member, string>;
   /** The number of members who ever joined. It determines the next pseudonym. */
   readonly joined: number;
-  readonly chairs: ReadonlyMap<Seat, Chair>;
+  readonly chairs: ReadonlyMap<Seat, SeatOccupant>;
   /** The seat that each partner shares. */
   readonly partners: ReadonlyMap<Member, Seat>;
   readonly red: Member | null;
@@ -82,14 +91,14 @@ export interface RoomState {
   /** Everyone here may have the record of the last game. */
   readonly released: boolean;
   /** The answers given in an attempt, in order. */
-  readonly replies: readonly Reply[];
+  readonly replies: readonly LessonAnswer[];
   /** The moves that the referee stopped and the requests for help, in the current or last game, in order. */
-  readonly aids: readonly Aided[];
+  readonly aids: readonly HelpReceived[];
   /**
    * The sight that each member has had in the running game. A member who knows one seat may not take another. The key
    * is the token's hash, so the entry survives leaving and rejoining with that token.
    */
-  readonly held: ReadonlyMap<string, Sight>;
+  readonly held: ReadonlyMap<string, SeatOrRed>;
   /** The last nights of the room's campaigns, oldest first. */
   readonly nights: readonly FinishedNight[];
   /** The room's last battles, oldest first. Absent before the first, and in a class outside a series. */
@@ -111,7 +120,7 @@ export interface RoomState {
   /** The seats that each member has held in battles with `cunning`. */
   readonly seatsFought?: SeatsByMember;
   /** The hunches of the current or last night. */
-  readonly hunches: readonly Hunch[];
+  readonly hunches: readonly SpectatorGuess[];
   /** The predictions in the current or last battle. Absent until somebody makes one. */
   readonly predictions?: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[];
   /** Who is ready for the next battle or night. */
@@ -127,7 +136,7 @@ export interface RoomState {
 /** How many past games a room remembers. It is limited because a room is held in memory. */
 const GAMES_KEPT = 30;
 
-const FREE: Chair = { member: null, bot: false };
+const FREE: SeatOccupant = { member: null, bot: false };
 
 /** The state before the first event, which replaces these settings. */
 export const NO_ROOM: RoomState = {
@@ -164,7 +173,7 @@ export function seatOf({ chairs }: RoomState, member: Member): Seat | null {
 }
 
 /** Whether a bot plays this member's seat for them. */
-export function isCovered({ chairs }: RoomState, member: Member | null): boolean {
+export function isCoveredByBot({ chairs }: RoomState, member: Member | null): boolean {
   return member !== null && [...chairs.values()].some((chair) => chair.member === member && chair.bot);
 }
 
@@ -173,20 +182,20 @@ export function programSeats({ chairs }: RoomState): readonly Seat[] {
 }
 
 /** The seat, or red army, whose log the member sees at the moment. Null for a watcher. */
-export function sightOf(room: RoomState, member: Member): Sight | null {
+export function seatOrRedOf(room: RoomState, member: Member): SeatOrRed | null {
   return seatOf(room, member) ?? room.partners.get(member) ?? (room.red === member ? 'red' : null);
 }
 
 /** The seat, or red army, whose log the member has seen in the current or last game. */
-export function heldBy({ held, members }: RoomState, member: Member): Sight | null {
+export function seenSeatOrRed({ held, members }: RoomState, member: Member): SeatOrRed | null {
   return held.get(members.get(member) ?? '') ?? null;
 }
 
-/** `heldBy` for every member of the room. */
-export function sightsIn(room: RoomState): ReadonlyMap<Member, Sight> {
+/** `seenSeatOrRed` for every member of the room. */
+export function sightsIn(room: RoomState): ReadonlyMap<Member, SeatOrRed> {
   return new Map(
     [...room.members.keys()].flatMap((member) => {
-      const sight = heldBy(room, member);
+      const sight = seenSeatOrRed(room, member);
       return sight === null ? [] : [[member, sight] as const];
     }),
   );
@@ -198,7 +207,7 @@ export function memberWith({ members }: RoomState, tokenHash: string): Member | 
 }
 
 /** Whether people may join without approval. During a game, a player could read a bot's seat under a second name. */
-export function isOpen({ phase, guarded }: RoomState): boolean {
+export function isOpenToJoin({ phase, guarded }: RoomState): boolean {
   return phase !== 'playing' && !guarded;
 }
 
@@ -235,7 +244,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
     case 'took-over': {
       const next = { ...room, host: event.member, again: undefined };
       if (room.phase !== 'playing' || room.host === null) return next;
-      const held = sightOf(room, event.member) === null ? heldAfter(next, event.member) : room.held;
+      const held = seatOrRedOf(room, event.member) === null ? heldAfter(next, event.member) : room.held;
       return { ...next, held, formerHosts: [...(room.formerHosts ?? []), room.host] };
     }
     case 'rekeyed': {
@@ -306,7 +315,7 @@ export function evolveRoom(protocols: Outlined, room: RoomState, event: RoomEven
       return { ...room, speed: event.speed };
     case 'begun': {
       const held = [...room.members].flatMap(([member, token]) => {
-        const sight = sightOf(room, member);
+        const sight = seatOrRedOf(room, member);
         return sight === null ? [] : [[token, sight] as const];
       });
       return {
@@ -391,7 +400,7 @@ function withPresentSeats({ members, chairs, keepsBots }: RoomState, before: Sea
 }
 
 function withBattle(room: RoomState, { result, versus }: Extract<RoomEvent, { type: 'over' }>): RoomState {
-  const { settings, session, members, chairs, battles = [], sets = NO_SETS } = room;
+  const { settings, session, members, chairs, battles = [], sets = NO_SET_STANDINGS } = room;
   if (!settings.battle || session === null || (room.class !== null && room.series === undefined)) return room;
   const isCunning = settings.cunning && settings.story === undefined;
   const people = [...chairs.values()].filter(({ member, bot }) => member !== null && !bot);
@@ -406,7 +415,11 @@ function withBattle(room: RoomState, { result, versus }: Extract<RoomEvent, { ty
 }
 
 /** Drops the seats that the settings no longer have. Their players no longer have a seat. */
-function chairsFor(protocols: Outlined, settings: RoomSettings, before: ReadonlyMap<Seat, Chair>): Map<Seat, Chair> {
+function chairsFor(
+  protocols: Outlined,
+  settings: RoomSettings,
+  before: ReadonlyMap<Seat, SeatOccupant>,
+): Map<Seat, SeatOccupant> {
   const seats = protocolIn(protocols, settings).outline.seats(settings.armies);
   return new Map(seats.map((seat) => [seat, before.get(seat) ?? FREE]));
 }
@@ -414,7 +427,7 @@ function chairsFor(protocols: Outlined, settings: RoomSettings, before: Readonly
 /** The room with this member removed from any seat, as player or partner. */
 function withoutSeat(room: RoomState, member: Member): RoomState {
   // During a game, a bot takes over a vacated seat, so that the game does not stall.
-  const left: Chair = room.phase === 'playing' ? { member: null, bot: true } : FREE;
+  const left: SeatOccupant = room.phase === 'playing' ? { member: null, bot: true } : FREE;
   return {
     ...room,
     chairs: new Map([...room.chairs].map(([seat, chair]) => [seat, chair.member === member ? left : chair])),
@@ -423,7 +436,7 @@ function withoutSeat(room: RoomState, member: Member): RoomState {
   };
 }
 
-function heldNow({ held, members, phase }: RoomState, member: Member, sight: Sight): RoomState['held'] {
+function heldNow({ held, members, phase }: RoomState, member: Member, sight: SeatOrRed): RoomState['held'] {
   const token = members.get(member);
   return phase === 'playing' && token !== undefined ? new Map(held).set(token, sight) : held;
 }

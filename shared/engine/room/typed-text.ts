@@ -30,9 +30,9 @@ export function decimalIn(text: string): number {
   return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]\d+)?$/i.test(plain) ? Number(plain) : NaN;
 }
 
-export const CODE = /^[A-Z0-9]{6,10}$/;
+export const JOIN_CODE_PATTERN = /^[A-Z0-9]{6,10}$/;
 
 /** The code of a room or class, ignoring case, width, spaces and hyphens. */
-export function plainCode(text: string): string {
+export function normalizeCode(text: string): string {
   return plainText(text).replaceAll(/[\s-]/g, '').toUpperCase();
 }

@@ -7,7 +7,7 @@ import type { Outline } from '../game/outline.ts';
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
 import { otherRole } from './battle-seating.ts';
 import type { Member, RoomEvent } from './events.ts';
-import { ringOf } from './rotation.ts';
+import { rotationRing } from './rotation.ts';
 import type { RoomSettings } from './settings.ts';
 import { seatOf, type RoomState } from './state.ts';
 
@@ -54,7 +54,7 @@ export function nextCommander(room: RoomState, isHere: (member: Member) => boole
 export function changeSides(outline: Outline, room: RoomState, commander: Member | null): readonly RoomEvent[] {
   const { chairs, red, redsSeat = 'A1', settings } = room;
   const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
-  const ring = ringOf(outline, settings.armies, programs);
+  const ring = rotationRing(outline, settings.armies, programs);
   const places = new Map<Seat, Member>();
   /** Puts the member in the free seat most like `wanted`: of the same role, and in an army that has nobody yet. */
   function seat(member: Member, wanted: Seat): void {

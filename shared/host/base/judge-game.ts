@@ -2,7 +2,7 @@
 import { ruleBreaksOf, activityIn, type RuleBreak, type GameActivity } from '../../class/marks/activity-by-person.ts';
 import { isPlayed } from '../../class/protocol.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
-import { judge, readRecord, type Judged } from '../../engine/judge/judge.ts';
+import { judge, readRecord, type JudgeResult } from '../../engine/judge/judge.ts';
 import type { FinishedGame } from '../../class/questions/instructive-moments.ts';
 import type { Upset } from '../../class/part.ts';
 import type { Protocols } from '../../full-protocol.ts';
@@ -16,7 +16,7 @@ export interface GameSummary {
 }
 
 export interface JudgedGame {
-  readonly judged: Judged;
+  readonly judged: JudgeResult;
   /** Null where the record cannot be judged, or its protocol can't be played in a class. */
   readonly summary: GameSummary | null;
 }

@@ -15,7 +15,7 @@ import {
 import { gamesIn } from '../../class/steps/traits.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
-import { COVER_IN_SERIES } from '../../engine/room/battle.ts';
+import { BOT_TAKEOVER_MS } from '../../engine/room/battle.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
@@ -84,7 +84,7 @@ export class ClassBattles {
     isAround: (student) => this.#presence.wasJustHere(student),
     isPlaying: (student, room) => {
       const token = this.#log.decided.students.get(student)?.token ?? '';
-      const isAway = this.#presence.whereabouts(student).awayFor * 1000 >= COVER_IN_SERIES.absent;
+      const isAway = this.#presence.whereabouts(student).awayFor * 1000 >= BOT_TAKEOVER_MS.absent;
       return !isAway && this.#deps.rooms.running(room)?.classControl.covers(token) !== true;
     },
     mayTake: (student, { room, seat }) => {

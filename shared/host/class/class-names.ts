@@ -19,7 +19,7 @@ import type { RecordId } from '../../class/model/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/students/roster.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { registerIn, rowsOf } from '../../class/students/stored-records.ts';
-import { isNamesake, numbered } from '../../engine/room/names.ts';
+import { isNamesake, uniqueName } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
@@ -150,7 +150,7 @@ export class ClassNames {
     const others = [...this.#given]
       .filter(([one]) => !own.includes(one) && !COLLEAGUE_ID.test(one))
       .map(([, label]) => label);
-    const free = numbered(name, others);
+    const free = uniqueName(name, others);
     return free === name ? name : (earlier ?? free);
   }
 

@@ -14,7 +14,7 @@ import { readNames } from './class-names.ts';
 import type { Classroom, ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
-import { hasSeats, subjectsAmong } from '../../engine/game/outline.ts';
+import { hasSeats, selectableProtocols } from '../../engine/game/outline.ts';
 import type { Pass } from '../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './class-removal.ts';
 import { scopesOf } from '../../class/shelves.ts';
@@ -52,7 +52,7 @@ export class Classes extends Registry<Classroom> {
     plan?: readonly StoredStep[],
     rehearsal?: boolean,
   ): Promise<Classroom | Refused> {
-    const protocol = findProtocol(subjectsAmong(this.#deps.protocols), chosen?.room ?? {});
+    const protocol = findProtocol(selectableProtocols(this.#deps.protocols), chosen?.room ?? {});
     if (protocol === undefined) return refused('not-offered');
     // The default plan has games, so a protocol that can't be played starts with its first prepared plan.
     const steps = plan ?? (hasSeats(protocol.outline) ? undefined : preparedPlans(protocol.outline)[0]);

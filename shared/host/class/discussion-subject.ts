@@ -28,7 +28,7 @@ import { sightsIn } from '../../engine/room/state.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
-import { splitId } from '../../engine/judge/instances.ts';
+import { splitInstanceId } from '../../engine/judge/instances.ts';
 
 type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'log' | 'verdicts'>;
 
@@ -202,7 +202,7 @@ interface Game extends Omit<FinishedGame, 'students' | 'stopped'> {
 
 /** `id` names a session, or one of its instances. */
 async function readGame(deps: Deps, state: ClassState, id: string | undefined): Promise<Game | null> {
-  const games = id === undefined ? [] : await gamesIn(deps, state, splitId(id).game);
+  const games = id === undefined ? [] : await gamesIn(deps, state, splitInstanceId(id).game);
   return games.find(({ session }) => session === id) ?? null;
 }
 
@@ -236,7 +236,7 @@ async function finishedGames(
 /** A record names one player for each seat, but a partner on that seat made the move too. */
 async function withPartners<S extends Subject>(deps: Deps, { played, members }: ClassState, subject: S): Promise<S> {
   const { origin } = subject;
-  const { game } = splitId(origin?.session ?? '');
+  const { game } = splitInstanceId(origin?.session ?? '');
   const room = played.find(({ session }) => session === game)?.room;
   if (origin === null || room === undefined || origin.students.length === 0) return subject;
   const during = await roomAsOfGame(deps, room, game).catch(() => null);

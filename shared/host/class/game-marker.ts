@@ -22,7 +22,7 @@ import { hasActed } from '../../learning/lessons/decisions.ts';
 import { lessonOf } from '../../class/state/assignments.ts';
 import { lessonWith } from '../../learning/lessons/built-in.ts';
 import type { Member } from '../../engine/room/events.ts';
-import { sightsIn, type RoomState, type Sight } from '../../engine/room/state.ts';
+import { sightsIn, type RoomState, type SeatOrRed } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ConnectionHistory } from './connection-history.ts';
@@ -145,7 +145,7 @@ export class GameMarker {
     if (room.series !== undefined) return observed;
     const isNight = 'campaign' in record.header;
     // A campaign's commander who never acted isn't counted, because saving the catches can be the right choice.
-    const hadTask = (sight: Sight): boolean =>
+    const hadTask = (sight: SeatOrRed): boolean =>
       sight === 'red' ? !isNight || activity.red.acted : activity.seats.some(({ seat }) => seat === sight);
     const sights = new Map([...sightsIn(room)].filter(([, sight]) => hadTask(sight)));
     // While the class plays the march, a room with an older client may play missions instead of nights.

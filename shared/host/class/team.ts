@@ -10,7 +10,7 @@ import {
 } from '../../class/model/team.ts';
 import { findGame } from '../../class/state/games.ts';
 import { studentWith, teacherWith } from '../../class/state/students.ts';
-import { splitId } from '../../engine/judge/instances.ts';
+import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { sameName, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Requests } from '../../wire/schemas.ts';
@@ -56,7 +56,7 @@ export class Team {
   }
 
   seesGame(teacher: Teacher, session: string): boolean {
-    return this.seesGamesIn(teacher, findGame(this.#log.state, splitId(session).game)?.room ?? '');
+    return this.seesGamesIn(teacher, findGame(this.#log.state, splitInstanceId(session).game)?.room ?? '');
   }
 
   /** A game's record has no names, so a teacher may see it if they host its room, or one of their students was in it. */

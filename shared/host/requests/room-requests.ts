@@ -12,7 +12,7 @@ import type { Room } from '../room/room.ts';
 import type { Rooms } from '../room/rooms.ts';
 import { carriedOut, type Result } from './result.ts';
 import type { RoomPlace, EnteredRooms } from './entered-rooms.ts';
-import { splitId } from '../../engine/judge/instances.ts';
+import { splitInstanceId } from '../../engine/judge/instances.ts';
 
 /** The caller: a socket of the server, or the page itself if the host runs in a browser. */
 export interface RoomSession {
@@ -93,7 +93,7 @@ export const ROOM = {
 
   record: inRoom(async ({ room, subscriber }, { session = room.game?.session }, { deps }) => {
     if (session === undefined) return refused('record-closed');
-    const { game, instance } = splitId(session);
+    const { game, instance } = splitInstanceId(session);
     const isLast = game === room.game?.session;
     const isOpen = isLast ? room.viewFor(subscriber).record : mayOpenGame(room.state, subscriber.member, game);
     if (!isOpen) return refused('record-closed');

@@ -8,7 +8,7 @@ import type { MissionSet } from '../../class/steps/missions.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
-import { isCovered, memberWith, type Sight } from '../../engine/room/state.ts';
+import { isCoveredByBot, memberWith, type SeatOrRed } from '../../engine/room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Answer } from '../base/stream-writer.ts';
@@ -126,7 +126,7 @@ export class ClassControl {
   /** Whether a bot plays for the holder of this token. */
   covers(tokenHash: string): boolean {
     const { state } = this.#pending;
-    return isCovered(state, memberWith(state, tokenHash));
+    return isCoveredByBot(state, memberWith(state, tokenHash));
   }
 
   get isInSeries(): boolean {
@@ -205,7 +205,7 @@ export class ClassControl {
   }
 
   /** Whether the holder of this token may take this seat. Nobody may see two seats of one game. */
-  mayTake(tokenHash: string, sight: Sight): boolean {
+  mayTake(tokenHash: string, sight: SeatOrRed): boolean {
     const { playing, state } = this.#pending;
     const seen = playing ? state.held.get(tokenHash) : undefined;
     return seen === undefined || seen === sight;

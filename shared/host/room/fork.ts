@@ -9,8 +9,8 @@ import type { GameHeader } from '../../engine/game/header.ts';
 import { readByLine } from '../../engine/game/record.ts';
 import { formatsOf } from '../../engine/judge/judge.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { beginningOf } from '../../engine/replay/fork.ts';
-import { replayable } from '../../engine/replay/tolerant-reader.ts';
+import { forkedEvents } from '../../engine/replay/fork.ts';
+import { replayableEvents } from '../../engine/replay/tolerant-reader.ts';
 import { asBattle } from '../../engine/room/battle.ts';
 import type { RoomEvent } from '../../engine/room/events.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
@@ -100,7 +100,7 @@ async function logsOf(
   if (forking === undefined || before.id.length > LONGEST_ID) return refused('not-playable', { line: 1 });
   const past: GameEvent[] = [];
   const unplayable: number[] = [];
-  await inSteps(replayable(protocol, events, before), clock, (event) => {
+  await inSteps(replayableEvents(protocol, events, before), clock, (event) => {
     const plain = forking.playableEvent(event);
     if (plain !== null) past.push(plain);
     // An invalid messenger event is skipped, and a new messenger sets out.
@@ -125,7 +125,7 @@ async function logsOf(
     player: one === seat ? HOST : null,
     bot: one !== seat,
   }));
-  const beginning = beginningOf(past, settings.valley, [...taken, { type: 'paused' }]);
+  const beginning = forkedEvents(past, settings.valley, [...taken, { type: 'paused' }]);
   const room: readonly RoomEvent[] = [
     { type: 'opened', code, settings },
     { type: 'joined', member: HOST, token: ids.tokenHash(token) },

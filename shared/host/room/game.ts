@@ -9,13 +9,13 @@ import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
 import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type GameHeader } from '../../engine/game/header.ts';
 import type { Viewer } from '../../engine/game/redact.ts';
 import type { Refusal } from '../../engine/game/refusal.ts';
-import { direct, playPrologue } from '../../engine/game/scene/director.ts';
+import { directScene, playPrologue } from '../../engine/game/scene/director.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { hasEnded, type GameState } from '../../engine/game/state.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
-import type { HostedGame, PartViews } from '../../engine/room/hosting.ts';
-import type { Chair, Sight } from '../../engine/room/state.ts';
+import type { HostedGame, LessonPartViews } from '../../engine/room/hosting.ts';
+import type { SeatOccupant, SeatOrRed } from '../../engine/room/state.ts';
 import type { GameView } from '../../wire/room-view.ts';
 import type { Clock } from '../base/clock.ts';
 import { DamagedStream, type Append, type Stretch } from '../base/store.ts';
@@ -24,13 +24,13 @@ import { inSteps } from '../base/time-slicing.ts';
 import { ViewerStream } from './viewer-stream.ts';
 import type { FullProtocol, Protocols } from '../../full-protocol.ts';
 
-type ViewerKey = Sight | 'spectator' | 'instructor';
+type ViewerKey = SeatOrRed | 'spectator' | 'instructor';
 
 /** The game state that everyone is shown besides the log. */
 interface Shown {
   readonly running: boolean;
   readonly over: boolean;
-  readonly parts: PartViews;
+  readonly parts: LessonPartViews;
 }
 
 export interface GameOptions {
@@ -45,7 +45,7 @@ export interface GameOptions {
   readonly red: boolean;
 }
 
-const NO_PARTS: PartViews = new Map();
+const NO_PARTS: LessonPartViews = new Map();
 
 export class Game {
   readonly header: GameHeader;
@@ -98,7 +98,7 @@ export class Game {
   }
 
   /** A new session: its header is the first line to append. The players are seated after any prologue. */
-  static begin(options: GameOptions, chairs: ReadonlyMap<Seat, Chair>): Game {
+  static begin(options: GameOptions, chairs: ReadonlyMap<Seat, SeatOccupant>): Game {
     const game = new Game(options, 0);
     game.#stream.begin(options.header);
     playPrologue(game.protocol, game.#state, game.#add);
@@ -107,7 +107,7 @@ export class Game {
     for (const [seat, { member, ...playedBy }] of chairs) {
       game.#decide({ type: 'seat', seat, player: member, ...playedBy }, { role: 'room' }, game.now());
     }
-    direct(game.protocol, game.#state, game.now(), game.#add);
+    directScene(game.protocol, game.#state, game.now(), game.#add);
     return game;
   }
 
@@ -195,7 +195,7 @@ export class Game {
   }
 
   /** The progress of each lesson part, according to the durable state. */
-  get shownParts(): PartViews {
+  get shownParts(): LessonPartViews {
     return this.#stream.durable.parts;
   }
 
@@ -235,7 +235,7 @@ export class Game {
     if (refusal !== null) return refusal;
     if (id !== null) this.#stream.note(id);
     if (command.type === 'resume') this.#setTime(this.#state.at);
-    direct(this.protocol, this.#state, this.#state.at, this.#add);
+    directScene(this.protocol, this.#state, this.#state.at, this.#add);
     this.arrive();
     return null;
   }
@@ -246,7 +246,7 @@ export class Game {
     for (let due = this.untilArrival(); due !== null && due <= 0; due = this.untilArrival()) {
       // Uses the due time, not the current time. The later time would leak what else happened in between.
       if (this.#decide({ type: 'arrive' }, { role: 'clock' }, this.now() + due) !== null) break;
-      direct(this.protocol, this.#state, this.#state.at, this.#add);
+      directScene(this.protocol, this.#state, this.#state.at, this.#add);
       arrived = true;
     }
     return arrived;

@@ -5,11 +5,11 @@
  */
 import { SHORTEST_ACTIVITY_MS } from '../../class/marks/counting.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { FIRST_READY_MS, PREVIEW_MS, READY_MS } from '../../engine/room/campaign.ts';
-import { COVER_IN_SERIES, NOTICE_MS } from '../../engine/room/battle.ts';
+import { MAX_READY_WAIT_MS, PREVIEW_MS, READY_WAIT_MS } from '../../engine/room/campaign.ts';
+import { BOT_TAKEOVER_MS, NEXT_GAME_NOTICE_MS } from '../../engine/room/battle.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
-import { awaitsHost, seatOf, sightOf } from '../../engine/room/state.ts';
+import { awaitsHost, seatOf, seatOrRedOf } from '../../engine/room/state.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { Game } from './game.ts';
@@ -133,20 +133,20 @@ export class MissionTimers {
   /** The longest that the countdown to the next mission may still be. Null while there is no reason to start it. */
   #countdownLimit(): number | null {
     const { state } = this.#pending;
-    if (this.#noticed !== null) return this.#hasReaders() ? NOTICE_MS : 0;
+    if (this.#noticed !== null) return this.#hasReaders() ? NEXT_GAME_NOTICE_MS : 0;
     if (this.#isPreviewing) return PREVIEW_MS / state.speed;
     if (state.intermission !== 'counting') return null;
     // Bots don't play on by themselves once every player has gone.
     const hasPlayer = [...state.chairs.values()].some(({ member, bot }) => member !== null && !bot);
-    if (state.series !== undefined) return this.#areAllReady() ? 0 : READY_MS;
+    if (state.series !== undefined) return this.#areAllReady() ? 0 : READY_WAIT_MS;
     if (!state.settings.campaign) return hasPlayer ? RESULT_MS : null;
     const programs = new Set([...state.chairs.values()].flatMap(({ member, program }) => (program ? [member] : [])));
-    const players = [...state.members.keys()].filter((one) => sightOf(state, one) !== null && !programs.has(one));
+    const players = [...state.members.keys()].filter((one) => seatOrRedOf(state, one) !== null && !programs.has(one));
     const ready = players.filter((one) => state.ready.includes(one)).length;
     const awaited = players.filter((one) => !state.ready.includes(one) && !this.#wasGoneAtDawn(one)).length;
-    if (ready === 0) return state.class !== null && hasPlayer ? READY_MS : null;
+    if (ready === 0) return state.class !== null && hasPlayer ? READY_WAIT_MS : null;
     if (awaited === 0) return 0;
-    return state.class !== null || ready >= awaited ? READY_MS : FIRST_READY_MS;
+    return state.class !== null || ready >= awaited ? READY_WAIT_MS : MAX_READY_WAIT_MS;
   }
 
   /** Whether a person other than the host is connected, and hasn't said that they are ready. */
@@ -216,7 +216,7 @@ export class MissionTimers {
   };
 
   #coverIdle(game: Game): void {
-    const inBattle = this.#pending.state.series === undefined ? COVER_IN_BATTLE : COVER_IN_SERIES;
+    const inBattle = this.#pending.state.series === undefined ? COVER_IN_BATTLE : BOT_TAKEOVER_MS;
     const { idle, absent } = game.header.battle ? inBattle : (game.hosted.coverAfter ?? COVER_AFTER);
     for (const [seat, { member, bot }] of this.#pending.state.chairs) {
       if (member === null || bot || !this.#holdsUp(game, seat, member)) {

@@ -2,7 +2,7 @@
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { sameName } from '../../engine/room/names.ts';
-import { isOpen, memberWith } from '../../engine/room/state.ts';
+import { isOpenToJoin, memberWith } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { KnockView } from '../../wire/room-view.ts';
 import type { Answer as WireAnswer } from '../../wire/wire.ts';
@@ -60,7 +60,7 @@ export class RoomMembers {
 
   /** Whether people can join without the host's approval. */
   get isOpen(): boolean {
-    return isOpen(this.#room.pending.state);
+    return isOpenToJoin(this.#room.pending.state);
   }
 
   /** The member with this token, even if their joining is not durable yet. */
@@ -121,7 +121,7 @@ export class RoomMembers {
   requestAdmission(name: string, tokenHash: string, again: boolean): 'waits' | 'over' | 'open' {
     const { state } = this.#room.pending.durable;
     const member = [...this.#names].find(([one, other]) => state.members.has(one) && sameName(other, name))?.[0];
-    if (member === undefined && isOpen(state)) return 'open';
+    if (member === undefined && isOpenToJoin(state)) return 'open';
     const status = this.#requests.ask(member ?? NEW + name, tokenHash, again);
     const newcomers = this.#requests.places.filter((whose) => whose.startsWith(NEW));
     for (const whose of newcomers.slice(0, -MOST_NEWCOMERS)) this.#requests.drop(whose);

@@ -1,7 +1,7 @@
 /** Tracks the room's subscribers, how much of the game each was sent, and whether the host has gone. */
 import type { Member } from '../../engine/room/events.ts';
-import type { PartView } from '../../engine/room/hosting.ts';
-import { heldBy, sightOf } from '../../engine/room/state.ts';
+import type { LessonPartView } from '../../engine/room/hosting.ts';
+import { seenSeatOrRed, seatOrRedOf } from '../../engine/room/state.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -42,7 +42,7 @@ interface Sent {
   /** How many events of the stream the subscriber was sent. */
   position: number;
   /** The subscriber's lesson part, as last shown. */
-  part: PartView | null;
+  part: LessonPartView | null;
 }
 
 /** How long a host may be disconnected before somebody else can take over. It allows for a reload on a slow phone. */
@@ -203,10 +203,10 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   #streamOf(member: Member): ViewerStream | null {
     const { state, game } = this.#room.durable();
     if (game === null) return null;
-    const sight = sightOf(state, member);
+    const sight = seatOrRedOf(state, member);
     if (sight === null) return game.viewers.get(member === state.host ? 'instructor' : 'spectator') ?? null;
     // A member who changes seats after a game did not play the new seat. They may not read its log.
-    const mayRead = state.phase !== 'over' || heldBy(state, member) === sight;
+    const mayRead = state.phase !== 'over' || seenSeatOrRed(state, member) === sight;
     return game.viewers.get(mayRead ? sight : 'spectator') ?? null;
   }
 

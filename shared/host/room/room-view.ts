@@ -2,13 +2,13 @@
 import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import type { LessonForPlayers } from '../../learning/lessons/for-players.ts';
 import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
-import { isLossless, settingsInEffect } from '../../engine/room/battle-seating.ts';
-import { nextTrick, NO_SETS, setSoFar, type Trick } from '../../engine/room/battle-set.ts';
+import { needsLossless, settingsInEffect } from '../../engine/room/battle-seating.ts';
+import { nextTrick, NO_SET_STANDINGS, setSoFar, type Trick } from '../../engine/room/battle-set.ts';
 import { nextLineup } from '../../engine/room/campaign-seating.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
 import { isNewRole, mayOpenGame, mayRepeat, nightsSoFar } from '../../engine/room/finished-nights.ts';
 import type { Member } from '../../engine/room/events.ts';
-import type { PartView } from '../../engine/room/hosting.ts';
+import type { LessonPartView } from '../../engine/room/hosting.ts';
 import { awaitsHost, seatOf, type FinishedNight, type RoomState } from '../../engine/room/state.ts';
 import { nextCommander } from '../../engine/room/versus.ts';
 import type {
@@ -160,7 +160,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
 
 /** The view of a set omits who has had which part, because that would reveal a player's part in the next battle. */
 function setOf(state: RoomState, current: Trick): SetView {
-  const { phase, chairs, sets = NO_SETS } = state;
+  const { phase, chairs, sets = NO_SET_STANDINGS } = state;
   const battles = phase === 'playing' ? setSoFar(sets) : sets.battles;
   const hasGeneral = [...chairs].some(([seat, { member, program }]) => isAcceptor(seat) && member !== null && !program);
   const goesOn = phase !== 'playing' && setSoFar(sets).length > 0;
@@ -168,7 +168,7 @@ function setOf(state: RoomState, current: Trick): SetView {
   return {
     trick: current,
     battles: battles.map(({ session, trick, winner, alone }) => ({ session, trick, winner, ...(alone && { alone }) })),
-    next: goesOn ? nextTrick(sets, hasGeneral, isLossless(state), drawn) : null,
+    next: goesOn ? nextTrick(sets, hasGeneral, needsLossless(state), drawn) : null,
   };
 }
 
@@ -181,7 +181,7 @@ function versusOf({ state, game, presence }: ViewedRoom): VersusView {
   const isOver = state.phase === 'over' && game?.header.redLimits !== undefined;
   const mayStart = state.phase !== 'playing' && settingsInEffect(state).versus;
   return {
-    score: (state.sets ?? NO_SETS).total,
+    score: (state.sets ?? NO_SET_STANDINGS).total,
     ...(isOver && { winner: state.versus?.winner ?? null }),
     next: mayStart ? nextCommander(state, (member) => presence.tabsOf(member) > 0) : null,
   };
@@ -199,7 +199,7 @@ export function getsRecord(state: RoomState, member: Member): boolean {
 }
 
 /** A partner sees what the seat has read, but not the seat's secret lesson part. */
-export function partOf(room: DurableRoom, member: Member): PartView | null {
+export function partOf(room: DurableRoom, member: Member): LessonPartView | null {
   const own = seatOf(room.state, member);
   return own === null ? null : (room.game?.shownParts.get(own) ?? null);
 }

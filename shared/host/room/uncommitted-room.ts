@@ -7,14 +7,14 @@ import type { Move } from '../../engine/game/commands.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { experienceOf, isLossless, NEWER_SETTINGS, settingsInEffect } from '../../engine/room/battle-seating.ts';
+import { playHistoryOf, needsLossless, NEWER_SETTINGS, settingsInEffect } from '../../engine/room/battle-seating.ts';
 import { slowedForRed } from '../../engine/room/battle.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
-import { redIn } from '../../engine/room/finished-nights.ts';
+import { redCommanderIn } from '../../engine/room/finished-nights.ts';
 import type { InternalRoomCommand } from '../../engine/room/commands.ts';
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member, RoomEvent } from '../../engine/room/events.ts';
-import type { NightTable } from '../../engine/room/hosting.ts';
+import type { NightSetup } from '../../engine/room/hosting.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
 import { versusRules } from '../../engine/room/versus.ts';
@@ -100,7 +100,7 @@ export class UncommittedRoom {
   }
 
   /** The clients' versions and the last game's header, which decide the edition of the next night's rules. */
-  get clients(): Pick<NightTable, 'versions' | 'previous'> {
+  get clients(): Pick<NightSetup, 'versions' | 'previous'> {
     const { host, chairs } = this.state;
     const members = [host, ...[...chairs.values()].map(({ member, bot }) => (bot ? null : member))];
     const versions = members.flatMap((member) => (member === null ? [] : [this.versions.get(member)]));
@@ -160,7 +160,7 @@ export class UncommittedRoom {
     const isSame = (one: readonly Member[], other: readonly Member[]) => one.join() === other.join();
     if (isSame(members, older) && isSame(setsOnly, before)) return;
     this.add([{ type: 'older-clients', members, ...(!isSame(setsOnly, before) && { setsOnly }) }], null);
-    this.#game?.hosted.setLossless?.(isLossless(this.state));
+    this.#game?.hosted.setLossless?.(needsLossless(this.state));
     this.changed();
   }
 
@@ -192,7 +192,7 @@ export class UncommittedRoom {
   fillBots(): void {
     if (this.#game === null || !this.playing) return;
     this.bots.fill(this.#game, this.state);
-    this.#game.hosted.setLossless?.(isLossless(this.state));
+    this.#game.hosted.setLossless?.(needsLossless(this.state));
   }
 
   /** A bot has a seat but no membership. Returns false if the command is refused. */
@@ -266,9 +266,9 @@ function singleHeader(room: UncommittedRoom, session: string, seed: string): Gam
     people: peopleIn(chairs),
     red: red !== null,
     previous: clients.previous,
-    isLossless: isLossless(state),
+    isLossless: needsLossless(state),
   };
-  const plot = settings.battle && hosting.dealBattle?.({ ...table, ...experienceOf(state) }, new Dice(`${seed} plot`));
+  const plot = settings.battle && hosting.dealBattle?.({ ...table, ...playHistoryOf(state) }, new Dice(`${seed} plot`));
   return gameHeader(outline, { ...settings, ...plot }, session, seed);
 }
 
@@ -283,7 +283,9 @@ function nightHeader(room: UncommittedRoom, session: string, seed: string): Game
   const people = peopleIn(chairs);
   const earlier = nights
     .slice(-length)
-    .flatMap((night) => (night.score === null ? [] : [{ length: night.score.length, red: redIn(night) !== null }]));
+    .flatMap((night) =>
+      night.score === null ? [] : [{ length: night.score.length, red: redCommanderIn(night) !== null }],
+    );
   const table = { id, armies: settings.armies, people, red: red !== null, earlier, settings, ...room.clients };
   const { catches, rules, ...dealt } = hosting.dealNight(table, new Dice(`${seed} plot`));
   // Only the room's very first night is guided. Those who play again know the rules.

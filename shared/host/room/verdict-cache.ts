@@ -9,7 +9,7 @@ import type { Ending, VerdictFrame } from '../../wire/wire.ts';
 import type { Game } from './game.ts';
 import type { Store } from '../base/store.ts';
 import type { Protocol } from '../../engine/game/protocol.ts';
-import { instanceText, splitId } from '../../engine/judge/instances.ts';
+import { instanceRecordText, splitInstanceId } from '../../engine/judge/instances.ts';
 
 /** Cache sizes. A discussion reads hundreds of games. More summaries are kept, because they are short. */
 const VERDICTS_KEPT = 600;
@@ -92,23 +92,23 @@ export class VerdictCache {
 
   /** Evicts a deleted game from the cache. */
   forget(session: string): void {
-    for (const id of this.#records.keys()) if (splitId(id).game === session) this.#records.delete(id);
+    for (const id of this.#records.keys()) if (splitInstanceId(id).game === session) this.#records.delete(id);
   }
 
   /** Whether the id names an instance that its game doesn't have. */
   async lacksInstance(session: string): Promise<boolean> {
-    return splitId(session).instance !== null && (await this.record(session)) === '';
+    return splitInstanceId(session).instance !== null && (await this.record(session)) === '';
   }
 
   async isOver(session: string): Promise<boolean> {
     if (await this.lacksInstance(session)) return false;
-    const last = (await this.#store.read(sessionStream(splitId(session).game), -1)).at(-1)?.lines.at(-1);
+    const last = (await this.#store.read(sessionStream(splitInstanceId(session).game), -1)).at(-1)?.lines.at(-1);
     return last !== undefined && (JSON.parse(last) as { type?: string }).type === 'ended';
   }
 
   /** When the last event of this session was stored, in milliseconds since 1970. */
   lastAt(session: string): Promise<number | null> {
-    return this.#store.lastAt(sessionStream(splitId(session).game));
+    return this.#store.lastAt(sessionStream(splitInstanceId(session).game));
   }
 
   async #judgeSession(session: string): Promise<VerdictFrame | null> {
@@ -130,9 +130,9 @@ export async function storedRecord(
   store: Pick<Store, 'read'>,
   session: string,
 ): Promise<string> {
-  const { game, instance } = splitId(session);
+  const { game, instance } = splitInstanceId(session);
   const stretches = await store.read(sessionStream(game));
-  return instanceText(protocols, stretches.map(({ lines }) => `${lines.join('\n')}\n`).join(''), instance);
+  return instanceRecordText(protocols, stretches.map(({ lines }) => `${lines.join('\n')}\n`).join(''), instance);
 }
 
 function keepOnly(most: number, known: Map<string, unknown>): void {

@@ -5,7 +5,7 @@ import { nextArrival } from '../../engine/game/delivery.ts';
 import type { GameEvent } from '../../engine/game/events.ts';
 import { evolve, newGame } from '../../engine/game/evolve.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
-import { direct, playPrologue } from '../../engine/game/scene/director.ts';
+import { directScene, playPrologue } from '../../engine/game/scene/director.ts';
 import { hasEnded, type GameState } from '../../engine/game/state.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import type { Lesson } from './lesson.ts';
@@ -44,7 +44,7 @@ export function playByBots(
     act({ type: 'seat', seat, player: null, bot: true }, { role: 'room' }, 0);
   }
   for (;;) {
-    direct(protocol, state, state.at, apply);
+    directScene(protocol, state, state.at, apply);
     const due = nextArrival(state);
     if (due === null || hasEnded(state) || !goesOn || state.scene?.step?.do === 'play') return { header, events };
     act({ type: 'arrive' }, { role: 'clock' }, due);

@@ -2,8 +2,8 @@
 import type { Unstamped } from '../../engine/game/events.ts';
 import { letterOf, type MessageLog } from '../../engine/game/message-log.ts';
 import {
-  impossible as impossibleAnywhere,
-  unableToMove,
+  impossibilityOf,
+  whyUnableToMove,
   unknownSeat,
   type Impossible,
   type Routing,
@@ -23,14 +23,14 @@ export const ROUTING: Routing = {
 export function impossible(messages: MessageLog<Letter>, event: ProtocolAct): Impossible | null {
   if (event.type === 'claimed' || event.type === 'ordered') {
     if (messages.ended) return { code: 'after-end', params: {} };
-    return event.type === 'claimed' ? unableToMove(ROUTING, messages, event.by) : impossibleToOrder(messages, event);
+    return event.type === 'claimed' ? whyUnableToMove(ROUTING, messages, event.by) : impossibleToOrder(messages, event);
   }
-  const reason = impossibleAnywhere(ROUTING, messages, event);
+  const reason = impossibilityOf(ROUTING, messages, event);
   return reason ?? (event.type === 'answered' ? misnumbered(messages, event) : null);
 }
 
 function impossibleToOrder(messages: MessageLog, { army, by }: Unstamped<Ordered>): Impossible | null {
-  const noSeat = unknownSeat(ROUTING, messages, acceptorOf(army)) ?? unableToMove(ROUTING, messages, by);
+  const noSeat = unknownSeat(ROUTING, messages, acceptorOf(army)) ?? whyUnableToMove(ROUTING, messages, by);
   return noSeat ?? (armyOf(by) === army ? null : { code: 'not-own-army', params: { army, by } });
 }
 

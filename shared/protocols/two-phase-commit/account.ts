@@ -1,19 +1,19 @@
 /** The account of a game of two-phase commit: who decided what, why, and whose letters mattered. */
 import { acceptorsOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
 import {
-  faultsIn,
+  sortViolations,
   partiesIn,
   turningPoints,
   type Account as AnyAccount,
-  type Faults,
+  type SortedViolations,
   type Move,
 } from '../../engine/replay/account.ts';
 import {
   arrivedBy,
-  hitchInExchange,
-  hitchOnRoad,
-  lastCatch,
-  mostTelling,
+  exchangeFailure,
+  deliveryFailure,
+  lastRedCapture,
+  mainFailures,
   raidsIn,
   trailsOf,
   type Hitch,
@@ -63,7 +63,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
   const { outcome, decided, inDoubt, broken, violations } = verdict;
   const trails = index === null ? [] : trailsOf<Letter>(index);
   const stars = starsOf(verdict);
-  const faults = faultsIn(violations, ({ root }) => (root ? [] : SPOIL_NOTEBOOK));
+  const faults = sortViolations(violations, ({ root }) => (root ? [] : SPOIL_NOTEBOOK));
   const blame = outcome === 'broken' ? blameIn(faults, index) : [];
   const decision = decided[OFFICER] ?? null;
   const votes = (kind: LetterKind) =>
@@ -93,12 +93,12 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     ...(decision ? [point({ type: 'decided', value: decision.value }, decision.seq, fromOfficer(decision.value))] : []),
     ...(veto ? [point({ type: 'veto', seat: veto.letter.from }, veto.sent, [veto])] : []),
     ...raidsIn(index ?? { events: [] }).map(({ seat, seq }) => point({ type: 'raid', seat }, seq, [])),
-    ...firstLoss([...hitches.filter(({ caught }) => caught), ...lastCatch(trails), ...hitches]),
+    ...firstLoss([...hitches.filter(({ caught }) => caught), ...lastRedCapture(trails), ...hitches]),
   ];
   const others: readonly Point[] = [
     ...relayed.slice(0, 1).map((one) => point({ type: 'relayed', letter: one.letter }, one.sent, [one])),
     ...(lastYes ? [point({ type: 'yes', votes: said.map(moveOf) }, lastYes.sent, said)] : []),
-    ...firstLoss(trails.flatMap((trail) => hitchOnRoad(trail) ?? [])),
+    ...firstLoss(trails.flatMap((trail) => deliveryFailure(trail) ?? [])),
     ...prepares.slice(0, 1).map(({ sent }) => point({ type: 'asked' }, sent, prepares)),
   ];
 
@@ -124,7 +124,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
 }
 
 /** Without the record the game can't be played again, so only a sole suspect can be named. */
-function blameIn(faults: Faults<RuleId>, index: SessionIndex | null): readonly Violation[] {
+function blameIn(faults: SortedViolations<RuleId>, index: SessionIndex | null): readonly Violation[] {
   const suspects = suspectsIn(faults);
   if (index === null) return suspects.length === 1 ? (suspects as readonly Violation[]) : [];
   const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];
@@ -168,12 +168,12 @@ function hitchesIn(
   };
   if (decision !== null && (outcome === 'undecided' || outcome === 'blocked')) {
     const news = generals.filter((seat) => !decided[seat]).flatMap((seat) => lastTo(seat, decision.value, Infinity));
-    return mostTelling(news.map((one) => hitchOnRoad(one) ?? hitchInExchange(trails, one)));
+    return mainFailures(news.map((one) => deliveryFailure(one) ?? exchangeFailure(trails, one)));
   }
   if (yeses === null || decision?.value === 'commit') return [];
   const by = decision?.seq ?? Infinity;
   const silent = generals.filter((seat) => !yeses.some(({ letter }) => letter.from === seat));
-  return mostTelling(
-    silent.flatMap((seat) => lastTo(seat, 'prepare', by)).map((one) => hitchInExchange(trails, one, by)),
+  return mainFailures(
+    silent.flatMap((seat) => lastTo(seat, 'prepare', by)).map((one) => exchangeFailure(trails, one, by)),
   );
 }

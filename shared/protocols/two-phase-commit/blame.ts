@@ -2,7 +2,7 @@
 import { isRain } from '../../engine/game/events.ts';
 import type { Setting } from '../../engine/game/header.ts';
 import { smallestSubset } from '../../engine/judge/smallest-subset.ts';
-import type { Faults, Mistake } from '../../engine/replay/account.ts';
+import type { SortedViolations, Mistake } from '../../engine/replay/account.ts';
 import { moverOf, type MoveEvent, type ProtocolEvent } from './events.ts';
 import type { Finding, RuleId } from './outline.ts';
 import { isPossible, isProtocolEvent } from './record.ts';
@@ -17,7 +17,7 @@ type Suspect = Mistake<RuleId>;
 const MOST_EVENTS = 200_000;
 
 /** The mistakes and the rains, in order. */
-export function suspectsIn({ mistakes, rain }: Faults<RuleId>): readonly Suspect[] {
+export function suspectsIn({ mistakes, rain }: SortedViolations<RuleId>): readonly Suspect[] {
   const rains = rain
     .filter(({ root }) => root)
     .map((one) => ({ ...one, sequels: rain.filter(({ by }) => by === one.by) }));
@@ -28,7 +28,7 @@ export function suspectsIn({ mistakes, rain }: Faults<RuleId>): readonly Suspect
 export function repairedGame(
   { header, events }: SessionRecord,
   seqs: ReadonlySet<number>,
-  faults: Faults<RuleId>,
+  faults: SortedViolations<RuleId>,
 ): SessionRecord {
   const named = suspectsIn(faults).filter(({ seq }) => seqs.has(seq));
   const repaired = repair(header, events.filter(isProtocolEvent), named).events;

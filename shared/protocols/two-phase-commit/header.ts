@@ -1,5 +1,5 @@
 /** The header of a game of two-phase commit, and each general's secret: whether its army is ready. */
-import { chanceOf, sha256 } from '../../engine/game/chance.ts';
+import { randomStreamOf, sha256 } from '../../engine/game/chance.ts';
 import * as Engine from '../../engine/game/header.ts';
 import { acceptorsOf, armyOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
 import type { SettingsOf } from '../../engine/game/setting-table.ts';
@@ -20,7 +20,7 @@ const ALL_READY = 2 / 3;
 /** Whether each army is ready, army 1 first. */
 export function readinessOf({ armies, seed, ready }: GameHeader): readonly boolean[] {
   return acceptorsOf(armies).map(
-    (seat, i) => ready?.[i] ?? chanceOf(seed, `ready ${seat}`, sha256).draw() < ALL_READY ** (1 / armies),
+    (seat, i) => ready?.[i] ?? randomStreamOf(seed, `ready ${seat}`, sha256).draw() < ALL_READY ** (1 / armies),
   );
 }
 

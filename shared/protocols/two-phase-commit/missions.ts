@@ -3,7 +3,7 @@ import { isDelivered } from '../../engine/game/message-log.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../../engine/game/network.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { nightOf } from '../../engine/room/campaign.ts';
-import type { DealtNight, HostedGame, NightTable } from '../../engine/room/hosting.ts';
+import type { DealtNight, HostedGame, NightSetup } from '../../engine/room/hosting.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import type { Settings } from './header.ts';
 import { isDecision } from './letters.ts';
@@ -61,7 +61,7 @@ export function missionSettings(number: number, armies: number): RoomSettings & 
 const CATCHES = 5;
 
 /** The same missions in a campaign, where they go faster for a person who plays alone. */
-export function dealNight({ id, armies, people, red }: NightTable): DealtNight & Settings {
+export function dealNight({ id, armies, people, red }: NightSetup): DealtNight & Settings {
   const number = outline.nights.findIndex((night) => night === id) + 1;
   const { valley, pace, ready } = missionSettings(number, armies);
   const isAlone = people.length <= 1 && !red;

@@ -3,7 +3,7 @@ import { isBlocked } from '../../engine/game/header.ts';
 import { letterOf } from '../../engine/game/message-log.ts';
 import type { Refusal } from '../../engine/game/refusal.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { chanceOfNext, type GameState as EngineState } from '../../engine/game/state.ts';
+import { nextLetterChance, type GameState as EngineState } from '../../engine/game/state.ts';
 import { moverOf, type Act, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { RECORD } from './record.ts';
@@ -27,7 +27,7 @@ export function decideMove(state: GameState, command: PlayerCommand, seat: Seat)
 
 /** Fields are copied by name, so that a command's extra fields never reach the log. */
 function actsOf(state: GameState, command: PlayerCommand, from: Seat): readonly Act[] | Refusal {
-  const addressed = (to: Seat) => ({ id: chanceOfNext(state, { from, to }).id, from, to });
+  const addressed = (to: Seat) => ({ id: nextLetterChance(state, { from, to }).id, from, to });
   switch (command.type) {
     case 'send': {
       const { kind, to } = command;

@@ -1,12 +1,12 @@
 /** How two-phase commit appears in the space-time diagram: notebook entries, the officer's decision, and doubt. */
 import {
   addMark,
-  bind,
-  here,
+  markCommitted,
+  markNow,
   setPeriod,
   type LineStyle,
-  type MarkAt,
-  type Notation,
+  type MarkPosition,
+  type DiagramNotation,
   type SpaceTime,
 } from '../../engine/diagram/space-time.ts';
 import { isRain } from '../../engine/game/events.ts';
@@ -16,8 +16,8 @@ import type { Decision, LetterKind, NotebookState } from './letters.ts';
 import { OFFICER } from './outline.ts';
 
 export type Mark =
-  | (MarkAt & { readonly type: 'entry'; readonly shape: 'page'; readonly value: NotebookState })
-  | (MarkAt & { readonly type: 'decision'; readonly shape: 'diamond'; readonly value: Decision });
+  | (MarkPosition & { readonly type: 'entry'; readonly shape: 'page'; readonly value: NotebookState })
+  | (MarkPosition & { readonly type: 'decision'; readonly shape: 'diamond'; readonly value: Decision });
 
 const LINES: Readonly<Record<LetterKind, LineStyle>> = {
   prepare: 'thin',
@@ -35,7 +35,7 @@ const LINES: Readonly<Record<LetterKind, LineStyle>> = {
  */
 const ROOM = 5500;
 
-export const notation: Notation = {
+export const notation: DiagramNotation = {
   lines: LINES,
   awaitsAnswer: ({ kind }) => kind === 'prepare' || kind === 'ask',
   earliest(state, { event, move }: JudgedEvent) {
@@ -45,9 +45,9 @@ export const notation: Notation = {
   draw(state, { event, move }: JudgedEvent) {
     if (move === null || isRain(event)) return;
     const { seat, written, decided, inDoubt } = move;
-    const at = here(state, event.seq, seat);
+    const at = markNow(state, event.seq, seat);
     if (written !== null) addMark(state, { ...at, type: 'entry', shape: 'page', value: written });
-    if (seat !== OFFICER && (inDoubt || decided !== null)) bind(state, seat);
+    if (seat !== OFFICER && (inDoubt || decided !== null)) markCommitted(state, seat);
     if (seat === OFFICER && decided !== null)
       addMark(state, { ...at, type: 'decision', shape: 'diamond', value: decided });
     setPeriod(state, event.seq, seat, 'doubt', inDoubt);

@@ -1,8 +1,8 @@
 /** Which lines a record of two-phase commit may have (docs/reference/two-phase-commit.md, "The record"). */
 import type { MessageLog } from '../../engine/game/message-log.ts';
-import { impossible, type Routing } from '../../engine/game/possible.ts';
+import { impossibilityOf, type Routing } from '../../engine/game/possible.ts';
 import { recordFormat, standardEvents } from '../../engine/game/record-format.ts';
-import { expect, isPositive, type Fault } from '../../engine/game/record-validation.ts';
+import { expect, isPositive, type FieldFault } from '../../engine/game/record-validation.ts';
 import type { RecordEvent } from '../../engine/game/record.ts';
 import type { ProtocolAct, ProtocolEvent } from './events.ts';
 import { kindsSentBy, NOTEBOOK_STATES, REPLIES, statesOf } from './letters.ts';
@@ -21,7 +21,7 @@ export const RECORD = recordFormat({
   events: standardEvents({ state: expect((value) => NOTEBOOK_STATES.some((one) => one === value), 'notebook-state') }),
   header: { armies: expect((n) => isPositive(n) && n >= least && n <= most, 'generals') },
   impossible: (messages: MessageLog, event: ProtocolAct) =>
-    preparedOfficer(event) ?? impossible(ROUTING, messages, event),
+    preparedOfficer(event) ?? impossibilityOf(ROUTING, messages, event),
 });
 
 export function isProtocolEvent(event: RecordEvent): event is ProtocolEvent {
@@ -29,9 +29,9 @@ export function isProtocolEvent(event: RecordEvent): event is ProtocolEvent {
 }
 
 export const isPossible = (messages: MessageLog, event: ProtocolAct): boolean =>
-  impossible(ROUTING, messages, event) === null;
+  impossibilityOf(ROUTING, messages, event) === null;
 
-function preparedOfficer(event: ProtocolAct): Fault | null {
+function preparedOfficer(event: ProtocolAct): FieldFault | null {
   if (event.type !== 'answered' && event.type !== 'wrote') return null;
   if (event.by !== OFFICER || statesOf(OFFICER).includes(event.notebook.state)) return null;
   return { code: 'bad-field', params: { field: 'notebook.state', want: 'notebook-state' } };

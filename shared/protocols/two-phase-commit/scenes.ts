@@ -1,5 +1,5 @@
 /** Two-phase commit's part in directing a scene: it plays the bots, cues people, and holds back letters that are out of turn. */
-import type { Direction, Fate } from '../../engine/game/protocol.ts';
+import type { DirectorAction, LetterFate } from '../../engine/game/protocol.ts';
 import { cue, play } from '../../engine/game/scene/director.ts';
 import type * as Engine from '../../engine/game/scene/scene.ts';
 import { isTurn } from '../../engine/game/scene/scene.ts';
@@ -30,7 +30,7 @@ export interface Turn {
   readonly open?: boolean;
 }
 
-export type Step = Engine.Step<Turn>;
+export type Step = Engine.SceneStep<Turn>;
 export type Scene = Engine.Scene<Turn>;
 
 /** Letters are answered without a cue. `moveFor` gives the correct move for any cue. */
@@ -45,7 +45,7 @@ export interface SceneState extends EngineSceneState {
 
 export const owesAnswer = (view: PlayerView): boolean => unanswered(view).length > 0;
 
-export function atOnce(_state: unknown, { people, views }: SceneState): Direction | null {
+export function atOnce(_state: unknown, { people, views }: SceneState): DirectorAction | null {
   for (const view of views.values()) {
     const [letter] = people.has(view.seat) ? [] : unanswered(view);
     if (letter === undefined) continue;
@@ -55,7 +55,7 @@ export function atOnce(_state: unknown, { people, views }: SceneState): Directio
   return null;
 }
 
-export function takeTurn(_state: unknown, scene: SceneState, turn: Turn): Direction {
+export function takeTurn(_state: unknown, scene: SceneState, turn: Turn): DirectorAction {
   // A person may have put a decision aside without writing it down.
   const told = [...scene.people].find((seat) => hasToObey(viewAt(scene, seat)));
   if (told !== undefined) return cue(scene, told, { task: 'obey' });
@@ -124,7 +124,7 @@ export function moveFor(view: PlayerView, task: Cue['task']): PlayerCommand | nu
 }
 
 /** A letter that is sent out of turn waits in the valley until its turn comes, so a fast player can't overtake the scene. */
-export function fateOf(_scene: SceneState, step: Step, letter: Letter, waiting: boolean): Fate {
+export function fateOf(_scene: SceneState, step: Step, letter: Letter, waiting: boolean): LetterFate {
   if ('re' in letter) return !waiting || step.do === 'release' ? 'pass' : 'hold';
   if (!isTurn(step) || step.by !== letter.from) return 'hold';
   if (!isDecision(letter.kind)) return 'pass';

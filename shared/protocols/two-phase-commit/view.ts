@@ -1,7 +1,7 @@
 /** A player's view: the fold of its redacted log, which is all that the player can know. */
 import type { Cue } from '../../engine/game/scene/scene.ts';
 import type { Seat } from '../../engine/game/seats.ts';
-import { blankView, followInView, noteMove, type PlayerView as EngineView } from '../../engine/game/view.ts';
+import { blankView, evolveBaseView, clearCue, type PlayerView as EngineView } from '../../engine/game/view.ts';
 import type { PlayerEvent } from './events.ts';
 import type { PlayerHeader } from './header.ts';
 import { EMPTY_NOTEBOOK, type Letter, type Notebook } from './letters.ts';
@@ -29,7 +29,7 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): void {
       if (event.type === 'sent' || view.duty.promised !== promised) view.waitingSince = event.at;
       // After rain, the player remembers only what the notebook says.
       if (event.type === 'wrote' && event.world === true) view.duty = dutyByNotebook(view);
-      else noteMove(view);
+      else clearCue(view);
       break;
     }
     case 'delivered':
@@ -41,5 +41,5 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): void {
       break;
     default:
   }
-  followInView(view, event);
+  evolveBaseView(view, event);
 }

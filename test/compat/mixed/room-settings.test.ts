@@ -4,7 +4,7 @@ import { InProcessServer } from '../../../bench/support/in-process-server.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { NEWER_SETTINGS } from '../../../shared/engine/room/battle-seating.ts';
 import { friendsSettings, storySettings } from '../../../shared/engine/room/battle.ts';
-import { tableOf } from '../../../shared/engine/room/settings.ts';
+import { settingTableOf } from '../../../shared/engine/room/settings.ts';
 import { outline as paxos } from '../../../shared/protocols/paxos/outline.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
@@ -47,7 +47,7 @@ const CHANGES = {
 };
 
 test('these tests cover every setting, and use each recent one in a test room', () => {
-  const names = new Set(PROTOCOLS.flatMap(({ outline }) => Object.keys(tableOf(outline))));
+  const names = new Set(PROTOCOLS.flatMap(({ outline }) => Object.keys(settingTableOf(outline))));
   expect(knownTo(WIRE_VERSION).toSorted()).toEqual([...names].toSorted());
   const recent = knownTo(WIRE_VERSION).filter((name) => !knownTo(7).includes(name));
   expect(Object.values(ROOMS).flatMap(Object.keys)).toEqual(expect.arrayContaining(recent));

@@ -8,7 +8,7 @@ import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { judgeGame } from '../../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { readRecord } from '../../../shared/engine/judge/judge.ts';
-import { roomSettings } from '../../../shared/engine/room/settings-schema.ts';
+import { anySettingsSchema } from '../../../shared/engine/room/settings-schema.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { LivePlayer } from '../../support/live-player.ts';
@@ -110,7 +110,7 @@ test('opening a class with this protocol is refused, and the connection can stil
 });
 
 test('its settings allow a free game, and refuse a lesson, a campaign and a third army', () => {
-  const isValid = (change) => v.is(roomSettings(protocols), { ...SETTINGS, ...change });
+  const isValid = (change) => v.is(anySettingsSchema(protocols), { ...SETTINGS, ...change });
   expect(isValid({})).toBe(true);
   expect([{ lesson: { id: 'duel' } }, { campaign: true }, { mission: 1 }, { armies: 3 }].filter(isValid)).toEqual([]);
 });

@@ -8,11 +8,11 @@ import type { GameEvent, UnstampedEvent } from '../../../shared/engine/game/even
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { defineProtocol } from '../../../shared/engine/game/protocol.ts';
 import { recordFormat, standardEvents } from '../../../shared/engine/game/record-format.ts';
-import { expect, text } from '../../../shared/engine/game/record-validation.ts';
+import { expect, textField } from '../../../shared/engine/game/record-validation.ts';
 import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import { letterId } from '../../../shared/engine/game/schemas.ts';
 import { acceptorsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { chanceOfNext, type GameState } from '../../../shared/engine/game/state.ts';
+import { nextLetterChance, type GameState } from '../../../shared/engine/game/state.ts';
 import { quadrantOf, type Verdict, type Violation } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 
@@ -29,7 +29,7 @@ const record = recordFormat({
   replies: { propose: ['ack'], ack: ['ack'] },
   events: standardEvents(
     { attack: expect((value) => value === null || typeof value === 'boolean', 'value-or-null') },
-    { time: text },
+    { time: textField },
   ),
 });
 
@@ -45,7 +45,7 @@ const attackIn = (notebook: object) => (notebook as { attack: boolean | null }).
 
 function eventOf(state: GameState, command: Move, from: Seat): UnstampedEvent {
   const to: Seat = from === 'A1' ? 'A2' : 'A1';
-  const envelope = { id: chanceOfNext(state, { from, to }).id, from, to };
+  const envelope = { id: nextLetterChance(state, { from, to }).id, from, to };
   switch (command.type) {
     case 'propose': {
       const letter = { ...envelope, kind: 'propose', time: command.time };

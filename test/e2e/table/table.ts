@@ -4,7 +4,7 @@ import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import type { ScriptLine } from '../../../shared/engine/game/network.ts';
-import { judge, type Judged } from '../../../shared/engine/judge/judge.ts';
+import { judge, type JudgeResult } from '../../../shared/engine/judge/judge.ts';
 import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
@@ -130,7 +130,7 @@ export async function endGame(table: Table): Promise<void> {
 export interface Twice {
   /** The record. */
   readonly text: string;
-  readonly record: Judged;
+  readonly record: JudgeResult;
   readonly page: unknown;
 }
 

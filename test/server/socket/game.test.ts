@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { chanceOfNext } from '../../../shared/engine/game/state.ts';
+import { nextLetterChance } from '../../../shared/engine/game/state.ts';
 import { newGame } from '../../../shared/protocols/paxos/play/game.ts';
 import { judge } from '../../../shared/engine/judge/judge.ts';
 import { acceptorsOf, seatsOf, type Acceptor, type Proposer } from '../../../shared/engine/game/seats.ts';
@@ -49,8 +49,8 @@ describe('a game over real sockets', () => {
     const [header = ''] = (answer.ok ? answer.text : '').split('\n');
     const state = newGame(JSON.parse(header) as GameHeader);
     // The last answer is remembered in this process: it has to be worked out anew.
-    chanceOfNext(state, { from: 'A2', to: 'P1' });
-    expect(chanceOfNext(state, { from: 'P1', to: 'A2' }).id).toBe(re);
+    nextLetterChance(state, { from: 'A2', to: 'P1' });
+    expect(nextLetterChance(state, { from: 'P1', to: 'A2' }).id).toBe(re);
     table.close();
   });
 

@@ -10,21 +10,21 @@ import { examOf } from '../../../shared/learning/lessons/lesson.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { LESSONS } from '../../support/built-in-lessons.ts';
 import { accept, prepare } from '../../../shared/protocols/paxos/lessons/ladder/notation.ts';
-import type { Aid, Aided } from '../../../shared/engine/room/events.ts';
+import type { PlayerHelp, HelpReceived } from '../../../shared/engine/room/events.ts';
 import { playedNight } from '../../support/played-night.ts';
 import { readRecord } from '../../../shared/engine/judge/judge.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../../support/scene-table.ts';
 
 const scope = { meeting: 1 };
 
-function found({ play }: SceneTable, aids: readonly Aided[] = []) {
+function found({ play }: SceneTable, aids: readonly HelpReceived[] = []) {
   const people = evidenceIn(paxos, play, aids, []);
   const { evidence = [], leftEarly = false } = people.get('m1') ?? {};
   const work = workIn(evolvePortfolio(new Map(), { type: 'observed', scope, who: 's1', evidence }), scope).get('s1');
   return { people: [...people.keys()], evidence: work?.evidence ?? [], marks: marksOf(PROTOCOLS, work), leftEarly };
 }
 
-const now = ({ play }: SceneTable, aid: Aid): Aided => ({ member: 'm1', aid, seq: play.state.seq });
+const now = ({ play }: SceneTable, aid: PlayerHelp): HelpReceived => ({ member: 'm1', aid, seq: play.state.seq });
 
 const HOMEWORK = LESSONS.flatMap((lesson) =>
   'scene' in lesson ? lesson.seats.flatMap((seat) => (seat === 'red' ? [] : [{ id: lesson.id, lesson, seat }])) : [],

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { gradeAnswers } from '../../../shared/compat/lessons/grade-replies.ts';
 import type { Question } from '../../../shared/compat/lessons/format.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { Reply } from '../../../shared/engine/room/events.ts';
+import type { LessonAnswer } from '../../../shared/engine/room/events.ts';
 import { playLesson } from '../../support/lesson-play.ts';
 
 const { play } = playLesson(oneOfficer, 7);
@@ -25,7 +25,7 @@ const lastSeq = play.events.at(-1)?.seq ?? 0;
 const ask = (question: Question['ask']): readonly Question[] => [
   { at: { type: 'delivered', kind: 'promise', to: 'P1' }, ask: question },
 ];
-const reply = (answer: Reply['answer'], seq: number): readonly Reply[] => [{ question: 0, answer, seq }];
+const reply = (answer: LessonAnswer['answer'], seq: number): readonly LessonAnswer[] => [{ question: 0, answer, seq }];
 
 describe('an answer to a question of a lesson', () => {
   const promised = arrives('promise', 'P1');

@@ -6,7 +6,7 @@ import { isAcceptor, isProposer, seatsOf } from '../../../shared/engine/game/sea
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
 import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
-import { causesIn } from '../../../shared/engine/replay/account.ts';
+import { blamedMovesIn } from '../../../shared/engine/replay/account.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
 import { repairedGame } from '../../../shared/protocols/paxos/replay/repaired-game.ts';
 import { outline } from '../../../shared/protocols/paxos/outline.ts';
@@ -16,7 +16,7 @@ import { moveAsked } from '../../../shared/protocols/paxos/play/scene/moves.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { asBattle, battleSettings, storySettings } from '../../../shared/engine/room/battle.ts';
 import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';
-import { roomSettings } from '../../../shared/engine/room/settings-schema.ts';
+import { anySettingsSchema } from '../../../shared/engine/room/settings-schema.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { evolveRoom } from '../../../shared/engine/room/state.ts';
 import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
@@ -140,7 +140,7 @@ describe('a battle', () => {
       events: [header, ...events],
     } = await finish();
     const account = accountOf(verdict, sessionIndexOf({ header, events }));
-    expect(causesIn(account).map(({ by, rule }) => `${by} ${rule}`)).toEqual(['P1 O1', 'A2 G3']);
+    expect(blamedMovesIn(account).map(({ by, rule }) => `${by} ${rule}`)).toEqual(['P1 O1', 'A2 G3']);
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7, 10])('seats %i people, and ends within seconds of the last order', async (count) => {
@@ -288,7 +288,7 @@ describe('a battle', () => {
     { ...battleSettings(twoPhaseCommit), story: 'crossing' },
     { ...battleSettings(march), campaign: true },
   ])('can’t be combined with another kind of scripted game (%#)', (settings) => {
-    expect([BATTLE, settings].map((one) => v.is(roomSettings(PROTOCOLS), one))).toEqual([true, false]);
+    expect([BATTLE, settings].map((one) => v.is(anySettingsSchema(PROTOCOLS), one))).toEqual([true, false]);
   });
 });
 

@@ -4,10 +4,10 @@ import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
 import { oldCampaignSettings } from '../../../bench/support/old-campaign.ts';
 import { MOST_HUNCHES } from '../../../shared/compat/campaign/hunches.ts';
 import { countStars } from '../../../shared/engine/game/verdict.ts';
-import { campaignSettings, FIRST_READY_MS, READY_MS } from '../../../shared/engine/room/campaign.ts';
+import { campaignSettings, MAX_READY_WAIT_MS, READY_WAIT_MS } from '../../../shared/engine/room/campaign.ts';
 import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { sightOf } from '../../../shared/engine/room/state.ts';
+import { seatOrRedOf } from '../../../shared/engine/room/state.ts';
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
 import { isLong } from '../../support/seeds.ts';
 
@@ -131,7 +131,7 @@ describe('a whole campaign', () => {
     const { nights, ready } = host.view.campaign;
     await restart();
     expect(host.view?.campaign).toMatchObject({ nights, ready, sinceDawn: null });
-    expect(await wait(200, isOn)).toBeCloseTo(FIRST_READY_MS / 1000, -1);
+    expect(await wait(200, isOn)).toBeCloseTo(MAX_READY_WAIT_MS / 1000, -1);
   });
 });
 
@@ -183,7 +183,8 @@ it.each(isLong ? ['a', 'b', 'c', 'd', 'e', 'f'] : ['a', 'b'])(
         world.dice.pick(friends).arrange(world.dice.pick([sit, sit, { type: 'stand' }, { type: 'command' }]));
       }
       await world.settle();
-      const playing = () => [...room().state.members.keys()].filter((member) => sightOf(room().state, member) !== null);
+      const playing = () =>
+        [...room().state.members.keys()].filter((member) => seatOrRedOf(room().state, member) !== null);
       const before = playing();
       host.arrange({ type: 'start' });
       await wait(1);
@@ -210,7 +211,7 @@ describe('moving on', () => {
     host.arrange({ type: 'ready', on: false });
     expect(await wait(100, isOn)).toBe(100);
     host.arrange({ type: 'ready', on: true });
-    expect(await wait(200, isOn)).toBeCloseTo(FIRST_READY_MS / 1000, -1);
+    expect(await wait(200, isOn)).toBeCloseTo(MAX_READY_WAIT_MS / 1000, -1);
   });
 
   it('starts sooner once half are ready, but still waits for a friend who has only just disconnected', async () => {
@@ -219,7 +220,7 @@ describe('moving on', () => {
     await untilDawn();
     host.leave();
     for (const friend of friends.slice(1)) friend.arrange({ type: 'ready', on: true });
-    expect(await wait(100, isOn)).toBeCloseTo(READY_MS / 1000, -1);
+    expect(await wait(100, isOn)).toBeCloseTo(READY_WAIT_MS / 1000, -1);
   });
 
   it('does not wait for a host who has gone, and a bot plays their seat', async () => {

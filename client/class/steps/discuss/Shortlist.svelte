@@ -14,7 +14,7 @@
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { answerWords, explanationWords, questionWords } from '../../../learning/questions/words.ts';
   import { moverWords, originWords } from '../../../ui/words/discussion.ts';
-  import { splitId } from '../../../../shared/engine/judge/instances.ts';
+  import { splitInstanceId } from '../../../../shared/engine/judge/instances.ts';
   import { sentences } from '../../../ui/words/text.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import AnswerSwitches from '../../results/AnswerSwitches.svelte';
@@ -45,7 +45,7 @@
 
   function placeWords({ game, origin }: ShortlistEntry): string {
     if (game === null) return m.discuss_game_deleted();
-    const { game: session, instance: fort } = splitId(origin?.session ?? '');
+    const { game: session, instance: fort } = splitInstanceId(origin?.session ?? '');
     const { battle } = view.played.findLast((one) => one.session === session) ?? {};
     const number = view.rooms.indexOf(game.room) + 1;
     const room = number === 0 ? m.discuss_closed_room() : m.desk_room({ number });

@@ -1,6 +1,6 @@
 /** An honour for each player of a campaign, earned by what that player did. */
 import type { Member } from '../../../../shared/engine/room/events.ts';
-import type { Sight } from '../../../../shared/engine/room/state.ts';
+import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
 import type { NightPlayer, NightView } from '../../../../shared/wire/room-view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Conduct, NightConduct } from './conduct.ts';
@@ -84,7 +84,7 @@ export interface Honour extends Omit<Award, 'score'> {
   readonly member: Member;
   readonly name: string | null;
   /** Where they played last. */
-  readonly place: Sight;
+  readonly place: SeatOrRed;
 }
 
 /**

@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Sight } from '../../../../shared/engine/room/state.ts';
+  import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
   import Badge from '../../../ui/parts/Badge.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
 
   /** A seat's badge, the red army's flag, or an eye for somebody who watches. */
-  let { place }: { place: Sight | null } = $props();
+  let { place }: { place: SeatOrRed | null } = $props();
 </script>
 
 <span class="place">

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Parent } from '../../../../shared/engine/game/header.ts';
+  import type { ForkOrigin } from '../../../../shared/engine/game/header.ts';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { findStored } from '../../../replay/library/find-game.ts';
@@ -13,7 +13,7 @@
   import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** Says which game this room's game was forked from. The host gets a button to resume time. */
-  let { model, fork }: { model: RoomModel; fork: Parent } = $props();
+  let { model, fork }: { model: RoomModel; fork: ForkOrigin } = $props();
 
   const kept = $derived(findStored(fork.session));
   const waits = $derived(

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { NOTICE_MS } from '../../../../shared/engine/room/battle.ts';
+  import { NEXT_GAME_NOTICE_MS } from '../../../../shared/engine/room/battle.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
   import { sentenceGap } from '../../../ui/words/text.ts';
@@ -14,7 +14,7 @@
   const left = new Ticking(() => (at() ?? 0) - performance.now());
 </script>
 
-{#if left.now > 0 && left.now <= NOTICE_MS}
+{#if left.now > 0 && left.now <= NEXT_GAME_NOTICE_MS}
   <div class="screen-only" role="alert">
     <Notice icon="wait">
       {m.room_starting()}{sentenceGap()}<b class="bold" aria-hidden="true">

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { plainCode } from '../../../../shared/engine/room/typed-text.ts';
+  import { normalizeCode } from '../../../../shared/engine/room/typed-text.ts';
   import TextField from '../../../ui/parts/TextField.svelte';
   import { labelWords } from '../../../ui/words/by-id.ts';
 
@@ -19,7 +19,7 @@
   let isWrong = $state(false);
 
   function apply(): void {
-    const code = plainCode(typed);
+    const code = normalizeCode(typed);
     isWrong = code !== '' && !pattern.test(code);
     if (!isWrong) onchange(code === '' ? undefined : code);
   }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { subjectsAmong } from '../../../../shared/engine/game/outline.ts';
+  import { selectableProtocols } from '../../../../shared/engine/game/outline.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
@@ -36,7 +36,7 @@
       {#if isFree}
         <Choice
           legend={m.lobby_protocol()}
-          options={subjectsAmong(protocols).map(({ outline, cast }) => [outline.id, cast.title()])}
+          options={selectableProtocols(protocols).map(({ outline, cast }) => [outline.id, cast.title()])}
           value={subject.outline.id}
           onchange={(id: string) => draft.switchTo(id)}
         />

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Outline } from '../../../../shared/engine/game/outline.ts';
   import type { SettingRow } from '../../../../shared/engine/game/setting-table.ts';
-  import { tableOf } from '../../../../shared/engine/room/settings.ts';
+  import { settingTableOf } from '../../../../shared/engine/room/settings.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
   import { labelWords } from '../../../ui/words/by-id.ts';
@@ -34,7 +34,7 @@
   }
 </script>
 
-{#each Object.entries(tableOf(outline)) as [name, row] (name)}
+{#each Object.entries(settingTableOf(outline)) as [name, row] (name)}
   {#if row.label !== undefined && shows(row)}
     {@const value: unknown = Reflect.get(settings, name) ?? row.fallback}
     {@const change = (to: unknown) => onchange({ [name]: to })}

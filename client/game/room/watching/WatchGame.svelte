@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import {
     isWaitingItsTurn,
-    progressOf,
+    progressAt,
     type MessengerProgress,
   } from '../../../../shared/engine/diagram/messenger-progress.ts';
   import type { Seat } from '../../../../shared/engine/game/seats.ts';
@@ -87,7 +87,7 @@
       const { copy, due, fate } = walker.messenger;
       return {
         ...{ key, letter: id, copy, from, to, held: due === null, doomed: !over && fate === 'capture' },
-        ...{ progress: progressOf(walker, clock.now), state: stateWords(walker), face: words.face(walker.letter) },
+        ...{ progress: progressAt(walker, clock.now), state: stateWords(walker), face: words.face(walker.letter) },
       };
     });
 </script>

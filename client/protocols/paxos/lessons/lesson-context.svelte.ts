@@ -10,14 +10,14 @@ import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
 import { noteChoice } from '../../../learning/lessons/choices.ts';
 import { hasCompany } from '../../../game/model/room-view.ts';
 import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
-import type { PartView } from '../../../../shared/engine/room/hosting.ts';
+import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
 
 export class LessonContext {
-  readonly #part: () => PartView | null;
+  readonly #part: () => LessonPartView | null;
   readonly #decisions: () => readonly Decision[];
   readonly #company: () => boolean;
 
-  constructor(part: () => PartView | null, decisions: () => readonly Decision[], company: () => boolean) {
+  constructor(part: () => LessonPartView | null, decisions: () => readonly Decision[], company: () => boolean) {
     this.#part = part;
     this.#decisions = decisions;
     this.#company = company;
@@ -43,7 +43,7 @@ export class LessonContext {
     return command !== null && decisionAt(this.decisions, view.seat, actIn(command, view)) !== -1;
   }
 
-  get part(): PartView | null {
+  get part(): LessonPartView | null {
     return this.#part();
   }
 

@@ -2,8 +2,8 @@
  * Copies from a game what a lasting link may publish. It goes by allow-list, because an imported record may hold anything
  * anywhere: a field must be listed here, and text must be one of the game's own words. Every event keeps its seq.
  */
-import { chanceOf, sha256 } from '../../../../shared/engine/game/chance.ts';
-import { HELP_LEVELS, type GameHeader, type Header } from '../../../../shared/engine/game/header.ts';
+import { randomStreamOf, sha256 } from '../../../../shared/engine/game/chance.ts';
+import { HELP_LEVELS, type GameHeader, type BaseHeader } from '../../../../shared/engine/game/header.ts';
 import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
 import { isObject, type JsonObject } from '../../../../shared/engine/game/record-validation.ts';
 import type { RecordEvent, SessionRecord } from '../../../../shared/engine/game/record.ts';
@@ -100,7 +100,7 @@ function eventFields({ record }: Protocol, value: Copy): ReadonlyMap<string, Fie
   );
 }
 
-function headerFields({ format, protocol, armies }: Header, value: Copy): Fields {
+function headerFields({ format, protocol, armies }: BaseHeader, value: Copy): Fields {
   const wishes = object(Object.fromEntries(proposersOf(armies).map((officer) => [officer, value])));
   const spell = object({ seat, at: number, until: number });
   const span = list(number);
@@ -135,7 +135,7 @@ function headerFields({ format, protocol, armies }: Header, value: Copy): Fields
 }
 
 /** Works out which armies are ready, because that may depend on the seed, which the link leaves out. */
-function readinessIn(protocol: Protocol, header: Header): object {
+function readinessIn(protocol: Protocol, header: BaseHeader): object {
   const ready = acceptorsOf(header.armies).map((general) =>
     flag(Reflect.get(protocol.playerHeader(header as GameHeader, general), 'ready')),
   );
@@ -164,10 +164,10 @@ export function anonymise(protocol: Protocol, { played, lines }: GameWithLines):
     ...(more && { more: true as const }),
   }));
   // Saved side lines are keyed by the id, so it must be distinct. An empty board has no events, so its lines are hashed.
-  const hash = chanceOf('link', JSON.stringify([settings, events.length > 0 ? events : copies]), sha256).id;
+  const hash = randomStreamOf('link', JSON.stringify([settings, events.length > 0 ? events : copies]), sha256).id;
   return {
     played: {
-      header: { ...settings, id: isBuiltIn(protocol, header.id) ? header.id : `link-${hash}` } as Header,
+      header: { ...settings, id: isBuiltIn(protocol, header.id) ? header.id : `link-${hash}` } as BaseHeader,
       events,
     },
     lines: copies,

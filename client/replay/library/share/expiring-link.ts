@@ -1,7 +1,7 @@
 /** A link to a game that the server holds. The server signs only the game and the view, and the rest goes in the URL. */
 import type { GameEvent } from '../../../../shared/engine/game/events.ts';
 import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
-import { seatsOnly } from '../../../../shared/engine/game/record.ts';
+import { stripPseudonyms } from '../../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
 import { packLines } from '../packing.ts';
@@ -14,7 +14,7 @@ import { addressEnd, type Linked } from './lasting-link.ts';
 export function expiringLinkTo(protocol: Protocol, game: Linked, grant: string, seat: Seat | null): string | null {
   const { played, line, seq, hidesFuture = false } = game;
   if (seat === null) {
-    const lines = line === null ? [] : [packLines([{ ...line, events: line.events.map(seatsOnly) }])];
+    const lines = line === null ? [] : [packLines([{ ...line, events: line.events.map(stripPseudonyms) }])];
     return addressEnd({ ...game, line: lines.length }, [grant, ...lines]);
   }
   if (seq === undefined) return addressEnd({}, [grant]);

@@ -6,7 +6,7 @@ import type { Actor, Command } from '../commands.ts';
 import { decide } from '../decide.ts';
 import { nextArrival } from '../delivery.ts';
 import type { GameEvent } from '../events.ts';
-import type { Direction, Protocol } from '../protocol.ts';
+import type { DirectorAction, Protocol } from '../protocol.ts';
 import type { Seat } from '../seats.ts';
 import { hasEnded, viewAt, type GameState, type SceneState } from '../state.ts';
 import { isTurn, stepAt, type Cue } from './scene.ts';
@@ -17,7 +17,7 @@ type Apply = (event: GameEvent) => void;
 const WORLD: Actor = { role: 'world' };
 
 /** Makes every move that the scene makes by itself at this moment. It does nothing in a game without a scene. */
-export function direct(protocol: Protocol, state: GameState, now: number, apply: Apply): void {
+export function directScene(protocol: Protocol, state: GameState, now: number, apply: Apply): void {
   run(protocol, state, now, apply, Infinity);
 }
 
@@ -71,7 +71,7 @@ function nextStep({ scenes }: Protocol, { referee }: GameState, { scene, index }
   return next;
 }
 
-function nextMove({ scenes }: Protocol, state: GameState, scene: SceneState): Direction {
+function nextMove({ scenes }: Protocol, state: GameState, scene: SceneState): DirectorAction {
   const { step, people, views } = scene;
   if (step === null) return 'done';
   const atOnce = scenes.atOnce(state, scene, step);
@@ -87,12 +87,12 @@ function nextMove({ scenes }: Protocol, state: GameState, scene: SceneState): Di
 }
 
 /** Prompts a person to do a task, or waits if that prompt is already active. */
-export function cue<Task extends Omit<Cue, 'step'>>(scene: SceneState, seat: Seat, task: Task): Direction {
+export function cue<Task extends Omit<Cue, 'step'>>(scene: SceneState, seat: Seat, task: Task): DirectorAction {
   const standing = viewAt(scene, seat).cue;
   if (standing?.step === scene.index && standing.task === task.task) return 'wait';
   return [{ type: 'cue', seat, cue: { step: scene.index, ...task } }, WORLD];
 }
 
-export function play({ seat }: { readonly seat: Seat }, move: Command): Direction {
+export function play({ seat }: { readonly seat: Seat }, move: Command): DirectorAction {
   return [move, { role: 'player', seat }];
 }

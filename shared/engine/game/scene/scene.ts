@@ -12,7 +12,7 @@ export interface Text {
 }
 
 /** A step in which one seat has to achieve something. The protocol says what each `do` means, and may add fields. */
-export interface Turn {
+export interface SceneTurn {
   readonly do: string;
   readonly by: Seat;
 }
@@ -35,7 +35,7 @@ export interface LetterRule {
 
 export type Narration = Readonly<Partial<Record<Seat, Text>>>;
 
-export type Step<T extends Turn = Turn> = (T | WorldAction) & {
+export type SceneStep<T extends SceneTurn = SceneTurn> = (T | WorldAction) & {
   readonly letters?: readonly LetterRule[];
   /** What each seat is told when the step begins. It stays on screen until that player's next move. */
   readonly say?: Narration;
@@ -43,10 +43,10 @@ export type Step<T extends Turn = Turn> = (T | WorldAction) & {
   readonly unless?: 'broken';
 };
 
-export interface Scene<T extends Turn = Turn> {
+export interface Scene<T extends SceneTurn = SceneTurn> {
   /** Steps that bots play in every seat before the players sit down. */
-  readonly prologue?: readonly Step<T>[];
-  readonly steps: readonly Step<T>[];
+  readonly prologue?: readonly SceneStep<T>[];
+  readonly steps: readonly SceneStep<T>[];
 }
 
 /** A prompt that asks a person to act. It stays active until they have made a move. */
@@ -63,10 +63,10 @@ export interface Cue {
 }
 
 /** Null before the first step and after the last. */
-export function stepAt<T extends Turn>({ prologue = [], steps }: Scene<T>, index: number): Step<T> | null {
+export function stepAt<T extends SceneTurn>({ prologue = [], steps }: Scene<T>, index: number): SceneStep<T> | null {
   return prologue[index] ?? steps[index - prologue.length] ?? null;
 }
 
-export function isTurn<S extends Step>(step: S): step is Extract<S, Turn> {
+export function isTurn<S extends SceneStep>(step: S): step is Extract<S, SceneTurn> {
   return 'by' in step;
 }

@@ -2,9 +2,9 @@
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import { armyOf, seatsOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import {
-  hitchInExchange,
-  hitchOnRoad,
-  mostTelling,
+  exchangeFailure,
+  deliveryFailure,
+  mainFailures,
   type Hitch,
   type Trail,
 } from '../../../engine/replay/letter-trails.ts';
@@ -198,7 +198,7 @@ function lossesBetween({ tonight }: Game, officer: Seat, general?: Seat): readon
     .flatMap(({ trails }) =>
       trails
         .filter(({ letter }) => letter.from === officer && letter.to === (general ?? letter.to))
-        .flatMap((request) => hitchInExchange(trails, request) ?? []),
+        .flatMap((request) => exchangeFailure(trails, request) ?? []),
     )
     .filter(({ type }) => type === 'captured' || type === 'raided')
     .reverse();
@@ -219,7 +219,7 @@ function hitchesIn(game: Game, requests: readonly Trail<Letter>[]): readonly Sta
   const hurried: Stall[] = [];
   const isMoot = game.fort !== null && game.verdict.battle.outcome !== 'stalemate';
   const hitches = requests.flatMap((request): readonly (Hitch<Letter> | null)[] => {
-    const hitch = hitchInExchange(game.trails, request);
+    const hitch = exchangeFailure(game.trails, request);
     if (hitch?.type !== 'unanswered' && hitch?.type !== 'late') return [hitch];
     const { from, to } = request.letter;
     const losses = lossesBetween(game, from, to);
@@ -229,7 +229,7 @@ function hitchesIn(game: Game, requests: readonly Trail<Letter>[]): readonly Sta
     hurried.push({ type: 'out-of-time', seq: hitch.seq, seat: to });
     return losses;
   });
-  return [...mostTelling(hitches), ...hurried.slice(0, 1)];
+  return [...mainFailures(hitches), ...hurried.slice(0, 1)];
 }
 
 function isAnsweredCopy({ trails }: Game, { letter: copy }: Trail<Letter>, { letter }: Trail<Letter>): boolean {
@@ -271,7 +271,7 @@ export function whyUnheard(game: Game): readonly Stall[] {
   if (news.length === 0)
     return excused(game, seq, { type: 'unannounced', seq, officer, value: pair.value, isReported });
   const lost = news.filter(({ letter }) => unaware.includes(armyOf(letter.to)));
-  return mostTelling(lost.map((trail) => hitchOnRoad(trail))).slice(0, 1);
+  return mainFailures(lost.map((trail) => deliveryFailure(trail))).slice(0, 1);
 }
 
 /** The armies in which nobody knew a time or was told one. */

@@ -1,7 +1,7 @@
 /** What the ending shows of a finished game: its table of rounds, the decisive move, and how each army got its attack time. */
 import type { GameEvent } from '../../../engine/game/events.ts';
 import { acceptorsOf, armyOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
-import { causesIn, seatingAt, type Move } from '../../../engine/replay/account.ts';
+import { blamedMovesIn, seatingAt, type Move } from '../../../engine/replay/account.ts';
 import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
 import { perspectiveOf } from '../../../engine/replay/perspective.ts';
 import { valueAt } from '../../../engine/replay/value-timeline.ts';
@@ -95,7 +95,7 @@ export function dawnOf(game: Game, account: Account, reader: Seat | null = null)
 }
 
 const breakersIn = (account: Account): readonly Mistake[] =>
-  account.mistakes.filter(({ seq }) => causesIn(account).some((one) => one.seq === seq));
+  account.mistakes.filter(({ seq }) => blamedMovesIn(account).some((one) => one.seq === seq));
 
 /** Whether two mistakes are one player's unproven claim, announcement or order of the same time. In a battle, these are one tap. */
 export const isSameGuess = (a: Mistake, b: Mistake): boolean =>

@@ -1,6 +1,11 @@
 /** Lists each mistake in a game of Paxos once, with details from the record. */
 import { armyOf, proposersOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import { faultsIn, type Faults, type Mistake as AnyMistake, type Move } from '../../../engine/replay/account.ts';
+import {
+  sortViolations,
+  type SortedViolations,
+  type Mistake as AnyMistake,
+  type Move,
+} from '../../../engine/replay/account.ts';
 import { arrivedBy } from '../../../engine/replay/letter-trails.ts';
 import { countUpTo } from '../../../engine/replay/value-timeline.ts';
 import type { Verdict } from '../judge/verdict.ts';
@@ -57,9 +62,9 @@ const SPOIL_NOTEBOOK: readonly RuleId[] = ['G2', 'G3', 'G7', 'G8', 'G9', 'G10'];
 export function faultsOf(
   { violations, blame, battle }: Verdict,
   game: Game | null,
-): Faults<RuleId> & { readonly mistakes: readonly Mistake[] } {
+): SortedViolations<RuleId> & { readonly mistakes: readonly Mistake[] } {
   const blamed = new Set(blame.map(({ seq }) => seq));
-  const faults = faultsIn(violations, ({ seq, rule, root }) => {
+  const faults = sortViolations(violations, ({ seq, rule, root }) => {
     // A move that the verdict blames is a separate mistake, because it needs its own correction.
     if (blamed.has(seq)) return [];
     // One tap both claims and announces, so an unproven announcement (O8) belongs to the unproven claim (O7).

@@ -1,7 +1,7 @@
 /** The moments of a game of Paxos that explain it: its cause, and the turning points that dawn and the replay show. */
 import { armyOf, type Seat } from '../../../engine/game/seats.ts';
-import { MOST_POINTS, turningPoints, type Move } from '../../../engine/replay/account.ts';
-import { hitchOnRoad, lastCatch, raidsIn, type Trail } from '../../../engine/replay/letter-trails.ts';
+import { MOST_TURNING_POINTS, turningPoints, type Move } from '../../../engine/replay/account.ts';
+import { deliveryFailure, lastRedCapture, raidsIn, type Trail } from '../../../engine/replay/letter-trails.ts';
 import type { Violation } from '../finding.ts';
 import type { ChosenPair } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
@@ -62,11 +62,11 @@ export function momentsIn(
   const chosen = choices.map((pair) => choice(game, pair));
   const proposals = choices.flatMap((pair) => proposal(ballotFor(game, pair)));
   const raids = raidsThatCount(game).map((raid): Point => ({ type: 'raid', letters: [], ...raid }));
-  const catches = lastCatch(game.trails).map(stalled);
+  const catches = lastRedCapture(game.trails).map(stalled);
   const outbid = outbidIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
   // A game with competing officers gets more turning points.
-  const wanted = new Set(ballots.map(({ officer }) => officer)).size > 1 ? MOST_POINTS : undefined;
-  const setUp = [...rainIn(game), ...mistakes.slice(0, MOST_POINTS).flatMap((one) => firstValue(game, one))];
+  const wanted = new Set(ballots.map(({ officer }) => officer)).size > 1 ? MOST_TURNING_POINTS : undefined;
+  const setUp = [...rainIn(game), ...mistakes.slice(0, MOST_TURNING_POINTS).flatMap((one) => firstValue(game, one))];
   if (verdict.outcome === 'broken') {
     const behind = choices.slice(1).flatMap((pair) => lastSlipBehind(game, pair) ?? []);
     const decisive = [...chosen, ...[...verdict.blame, ...behind].flatMap(pointOf), ...raids];
@@ -269,7 +269,7 @@ function stalled(stall: Stall): Extract<Point, { type: 'stall' }> {
 /** The letters of these kinds that were captured and never arrived. */
 function lostLetters({ trails }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
   return trails
-    .flatMap((trail) => (isWanted(trail.letter.kind) ? (hitchOnRoad(trail) ?? []) : []))
+    .flatMap((trail) => (isWanted(trail.letter.kind) ? (deliveryFailure(trail) ?? []) : []))
     .filter(({ type, letter }) => type === 'captured' && !isToVanguard(letter))
     .map(stalled);
 }
@@ -287,7 +287,7 @@ function crossings({ trails }: Game): readonly Point[] {
     .filter(({ letter }) => armyOf(letter.from) !== armyOf(letter.to))
     .flatMap((trail): readonly Point[] => {
       if (trail.arrived !== undefined) return [{ type: 'arrived', seq: trail.arrived, letters: [trail.letter], trail }];
-      const hitch = hitchOnRoad(trail);
+      const hitch = deliveryFailure(trail);
       return hitch?.type === 'captured' ? [stalled(hitch)] : [];
     });
 }

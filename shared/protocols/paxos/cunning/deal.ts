@@ -5,7 +5,7 @@
 import type { Dice } from '../../../engine/game/dice.ts';
 import { acceptorsOf, isProposer, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import { drawSet, nextTrick, setSoFar, type Trick } from '../../../engine/room/battle-set.ts';
-import type { BattleTable } from '../../../engine/room/hosting.ts';
+import type { BattleSetup } from '../../../engine/room/hosting.ts';
 import { MOMENTS, type Moment } from '../account/feats.ts';
 import type { Ambush, GameHeader } from '../play/header.ts';
 import { areUsual, SETTINGS, type OwnSettings } from '../settings.ts';
@@ -51,7 +51,7 @@ type Plot = Ambush & Partial<Pick<OwnSettings, 'wishes'>>;
 const USUAL_WISHES: readonly string[] = SETTINGS.wishes.default;
 
 /** Null if the cunning red army doesn't play: a person or a script controls the network, or there aren't 3 to 5 armies. */
-export function dealAmbush(table: BattleTable, dice: Dice): Dealt | null {
+export function dealAmbush(table: BattleSetup, dice: Dice): Dealt | null {
   const { settings, red, sets } = table;
   const { armies, valley } = settings;
   if (!settings.cunning || red || valley.script.length > 0 || armies < 3 || armies > 5) return null;
@@ -66,7 +66,7 @@ export function dealAmbush(table: BattleTable, dice: Dice): Dealt | null {
  * matter most.
  */
 function divide(
-  { settings: { armies }, people }: BattleTable,
+  { settings: { armies }, people }: BattleSetup,
   few: readonly Seat[],
   dice: Dice,
 ): Pick<Ambush, 'few' | 'many'> {
@@ -75,7 +75,7 @@ function divide(
   return { few: generals.slice(0, -quorumOf(armies)), many: generals.slice(-quorumOf(armies)) };
 }
 
-function singlePlot(table: BattleTable, dice: Dice): Plot {
+function singlePlot(table: BattleSetup, dice: Dice): Plot {
   const { settings, isVaried, previous } = table;
   const [first, ...others] = Object.keys(OPENINGS) as [Ambush['opening'], ...Ambush['opening'][]];
   const officers = proposersOf(settings.armies);
@@ -102,7 +102,7 @@ const LAST_TEACHING_SET = 3;
  * Two parts rotate: the hero, an officer whose own time wins, and the few, generals who must replace the time that they
  * accepted.
  */
-function plotInSet(table: BattleTable, sets: NonNullable<BattleTable['sets']>, dice: Dice): Plot {
+function plotInSet(table: BattleSetup, sets: NonNullable<BattleSetup['sets']>, dice: Dice): Plot {
   const { settings, people, isLossless } = table;
   const { members, turns } = sets;
   const before = setSoFar(sets);

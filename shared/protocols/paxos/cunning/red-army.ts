@@ -5,7 +5,7 @@
 import { nextArrival } from '../../../engine/game/delivery.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
 import type { Messenger } from '../../../engine/game/network.ts';
-import type { Happening, Protocol } from '../../../engine/game/protocol.ts';
+import type { TimedEvents, Protocol } from '../../../engine/game/protocol.ts';
 import { acceptorsOf, armiesOf, isProposer, type Proposer } from '../../../engine/game/seats.ts';
 import { hasEnded, messengerKey } from '../../../engine/game/state.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
@@ -57,7 +57,7 @@ export function withCunning(protocol: Protocol): Protocol {
 interface Findings {
   readonly seq: number;
   survey?: Survey;
-  move?: Happening | null;
+  move?: TimedEvents | null;
   cue?: { readonly from: number; readonly until: number; readonly bot: Proposer | undefined };
 }
 
@@ -72,7 +72,7 @@ function findingsFor(state: CunningState): Findings {
 const fieldAt = (state: CunningState, now: number): Field =>
   new Field(state, (findingsFor(state).survey ??= new Survey(state)), now);
 
-function moveIn(state: CunningState): Happening | null {
+function moveIn(state: CunningState): TimedEvents | null {
   const findings = findingsFor(state);
   if (findings.move === undefined) findings.move = nextMove(state);
   return findings.move;
@@ -114,7 +114,7 @@ export function cueAt(state: CunningState, now: number): Proposer | undefined | 
 }
 
 /** Looks ahead as far as the next arrival, after which the host asks again. */
-function nextMove(state: CunningState): Happening | null {
+function nextMove(state: CunningState): TimedEvents | null {
   if (hasEnded(state)) return null;
   const { shelved, held } = state.memory;
   // Release the shelved prepares only once the battle is decided, or they would swamp the round that can end it.
@@ -140,7 +140,7 @@ function isLull(field: Field): boolean {
 }
 
 /** Releases held letters after a lull. Requests of abandoned rounds go last, because they would only swamp the generals. */
-function endLull(field: Field, now: number): Happening | null {
+function endLull(field: Field, now: number): TimedEvents | null {
   const { state, survey } = field;
   const idsOf = (test: (letter: Letter) => boolean): ReadonlySet<string> =>
     new Set(survey.underWay.filter(test).map(({ id }) => id));
@@ -179,12 +179,12 @@ function holder(field: Field): (messenger: Messenger) => boolean {
 const heldIn = ({ memory, messengers }: CunningState, keys: Iterable<string> = memory.held): readonly Messenger[] =>
   [...keys].flatMap((key) => messengers.get(key) ?? []);
 
-function diverting(at: number, messengers: readonly Messenger[], due: number | null): Happening | null {
+function diverting(at: number, messengers: readonly Messenger[], due: number | null): TimedEvents | null {
   return messengers.length === 0 ? null : { at, events: messengers.map((one) => ({ type: 'diverted', ...one, due })) };
 }
 
 /** Letters arrive one at a time, because two that are harmless apart may make a proof together. */
-function intercept(field: Field, now: number): Happening | null {
+function intercept(field: Field, now: number): TimedEvents | null {
   const { messengers, memory } = field.state;
   const arriving = [...messengers.values()].filter((one) => (memory.walking.get(messengerKey(one)) ?? Infinity) <= now);
   if (arriving.length === 0) return null;
@@ -194,7 +194,7 @@ function intercept(field: Field, now: number): Happening | null {
   return diverting(now, stopped, null);
 }
 
-function release(field: Field, now: number): Happening | null {
+function release(field: Field, now: number): TimedEvents | null {
   const held = heldIn(field.state);
   if (held.length === 0) return null;
   const isHeld = holder(field);

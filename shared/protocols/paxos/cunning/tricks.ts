@@ -1,6 +1,6 @@
 /** What the red army does besides delaying letters. Each trick strikes only a few times, so it can't stall a battle. */
 import type { Messenger } from '../../../engine/game/network.ts';
-import type { Happening } from '../../../engine/game/protocol.ts';
+import type { TimedEvents } from '../../../engine/game/protocol.ts';
 import { isProposer } from '../../../engine/game/seats.ts';
 import type { Letter } from '../letters.ts';
 import { knowledgeOf } from '../referee.ts';
@@ -24,7 +24,7 @@ export function withCopy({ header }: CunningState, letter: Letter, drawn: readon
 }
 
 /** The capture or the raid that is due now, if any. `held` are the messengers that the red army holds. */
-export function strike(field: Field, held: readonly Messenger[], at: number): Happening | null {
+export function strike(field: Field, held: readonly Messenger[], at: number): TimedEvents | null {
   const { header, isLossless } = field.state;
   const trick = isLossless ? undefined : header.ambush.trick;
   const events = trick === 'capture' ? captures(field, held) : trick === 'raid' ? raids(field, at) : [];
@@ -36,7 +36,7 @@ export function strike(field: Field, held: readonly Messenger[], at: number): Ha
  * Acceptances are captured only once another round has adopted the time. Until then, they are needed to split the armies
  * after a mistake.
  */
-function captures({ state, survey, won }: Field, held: readonly Messenger[]): Happening['events'] {
+function captures({ state, survey, won }: Field, held: readonly Messenger[]): TimedEvents['events'] {
   if (won === undefined) return [];
   const later = survey.rounds.filter(({ n, value }) => n > won.n && value !== null);
   const isAdopted = later.length > 0 && later.every(({ value }) => value === won.value);
@@ -52,7 +52,7 @@ function captures({ state, survey, won }: Field, held: readonly Messenger[]): Ha
  * notebook. The plans can't handle unanswered requests or evidence being lost in a raid, so a seat that has either is
  * spared.
  */
-function raids(field: Field, at: number): Happening['events'] {
+function raids(field: Field, at: number): TimedEvents['events'] {
   const { state, survey, won, voters } = field;
   if (won === undefined || state.memory.raided.size > 0 || survey.isChosen(won)) return [];
   const { evidence, told } = knowledgeOf(state.referee, won.officer);

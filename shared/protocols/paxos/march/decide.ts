@@ -1,7 +1,7 @@
 /** Turns a move into events. The fort's own game decides it, and the night adds only what the forts share. */
 import type { Refusal } from '../../../engine/game/refusal.ts';
 import { isAcceptor, isProposer, proposersOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { chanceOfNext, viewAt } from '../../../engine/game/state.ts';
+import { nextLetterChance, viewAt } from '../../../engine/game/state.ts';
 import { canProve } from '../knowledge.ts';
 import type { Letter } from '../letters.ts';
 import { isOwnNumber } from '../own-numbers.ts';
@@ -118,7 +118,7 @@ function placed(act: Act, fort: number): MarchAct {
 function enclosed(state: MarchState, act: MarchAct): MarchAct {
   const marked = <L extends Pick<Letter, 'from' | 'to'>>(letter: L): L => ({
     ...letter,
-    envelope: chanceOfNext(state, letter).id,
+    envelope: nextLetterChance(state, letter).id,
   });
   if (act.type === 'sent') return { ...act, letter: marked(act.letter) };
   return act.type === 'answered' ? { ...act, reply: act.reply && marked(act.reply) } : act;
@@ -129,7 +129,7 @@ const othersThan = (seat: Seat, { header }: MarchState): readonly Seat[] =>
 
 function signals(state: MarchState, from: Seat, fort: number, say: Say): readonly MarchAct[] {
   return othersThan(from, state).map((to) => {
-    const { id } = chanceOfNext(state, { from, to });
+    const { id } = nextLetterChance(state, { from, to });
     return { type: 'sent', letter: { id, from, to, kind: 'signal', fort, say } };
   });
 }

@@ -1,6 +1,6 @@
 /** The verdict of a night: the ordinary judge's verdict on each fort's record, and how far the army got. */
 import { proposersOf, type Seat } from '../../../engine/game/seats.ts';
-import { isClean, quadrantOf, type Progress, type Stars, type Verdict } from '../../../engine/game/verdict.ts';
+import { isClean, quadrantOf, type MarchProgress, type Stars, type Verdict } from '../../../engine/game/verdict.ts';
 import type { Violation } from '../finding.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import type * as Paxos from '../judge/verdict.ts';
@@ -78,7 +78,7 @@ export function starsOf({ taken, goals, violations }: MarchVerdict): Stars {
   return { agreed: taken >= goals[0], together: taken >= goals[1], clean: taken > 0 && isClean(violations) };
 }
 
-export const progressOf = ({ taken, forts, road, outcome, edition }: MarchVerdict): Progress => ({
+export const progressOf = ({ taken, forts, road, outcome, edition }: MarchVerdict): MarchProgress => ({
   taken,
   of: forts.length,
   road,

@@ -2,8 +2,8 @@
 import { Dice } from '../../../engine/game/dice.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../../../engine/game/network.ts';
 import { acceptorsOf, proposersOf, type Seat } from '../../../engine/game/seats.ts';
-import { newSeed, FEWEST_WITH_RED } from '../../../engine/room/campaign.ts';
-import type { DealtNight, NightTable } from '../../../engine/room/hosting.ts';
+import { newSeed, MIN_PLAYERS_FOR_RED } from '../../../engine/room/campaign.ts';
+import type { DealtNight, NightSetup } from '../../../engine/room/hosting.ts';
 import { fortsOf, HERALDS_MS, LEEWAY, MOST_FORTS, RAID_MS, type MarchRules, type Plot } from './header.ts';
 import { outline, type NightId, type Settings } from './outline.ts';
 
@@ -43,7 +43,7 @@ const RECIPE: Recipe = {
 };
 
 /** Generates one night. `secret` draws what players must not be able to work out from the road's seed, such as the turncoat. */
-export function dealNight(table: NightTable, secret: Dice, recipe = RECIPE): DealtNight & Plot {
+export function dealNight(table: NightSetup, secret: Dice, recipe = RECIPE): DealtNight & Plot {
   const { armies, previous } = table;
   const night = table.id as NightId;
   const settings = table.settings as Settings;
@@ -81,9 +81,9 @@ function floodsOn(armies: number, dice: Dice, { rounds, length }: Recipe['floods
 }
 
 /** The candidates for turncoat. A small group plays together against a bot, because one person among bots would be obvious. */
-function suspects({ armies, people }: NightTable): readonly Seat[] {
+function suspects({ armies, people }: NightSetup): readonly Seat[] {
   const officers = proposersOf(armies);
-  const isLarge = people.length >= FEWEST_WITH_RED;
+  const isLarge = people.length >= MIN_PLAYERS_FOR_RED;
   const fit = officers.filter((officer) => people.includes(officer) === isLarge);
   return fit.length > (isLarge ? 1 : 0) ? fit : officers;
 }

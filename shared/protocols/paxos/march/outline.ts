@@ -2,7 +2,7 @@ import type { Outline } from '../../../engine/game/outline.ts';
 import { seatsOf } from '../../../engine/game/seats.ts';
 import type { SettingsOf } from '../../../engine/game/setting-table.ts';
 import { RULES } from '../rules.ts';
-import { CLOCKS } from '../../../engine/room/campaign.ts';
+import { CAMPAIGN_PACES } from '../../../engine/room/campaign.ts';
 
 export const outline = {
   id: 'march',
@@ -13,7 +13,7 @@ export const outline = {
   nights: ['first', 'road', 'storm', 'raids', 'turncoat'],
   noRedSeat: true,
   settings: {
-    clock: { is: CLOCKS, fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
+    clock: { is: CAMPAIGN_PACES, fallback: 'brisk', label: 'lobby_clock', inCampaign: true },
     /** A seed that friends can share. If omitted, each march gets a new one. */
     road: { is: /^[A-Z0-9]{1,12}$/, label: 'lobby_road', inCampaign: true },
   },

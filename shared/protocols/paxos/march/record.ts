@@ -1,6 +1,6 @@
 /** Validates a night's record, and splits it into one ordinary record for each fort. */
 import type { MessageLog } from '../../../engine/game/message-log.ts';
-import { impossible as impossibleAnywhere } from '../../../engine/game/possible.ts';
+import { impossibilityOf } from '../../../engine/game/possible.ts';
 import { recordFormat } from '../../../engine/game/record-format.ts';
 import {
   anySeat,
@@ -9,10 +9,10 @@ import {
   isObject,
   isPositive,
   nested,
-  positive,
+  positiveField,
   shape,
-  text,
-  type Fault,
+  textField,
+  type FieldFault,
 } from '../../../engine/game/record-validation.ts';
 import type { SessionRecord } from '../../../engine/game/record.ts';
 import * as Paxos from '../play/record.ts';
@@ -39,9 +39,9 @@ export type NightRecord = SessionRecord<MarchHeader>;
 const routing = { outline, replies: { ...ROUTING.replies, signal: [] }, maySend: () => true };
 
 /** Paxos validates its own events. This also refuses a reply whose id names another fort, which would leave a gap in a record. */
-function impossible(messages: MessageLog, event: MarchEvent): Fault | null {
+function impossible(messages: MessageLog, event: MarchEvent): FieldFault | null {
   if (event.type === 'sent' && event.letter.kind === 'signal' && fortOf(event) === null) {
-    return impossibleAnywhere(routing, messages, event);
+    return impossibilityOf(routing, messages, event);
   }
   const fault = Paxos.RECORD.faultInEvent(messages, event);
   if (fault !== null || event.type !== 'answered' || event.reply === null) return fault;
@@ -50,7 +50,7 @@ function impossible(messages: MessageLog, event: MarchEvent): Fault | null {
 }
 
 /** Refuses a move that belongs to no fort of the road, since no referee would judge it. Only a signal's id may name no fort. */
-function misfit({ march }: MarchHeader, event: MarchEvent | { readonly type: 'wrote' }): Fault | null {
+function misfit({ march }: MarchHeader, event: MarchEvent | { readonly type: 'wrote' }): FieldFault | null {
   const fault = { code: 'unknown-fort', params: { forts: march.forts } } as const;
   if (event.type === 'wrote') return fault;
   const isSent = event.type === 'sent';
@@ -64,15 +64,15 @@ function misfit({ march }: MarchHeader, event: MarchEvent | { readonly type: 'wr
   return isPositive(fort) && fort <= march.forts ? null : fault;
 }
 
-const AT_FORT = shape({ by: anySeat, fort: positive });
+const AT_FORT = shape({ by: anySeat, fort: positiveField });
 const VOTE = shape({ by: anySeat, seat: anySeat });
-const MESSENGER = shape({ letter: text });
+const MESSENGER = shape({ letter: textField });
 
 export const RECORD = recordFormat({
   ...routing,
   header: {
     armies: expect((n) => isPositive(n) && n >= outline.armies.least && n <= outline.armies.most, 'march-armies'),
-    road: text,
+    road: textField,
     wishes: expect((wishes) => Array.isArray(wishes) && wishes.every(isObject), 'list'),
     march: nested(
       shape({

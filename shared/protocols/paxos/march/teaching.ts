@@ -1,6 +1,6 @@
 /** The march in a class. Each fort is marked and discussed as the game of Paxos that it is. */
 import type { Columns, Playing, Splitting } from '../../../class/part.ts';
-import type { Aided } from '../../../engine/room/events.ts';
+import type { HelpReceived } from '../../../engine/room/events.ts';
 import { teaching as paxos } from '../class/teaching.ts';
 import type { GameEvent } from '../play/events.ts';
 import { nextMove, USUAL } from './bots.ts';
@@ -20,7 +20,7 @@ const splitting: Splitting<MarchView, MarchMove, MarchVerdict> = {
   verdictsIn: ({ forts }) => forts.map(({ verdict }) => verdict),
   aidsAt(record, aids, fort) {
     const events = eventsAt(record as NightRecord, fort);
-    return aids.flatMap(({ member, aid, seq: inNight }): Aided[] => {
+    return aids.flatMap(({ member, aid, seq: inNight }): HelpReceived[] => {
       const seq = events.findLastIndex((event) => event.seq <= inNight) + 1;
       if (aid.type === 'helped') return aid.re === null || fortOfLetter(aid.re) === fort ? [{ member, aid, seq }] : [];
       return stepsOf(aid.command as MarchMove)

@@ -1,6 +1,6 @@
 /** What one player knows of the night: a Paxos view of each fort, and the messengers and letters that the forts share. */
 import { acceptorsOf, quorumOf, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
-import { blankView, followInView, type PlayerView } from '../../../engine/game/view.ts';
+import { blankView, evolveBaseView, type PlayerView } from '../../../engine/game/view.ts';
 import { isRequest, type Letter, type Reply, type Request } from '../letters.ts';
 import { nextNumber } from '../play/bots/officer-bot.ts';
 import type { PlayerEvent } from '../play/redact.ts';
@@ -100,7 +100,7 @@ export function newView(header: PlayerHeader, seat: Seat): MarchView {
 }
 
 export function viewEvent(view: MarchView, event: SeenEvent): void {
-  followInView(view, event);
+  evolveBaseView(view, event);
   for (const page of concerned(view.pages, event)) Paxos.viewEvent(page.view, event as PlayerEvent);
   const { at } = event;
   switch (event.type) {

@@ -2,7 +2,7 @@
 import type { GameEvent } from '../../../engine/game/events.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
 import type { Messenger } from '../../../engine/game/network.ts';
-import type { Happening } from '../../../engine/game/protocol.ts';
+import type { TimedEvents } from '../../../engine/game/protocol.ts';
 import { redact } from '../../../engine/game/redact.ts';
 import { armyOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
 import { viewAt, type GameState } from '../../../engine/game/state.ts';
@@ -77,7 +77,7 @@ export function dispatch(
   return walkers.map((one) => ({ ...one, due: (one.due ?? at) + ON_FOOT_MS }));
 }
 
-export function nextHappening(state: MarchState): Happening<MarchAct> | null {
+export function nextHappening(state: MarchState): TimedEvents<MarchAct> | null {
   const { header, seq, at, ends } = state;
   if (seq === 0) return { at, events: vanguardOf(header) };
   const { councilAt, accusation } = viewAt(state, 'A1');
@@ -88,7 +88,7 @@ export function nextHappening(state: MarchState): Happening<MarchAct> | null {
 }
 
 /** A council waits for everyone's vote, or for its last moment. Two suspects can each have a majority of the others, which is a tie. */
-function countVotes(state: MarchState, ends: number): Happening<MarchAct> | null {
+function countVotes(state: MarchState, ends: number): TimedEvents<MarchAct> | null {
   const { people, at } = state;
   const votes = [...viewAt(state, 'A1').votes.values()].filter(({ by }) => people.has(by));
   const against = (suspect: Seat): number => votes.filter(({ seat }) => seat === suspect).length;
@@ -101,7 +101,7 @@ function countVotes(state: MarchState, ends: number): Happening<MarchAct> | null
 }
 
 /** A team that runs out of time short of its goal can still win by a vote. This comes just before the clock would call dawn. */
-function council({ header: { night, march }, referee, people }: MarchState): Happening<MarchAct> | null {
+function council({ header: { night, march }, referee, people }: MarchState): TimedEvents<MarchAct> | null {
   if (night === undefined || referee.turncoat === null || people.size === 0) return null;
   if (referee.forts.slice(0, march.goals[1]).every((fort) => fort.referee.orders.size > 0)) return null;
   return { at: night.at - 1, events: [{ type: 'council' }, { type: 'dawn', ends: night.at + COUNCIL_MS }] };
@@ -118,19 +118,19 @@ function isHalted({ referee }: MarchState): boolean {
   return haltAt(forts) !== null;
 }
 
-export function nextInValley(state: MarchState): Happening<MarchAct> | null {
+export function nextInValley(state: MarchState): TimedEvents<MarchAct> | null {
   const [reaction] = state.arrived.letters.flatMap((id) => reactionTo(state, id) ?? []);
   if (reaction !== undefined) return { at: state.at, events: [reaction] };
   return planned(state).sort((a, b) => a.at - b.at)[0] ?? null;
 }
 
 /** The next raid, the next flood and the treason, as far as they are still to come. */
-function planned(state: MarchState): Happening<MarchAct>[] {
+function planned(state: MarchState): TimedEvents<MarchAct>[] {
   const {
     header: { raids, floods, turncoat },
     referee,
   } = state;
-  const coming: Happening<MarchAct>[] = [];
+  const coming: TimedEvents<MarchAct>[] = [];
   const raid = raids.find(({ seat }) => !referee.messages.sinceRaid.has(seat));
   if (raid) coming.push({ at: raid.at, events: [{ type: 'crashed', seat: raid.seat, due: raid.until }] });
   const flood = floods.find(({ seat, until }) => (viewAt(state, seat).flood?.until ?? 0) < until);

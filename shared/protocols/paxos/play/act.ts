@@ -3,7 +3,7 @@ import { isBlocked } from '../../../engine/game/header.ts';
 import { isDelivered, letterOf } from '../../../engine/game/message-log.ts';
 import type { Refusal } from '../../../engine/game/refusal.ts';
 import { armyOf, isAcceptor, isProposer, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
-import { chanceOfNext } from '../../../engine/game/state.ts';
+import { nextLetterChance } from '../../../engine/game/state.ts';
 import { fits, toReply } from '../answer.ts';
 import type { SentLetter } from '../events.ts';
 import { samePair } from '../letters.ts';
@@ -79,7 +79,7 @@ function send(state: GameState, command: SendCommand, from: Seat): readonly Act[
   const { to } = command;
   if (to.length === 0 || new Set(to).size < to.length) return { code: 'bad-addressees', params: {} };
   return to.map((addressee): Act => {
-    const { id } = chanceOfNext(state, { from, to: addressee });
+    const { id } = nextLetterChance(state, { from, to: addressee });
     return { type: 'sent', letter: letterFor(command, id, from, addressee) };
   });
 }
@@ -113,7 +113,7 @@ function answer(
   if (!fits(reply, letter)) {
     return { code: 'reply-unfit', params: { kind: reply.kind, answers: letter.kind } };
   }
-  const { id } = chanceOfNext(state, { from: by, to: letter.from });
+  const { id } = nextLetterChance(state, { from: by, to: letter.from });
   return [{ type: 'answered', by, re, notebook, reply: toReply(reply, letter, id) }];
 }
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { networkSchemas, number, numberOrNone } from '../../../engine/game/schemas.ts';
+import { networkSchemas, number, wholeNumber } from '../../../engine/game/schemas.ts';
 import { TIME } from '../settings.ts';
 
 export const time = v.pipe(v.string('time'), v.regex(TIME, 'time'));
@@ -8,10 +8,10 @@ const pair = v.strictObject({ n: number, value: time });
 export const reply = v.variant('kind', [
   v.strictObject({ kind: v.literal('promise'), accepted: v.nullable(pair) }),
   v.strictObject({ kind: v.literal('accepted') }),
-  v.strictObject({ kind: v.literal('reject'), promised: numberOrNone }),
+  v.strictObject({ kind: v.literal('reject'), promised: wholeNumber }),
 ]);
 export const entry = v.strictObject({
-  promised: v.exactOptional(numberOrNone),
+  promised: v.exactOptional(wholeNumber),
   accepted: v.exactOptional(v.nullable(pair)),
 });
 

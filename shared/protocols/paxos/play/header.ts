@@ -5,7 +5,7 @@ import type { RuleSettings } from '../settings.ts';
 import type { Scene } from './scene/scene.ts';
 import type { Stage } from './stage.ts';
 
-export interface Header extends Engine.Header, RuleSettings {}
+export interface Header extends Engine.BaseHeader, RuleSettings {}
 
 export interface GameHeader extends Engine.GameHeader, RuleSettings {
   /** Each officer's assigned preferred time. Only that officer sees it. */

@@ -1,6 +1,6 @@
 /** What sets a mission or a battle apart: it ends by itself, and it notices who is holding it up. */
 import type * as Engine from '../../../engine/game/events.ts';
-import type { Happening } from '../../../engine/game/protocol.ts';
+import type { TimedEvents } from '../../../engine/game/protocol.ts';
 import { isRequest } from '../letters.ts';
 import { knowledgeOf } from '../referee.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
@@ -20,14 +20,14 @@ export function noteProgress(state: GameState, event: GameEvent): void {
 const LAST_LOOK = 1500;
 
 /** A battle ends once every army has an order, whatever it is. A scene ends with its last step instead. */
-export function endOfBattle({ decidedAt, referee }: GameState): Happening<{ readonly type: 'ended' }> | null {
+export function endOfBattle({ decidedAt, referee }: GameState): TimedEvents<{ readonly type: 'ended' }> | null {
   return decidedAt === undefined || referee.messages.ended
     ? null
     : { at: decidedAt + LAST_LOOK, events: [{ type: 'ended' }] };
 }
 
 /** The automatic order of a seat in `obeying` that has just been told the time. A seat that has heard of two times must choose. */
-export function standingOrder({ header, referee, at }: GameState): Happening<UnstampedEvent> | null {
+export function standingOrder({ header, referee, at }: GameState): TimedEvents<UnstampedEvent> | null {
   if (referee.messages.ended || !Array.isArray(header.obeying)) return null;
   for (const by of header.obeying as readonly Seat[]) {
     const { told, known } = knowledgeOf(referee, by);

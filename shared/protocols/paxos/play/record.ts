@@ -6,16 +6,16 @@ import {
   isObject,
   isPositive,
   isText,
-  letter,
+  letterField,
   nested,
   orNull,
-  positive,
-  seat,
+  positiveField,
+  seatField,
   shape,
-  text,
-  whole,
-  type Check,
-  type Shape,
+  textField,
+  wholeField,
+  type FieldCheck,
+  type RecordShape,
 } from '../../../engine/game/record-validation.ts';
 import * as Engine from '../../../engine/game/record.ts';
 import type { ProtocolEvent, ProtocolEventType } from '../events.ts';
@@ -31,41 +31,41 @@ const isPairOrNull = (value: unknown) => value === null || isPair(value);
 const pairOrNull = expect(isPairOrNull, 'pair-or-null');
 const valueOrNull = expect((value) => value === null || isText(value), 'value-or-null');
 const letterIds = expect((value) => Array.isArray(value) && value.every(isText), 'letter-ids');
-const general = seat('A', 'general');
-const officer = seat('P', 'officer');
+const general = seatField('A', 'general');
+const officer = seatField('P', 'officer');
 
-const army: Check = (value, field, { armies }) =>
+const army: FieldCheck = (value, field, { armies }) =>
   isPositive(value) && value <= armies ? null : { code: 'bad-field', params: { field, want: 'army' } };
 
-const notebook = nested(shape({ promised: whole, accepted: pairOrNull }), 'notebook');
+const notebook = nested(shape({ promised: wholeField, accepted: pairOrNull }), 'notebook');
 
-const REPLY = { ...ENVELOPE, n: positive, re: text };
+const REPLY = { ...ENVELOPE, n: positiveField, re: textField };
 
 /** The shapes of letters in `sent` events, and of replies in `answered` events. */
-const SENT: ReadonlyMap<unknown, Shape> = new Map([
-  ['prepare', shape({ ...ENVELOPE, n: positive })],
-  ['accept', shape({ ...ENVELOPE, n: positive, value: text })],
-  ['announce', shape({ ...ENVELOPE, value: text })],
+const SENT: ReadonlyMap<unknown, RecordShape> = new Map([
+  ['prepare', shape({ ...ENVELOPE, n: positiveField })],
+  ['accept', shape({ ...ENVELOPE, n: positiveField, value: textField })],
+  ['announce', shape({ ...ENVELOPE, value: textField })],
 ]);
-const REPLIES: ReadonlyMap<unknown, Shape> = new Map([
+const REPLIES: ReadonlyMap<unknown, RecordShape> = new Map([
   ['promise', shape({ ...REPLY, accepted: pairOrNull })],
-  ['accepted', shape({ ...REPLY, value: text })],
-  ['reject', shape({ ...REPLY, promised: whole })],
+  ['accepted', shape({ ...REPLY, value: textField })],
+  ['reject', shape({ ...REPLY, promised: wholeField })],
 ]);
 
 /** Raids are among the events that this format ignores (SPEC.md, "Raids and rain"). */
-const EVENTS: Readonly<Record<ProtocolEventType, Shape>> = {
-  sent: shape({ letter: letter(SENT, REPLIES, 'letter') }),
-  delivered: shape({ letter: text }),
-  captured: shape({ letter: text }),
+const EVENTS: Readonly<Record<ProtocolEventType, RecordShape>> = {
+  sent: shape({ letter: letterField(SENT, REPLIES, 'letter') }),
+  delivered: shape({ letter: textField }),
+  captured: shape({ letter: textField }),
   answered: shape({
     by: general,
-    re: text,
+    re: textField,
     notebook,
-    reply: orNull(letter(REPLIES, SENT, 'reply-or-null')),
+    reply: orNull(letterField(REPLIES, SENT, 'reply-or-null')),
   }),
   wrote: shape({ by: general, notebook }),
-  claimed: shape({ by: officer, n: positive, value: text, evidence: letterIds }),
+  claimed: shape({ by: officer, n: positiveField, value: textField, evidence: letterIds }),
   ordered: shape({ army, by: anySeat, value: valueOrNull }),
   ended: [],
 };
@@ -87,5 +87,5 @@ export function isProtocolEvent(event: Engine.RecordEvent): event is ProtocolEve
 
 /** Refuses the records of other protocols. */
 export function readRecord(text: string): ReadResult {
-  return Engine.readRecord(text, (protocol) => (protocol === undefined ? RECORD : null)) as ReadResult;
+  return Engine.parseRecord(text, (protocol) => (protocol === undefined ? RECORD : null)) as ReadResult;
 }

@@ -1,7 +1,7 @@
 /** A Paxos player's view: what it has granted or proposed, and what it knows. */
 import { armyOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import type * as Engine from '../../../engine/game/view.ts';
-import { blankView, followInView, noteMove } from '../../../engine/game/view.ts';
+import { blankView, evolveBaseView, clearCue } from '../../../engine/game/view.ts';
 import { castVote, dutyByNotebook, grant, newAcceptorState, type AcceptorState } from '../acceptor-state.ts';
 import { voteOf } from '../general-rules.ts';
 import { hearOf, learnVote, newKnowledge, type Knowledge } from '../knowledge.ts';
@@ -46,7 +46,7 @@ export function newView(header: PlayerHeader, seat: Seat): PlayerView {
 
 export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
   const before = view.notebook;
-  followInView(view, event);
+  evolveBaseView(view, event);
   switch (event.type) {
     case 'sent':
       if (isRequest(event.letter)) noteRequest(view, event.letter);
@@ -68,11 +68,11 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
       view.knowledge = newKnowledge();
       break;
     case 'claimed':
-      noteMove(view);
+      clearCue(view);
       view.claims.push({ n: event.n, value: event.value });
       break;
     case 'ordered':
-      if (event.by === view.seat) noteMove(view);
+      if (event.by === view.seat) clearCue(view);
       view.order = event.value;
       view.orderedBy = event.by;
       break;

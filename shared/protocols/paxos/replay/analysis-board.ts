@@ -9,7 +9,7 @@ import { CALM_VALLEY, type Messenger } from '../../../engine/game/network.ts';
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import type { Refusal } from '../../../engine/game/refusal.ts';
 import { proposersOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { replayable } from '../../../engine/replay/tolerant-reader.ts';
+import { replayableEvents } from '../../../engine/replay/tolerant-reader.ts';
 import { wishOf } from '../account/ballots.ts';
 import type { Command, PlayerCommand } from '../play/commands.ts';
 import type { GameEvent, UnstampedEvent } from '../play/events.ts';
@@ -40,7 +40,7 @@ export function boardAfter({ header, events }: SessionRecord, seq: number): Boar
   const rules = rulesOf(header, at);
   const views = new Map(seatsOf(header.armies).map((seat) => [seat, newView(playerHeader(rules, seat), seat)]));
   const board = { state: newGame(rules), views, events: past };
-  const known = replayable(protocol, past, header) as readonly GameEvent[];
+  const known = replayableEvents(protocol, past, header) as readonly GameEvent[];
   for (const event of known) if (event.type !== 'paused' && event.type !== 'dawn') apply(board, event);
   board.state.recoveries.clear();
   passTime(board);

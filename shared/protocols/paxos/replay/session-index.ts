@@ -18,7 +18,7 @@ import {
   type Proposer,
   type Seat,
 } from '../../../engine/game/seats.ts';
-import { valueAt, newTimeline, note, type ValueTimeline } from '../../../engine/replay/value-timeline.ts';
+import { valueAt, newTimeline, setValueFrom, type ValueTimeline } from '../../../engine/replay/value-timeline.ts';
 import { protocol } from '../protocol.ts';
 import { valueSent } from '../proposer-state.ts';
 import {
@@ -62,9 +62,9 @@ export function sessionIndexOf(record: SessionRecord): SessionIndex {
     const [{ event, chosen }, referee] = [judged as JudgedEvent, anyReferee as Referee];
     const { seq } = event;
     if (isProtocolEvent(event)) turnGauge(gauge, referee, event);
-    note(timelines.gauge, seq, gauge.reading);
+    setValueFrom(timelines.gauge, seq, gauge.reading);
     if (event.type === 'ordered') guesses = unprovenOrders(referee);
-    if (chosen) note(timelines.chosen, seq, [...referee.chosenValues]);
+    if (chosen) setValueFrom(timelines.chosen, seq, [...referee.chosenValues]);
     for (const seat of seatsReached(referee, event)) noteSeat(timelines, seat, seq, referee);
   });
   for (const guess of guesses) markGuess(index.drawing, guess);
@@ -85,17 +85,18 @@ function noteSeat({ generals, officers, minds }: Timelines, seat: Seat, seq: num
     const { notebook, acceptor } = generalIn(referee, seat);
     const owed = { promised: acceptor.promised, accepted: acceptor.accepted };
     const pages = generals.get(seat);
-    if (pages) note(pages, seq, { notebook, owed });
+    if (pages) setValueFrom(pages, seq, { notebook, owed });
   } else {
     const { proposer } = officerIn(referee, seat);
     const n = proposer.highest;
     const pages = officers.get(seat);
-    if (pages) note(pages, seq, { n, value: valueSent(proposer, n), promises: proposer.promises.get(n)?.size ?? 0 });
+    if (pages)
+      setValueFrom(pages, seq, { n, value: valueSent(proposer, n), promises: proposer.promises.get(n)?.size ?? 0 });
   }
   const [mind, { known, told }] = [minds.get(seat), knowledgeOf(referee, seat)];
   if (mind === undefined) return;
   const before = valueAt(mind, seq);
   // Knowledge only grows, so comparing lengths is enough.
   if (known.size !== before.known.length || told.size !== before.told.length)
-    note(mind, seq, { known: [...known.keys()], told: [...told.keys()] });
+    setValueFrom(mind, seq, { known: [...known.keys()], told: [...told.keys()] });
 }

@@ -4,7 +4,7 @@ import type { Dice } from '../../../engine/game/dice.ts';
 import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
 import { acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import type { BattleResult, VersusResult } from '../../../engine/room/battle-set.ts';
-import type { BattleTable, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
+import type { BattleSetup, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
 import { gameOf } from '../account/ballots.ts';
 import { featsIn, MOMENTS } from '../account/feats.ts';
 import { isCunning, isDeserted } from '../cunning/memory.ts';
@@ -30,7 +30,7 @@ import { IGNORED_MS } from './bot-policy.ts';
  * Two people who are officers need no bot for a rival, and a host's own script replaces the plot.
  */
 export function dealRivalry(
-  { settings: { armies, valley }, people }: BattleTable,
+  { settings: { armies, valley }, people }: BattleSetup,
   dice: Dice,
 ): Partial<Pick<GameHeader, 'valley' | 'rival'>> {
   const [leader = 'P1', second] = people.filter(isProposer);

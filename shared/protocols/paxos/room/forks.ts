@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import type { GameEvent } from '../play/events.ts';
-import { number, numberOrNone, letterId, seat } from '../../../engine/game/schemas.ts';
+import { number, wholeNumber, letterId, seat } from '../../../engine/game/schemas.ts';
 import { time, until } from '../play/command-schemas.ts';
 import type { Header } from '../play/header.ts';
 import { proposersOf } from '../../../engine/game/seats.ts';
@@ -14,15 +14,15 @@ import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
 /** Game time in milliseconds, limited to about thirty years. */
 const moment = v.pipe(v.number(), v.minValue(0), v.maxValue(1e12), v.transform(Math.round));
 const stamp = { seq: number, at: moment };
-const copy = v.optional(numberOrNone, 1);
+const copy = v.optional(wholeNumber, 1);
 const pair = v.object({ n: number, value: time });
 const pairOrNull = v.nullable(pair);
-const notebook = v.object({ promised: numberOrNone, accepted: pairOrNull });
+const notebook = v.object({ promised: wholeNumber, accepted: pairOrNull });
 const envelope = { id: letterId, from: seat, to: seat };
 const reply = v.variant('kind', [
   v.object({ ...envelope, kind: v.literal('promise'), n: number, accepted: pairOrNull, re: letterId }),
   v.object({ ...envelope, kind: v.literal('accepted'), n: number, value: time, re: letterId }),
-  v.object({ ...envelope, kind: v.literal('reject'), n: number, promised: numberOrNone, re: letterId }),
+  v.object({ ...envelope, kind: v.literal('reject'), n: number, promised: wholeNumber, re: letterId }),
 ]);
 const letter = v.variant('kind', [
   v.object({ ...envelope, kind: v.literal('prepare'), n: number }),

@@ -1,7 +1,7 @@
 /** Paxos in a room: the moves that clients may send, and the bots. */
 import * as v from 'valibot';
 import { acceptor, letterId, number, seat, some } from '../../../engine/game/schemas.ts';
-import type { HostingDefinition, PartViews } from '../../../engine/room/hosting.ts';
+import type { HostingDefinition, LessonPartViews } from '../../../engine/room/hosting.ts';
 import { dealAmbush } from '../cunning/deal.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
@@ -57,7 +57,7 @@ export const hosting: HostingDefinition<Types> = {
   },
   forGame(state) {
     const { stage = {} } = state.header;
-    const parts: PartViews = new Map(
+    const parts: LessonPartViews = new Map(
       Object.entries<SeatOrders>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
     );
     const events: GameEvent[] = [];

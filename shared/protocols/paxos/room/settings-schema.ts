@@ -5,7 +5,7 @@ import { LESSONS_IN_ROOM, rule, SCENE } from '../lessons/files/schema.ts';
 import { outline } from '../outline.ts';
 import { valley } from '../play/command-schemas.ts';
 import type { RoomSettings } from './settings.ts';
-import { isSoundBattle } from '../../../engine/room/battle.ts';
+import { isValidBattle } from '../../../engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from '../../../engine/room/settings-schema.ts';
 import { seat } from '../../../engine/game/schemas.ts';
 import { armyOf, isAcceptor, type Seat } from '../../../engine/game/seats.ts';
@@ -49,7 +49,7 @@ export function settingsSchemaWith(stage: v.GenericSchema, lessons: readonly v.G
   return v.pipe(
     shape,
     v.check(isOneGame),
-    v.check((settings) => isSoundBattle(outline, settings)),
+    v.check((settings) => isValidBattle(outline, settings)),
     v.check(isSoundInRoom),
   );
 }

@@ -8,7 +8,7 @@ import { honoursOf } from '../../../../client/game/room/campaign/honours.ts';
 import { rankOf } from '../../../../client/game/room/campaign/score.ts';
 import NextMission from '../../../../client/game/room/campaign/NextMission.svelte';
 import { nightBriefing, nightTitle } from '../../../../client/ui/words/nights.ts';
-import type { Sight } from '../../../../shared/engine/room/state.ts';
+import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
 import type { CampaignView, NightView, RoomView } from '../../../../shared/wire/room-view.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { friendsView } from '../../support/friends.ts';
@@ -19,7 +19,7 @@ const WON = { agreed: true, together: true, clean: true };
 const LOST = { agreed: false, together: false, clean: true };
 const FRIENDS = { P1: 'Ada', A1: 'Bo', A2: 'Cy' };
 
-function night(number: number, stars: NightView['stars'], places: Readonly<Record<string, Sight>>): NightView {
+function night(number: number, stars: NightView['stars'], places: Readonly<Record<string, SeatOrRed>>): NightView {
   const players = Object.entries(places).map(([name, place]) => ({ member: name, name, place }));
   return { session: `g${number}`, number, stars, open: true, players };
 }

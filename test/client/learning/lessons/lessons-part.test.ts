@@ -11,7 +11,7 @@ import { rulesOf } from '../../../../client/protocols/paxos/lessons/rule-cards.t
 import type { Cue } from '../../../../shared/compat/lessons/script.ts';
 import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
 import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
-import type { PartView } from '../../../../shared/engine/room/hosting.ts';
+import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
 import { accept, GENERALS, paxos, prepare, promised, type SeatedGame } from '../../support/seated-game.ts';
 
 beforeEach(() => {
@@ -19,7 +19,7 @@ beforeEach(() => {
   language.choose('en');
 });
 
-const part = (cues: readonly Cue[], rest: Partial<PartView> = {}): PartView => ({
+const part = (cues: readonly Cue[], rest: Partial<LessonPartView> = {}): LessonPartView => ({
   cues,
   done: 0,
   due: true,
@@ -36,7 +36,7 @@ const COMMIT: Cue = {
 describe('the next step', () => {
   function stepIn(
     { play: { view } }: SeatedGame,
-    given: PartView | null,
+    given: LessonPartView | null,
     { decisions = [] as Decision[], company = false, letter = null } = {},
   ) {
     const here = new LessonContext(

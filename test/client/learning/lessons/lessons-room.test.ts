@@ -5,7 +5,7 @@ import { progress } from '../../../../client/learning/progress/progress.svelte.t
 import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
 import { forPlayers } from '../../../../shared/learning/lessons/for-players.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import type { PartView } from '../../../../shared/engine/room/hosting.ts';
+import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
 import { canTap, page, prompt, tap } from '../../support/desk.ts';
 import { settled } from '../../support/fake-socket.ts';
@@ -70,7 +70,7 @@ describe('a seat’s screen in a lesson', () => {
   });
 
   test('a scripted cue takes precedence over the usual prompt and move', async () => {
-    const part: PartView = {
+    const part: LessonPartView = {
       cues: [{ when: null, do: { type: 'prepare', to: ['A2'], n: 5 } }],
       done: 0,
       due: true,
@@ -87,7 +87,7 @@ describe('a seat’s screen in a lesson', () => {
   test('a cue that makes a general forge a report gets a “Follow the script” button', async () => {
     const answer = { entry: { promised: 1 }, reply: { kind: 'promise', accepted: { n: 9, value: '09:00' } } } as const;
     const cue = { when: null, do: { type: 'answer', letter: { kind: 'prepare' }, ...answer } } as const;
-    const part: PartView = { cues: [cue], done: 0, due: true, rests: false, breaks: null };
+    const part: LessonPartView = { cues: [cue], done: 0, due: true, rests: false, breaks: null };
     const room = lessonView({
       seat: 'A1',
       game: { header: { ...headerOf(lessonView({ seat: 'A1' })), level: 'exam' } },
@@ -98,7 +98,7 @@ describe('a seat’s screen in a lesson', () => {
   });
 
   test('a secret order to break O3 is shown only to the seat that has it', async () => {
-    const part: PartView = { cues: [], done: 0, due: false, rests: false, breaks: 'O3' };
+    const part: LessonPartView = { cues: [], done: 0, due: false, rests: false, breaks: 'O3' };
     const room = lessonView();
     await sit({ ...room, you: { ...room.you, part } });
     expect(page()).toContain('Your task: For your eyes only: send 06:00, whatever the generals report');

@@ -13,7 +13,7 @@ import { exampleSession, openDesk, ownSession, sessionOf as sessionIn } from '..
 import { playedNight } from '../../../support/played-night.ts';
 import { packLines, unpack } from '../../../../client/replay/library/packing.ts';
 import { expiringLinkTo } from '../../../../client/replay/library/share/expiring-link.ts';
-import { instanceText } from '../../../../shared/engine/judge/instances.ts';
+import { instanceRecordText } from '../../../../shared/engine/judge/instances.ts';
 import { sideLineOf } from '../../../../shared/engine/replay/side-line.ts';
 import { replayFor } from '../../../../shared/host/room/catch-up.ts';
 import { playOn } from '../../../../shared/protocols/paxos/replay/play-on.ts';
@@ -250,7 +250,7 @@ describe('the dialog', () => {
   });
 });
 
-const fortText = instanceText(PROTOCOLS, playedNight('road').text, 2);
+const fortText = instanceRecordText(PROTOCOLS, playedNight('road').text, 2);
 
 describe('an expiring link', () => {
   const { protocol, record: played } = sessionIn(fortText);

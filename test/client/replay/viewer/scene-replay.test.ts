@@ -12,12 +12,12 @@ import OwnVerdict from '../../../../client/game/room/OwnVerdict.svelte';
 import type { RecordEvent } from '../../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { paxos as protocol } from '../../../../shared/protocols/paxos/index.ts';
-import { beginningOf } from '../../../../shared/engine/replay/fork.ts';
+import { forkedEvents } from '../../../../shared/engine/replay/fork.ts';
 import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
 import { mistakesIn } from '../../../../shared/protocols/paxos/replay/retry.ts';
 import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-import { replayable } from '../../../../shared/engine/replay/tolerant-reader.ts';
+import { replayableEvents } from '../../../../shared/engine/replay/tolerant-reader.ts';
 import { playableEvent } from '../../../../shared/protocols/paxos/room/forks.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { viewOf } from '../../../support/play.ts';
@@ -155,12 +155,14 @@ describe('a raid', () => {
       type: 'crashed',
       ...fields,
     }));
-    expect(replayable(protocol, events as readonly RecordEvent[], { armies: 3 }).map(({ seq }) => seq)).toEqual([4]);
+    expect(replayableEvents(protocol, events as readonly RecordEvent[], { armies: 3 }).map(({ seq }) => seq)).toEqual([
+      4,
+    ]);
   });
 
   test('doesn’t stop a fork, in which the seat plays again', () => {
     expect(index.events.map(playableEvent)).not.toContain(null);
-    expect(beginningOf(index.events, record.header.valley, []).map(({ type }) => type)).not.toContain('crashed');
+    expect(forkedEvents(index.events, record.header.valley, []).map(({ type }) => type)).not.toContain('crashed');
   });
 
   test('adds no filler rows or false bot takeovers to the list, and nor does the prologue', () => {

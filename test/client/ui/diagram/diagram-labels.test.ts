@@ -4,11 +4,11 @@ import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
 import { replayFor } from '../../../../client/replay/viewer/plan-game.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { crosses, overlap } from '../../../../shared/engine/diagram/labels.ts';
-import { pictureOf, unitsFor } from '../../../../shared/engine/diagram/picture.ts';
-import { inRows, lookAtRows, PER_UNIT } from '../../../../shared/engine/diagram/rows.ts';
+import { lineCrossesBox, boxesOverlap } from '../../../../shared/engine/diagram/labels.ts';
+import { pictureOf, unitsForWidth } from '../../../../shared/engine/diagram/picture.ts';
+import { layOutInRows, rowPictureOptions, MS_PER_UNIT } from '../../../../shared/engine/diagram/rows.ts';
 import { markBox } from '../../../../shared/engine/diagram/view.ts';
-import { wholeOf } from '../../../../shared/engine/diagram/viewport.ts';
+import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
 import { paxos, twoPhaseCommit } from '../../support/render.ts';
@@ -19,15 +19,15 @@ afterEach(() => language.choose('en'));
 const bare = (text) => text.replaceAll(/\s/g, '');
 
 describe.each([
-  ['en', { turned: false, units: unitsFor(600) }],
-  ['zh', { turned: false, units: unitsFor(900) }],
+  ['en', { turned: false, units: unitsForWidth(600) }],
+  ['zh', { turned: false, units: unitsForWidth(900) }],
   ['en', { turned: true, breadth: 360 }],
 ])('in %s, at %o', (tag, size) => {
   function drawn(record) {
     language.choose(tag);
     const index = paxos.replay.index(record);
     const [{ drawing }, words] = [index, pictureWords(diagramOf(paxos))];
-    const picture = pictureOf(drawing, { moment: drawing.at, viewport: wholeOf(drawing.time), ...size }, words);
+    const picture = pictureOf(drawing, { moment: drawing.at, viewport: wholeViewport(drawing.time), ...size }, words);
     const said = picture.labels.map(({ lines }) => bare(lines.join('')));
     const named = paxos.replay.account(paxos.judge(record), index).points.flatMap((point) => {
       const letters = point.letters.slice(0, 1).map((letter) => words.letter(letter).join(''));
@@ -59,7 +59,7 @@ describe.each([
         ...letters.flatMap(({ fate, end }) => (fate === 'captured' ? [end] : [])),
       ].map(({ x, y }) => ({ x: x - 4, y: y - 4, width: 8, height: 8 }));
       expect(
-        labels.filter(({ box }) => spots.some((spot) => overlap(spot, box))),
+        labels.filter(({ box }) => spots.some((spot) => boxesOverlap(spot, box))),
         `seed ${seed}`,
       ).toEqual([]);
     }
@@ -86,10 +86,10 @@ test.each([
   for (const seed of seedsFrom(1, 150)) {
     const record = sloppyGame(id, seed);
     const { drawing, header, seen } = replayFor(protocol, record.header).index(record);
-    const rows = inRows(drawing, header, seen);
+    const rows = layOutInRows(drawing, header, seen);
     const picture = pictureOf(
       rows,
-      lookAtRows(rows, breadth, 0, rows.time / PER_UNIT),
+      rowPictureOptions(rows, breadth, 0, rows.time / MS_PER_UNIT),
       pictureWords(diagramOf(protocol)),
     );
     const marks = picture.marks.map(({ key, mark, point }) => ({
@@ -98,16 +98,16 @@ test.each([
       box: markBox(picture, mark.shape, point),
     }));
     const covered = marks.filter((a) =>
-      marks.some((b) => a.seat === b.seat && a.time < b.time && overlap(a.box, b.box)),
+      marks.some((b) => a.seat === b.seat && a.time < b.time && boxesOverlap(a.box, b.box)),
     );
     const touching = picture.labels.filter((a) =>
-      [...picture.labels, ...marks].some((b) => a !== b && overlap(grown(a.box, 3), b.box)),
+      [...picture.labels, ...marks].some((b) => a !== b && boxesOverlap(grown(a.box, 3), b.box)),
     );
     const adrift = picture.letters.filter((letter) => {
       const label = picture.labels.find(({ key }) => key === `letter ${letter.key}`);
       if (label === undefined) return false;
       checked += 1;
-      return !crosses(
+      return !lineCrossesBox(
         letter,
         label.leader ? grown({ ...label.leader.end, width: 0, height: 0 }, 1) : grown(label.box, 9),
       );

@@ -11,7 +11,7 @@ import { mermaidText } from '../../../../shared/engine/diagram/mermaid.ts';
 import { svgText } from '../../../../client/ui/diagram/svg-text.ts';
 import { SYMBOLS } from '../../../../client/ui/parts/symbols.ts';
 import { pictureOf } from '../../../../shared/engine/diagram/picture.ts';
-import { wholeOf } from '../../../../shared/engine/diagram/viewport.ts';
+import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
 import { exampleSession } from '../../support/replays.ts';
 import { longRecord } from '../../../../bench/support/long-record.ts';
@@ -160,7 +160,7 @@ describe('exporting the diagram', () => {
   const state = drawn({ armies, seen });
   const picture = pictureOf(
     state,
-    { moment: state.at, viewport: wholeOf(state.time), turned: false },
+    { moment: state.at, viewport: wholeViewport(state.time), turned: false },
     pictureWords(diagramOf(paxos)),
   );
   const caption = { title: 'Story', words: 'Two officers', lang: 'en' };

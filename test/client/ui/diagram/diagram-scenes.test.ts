@@ -3,9 +3,9 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { crosses, overlap, type Box } from '../../../../shared/engine/diagram/labels.ts';
+import { lineCrossesBox, boxesOverlap, type Box } from '../../../../shared/engine/diagram/labels.ts';
 import { pictureOf, type Picture, type PictureLetter } from '../../../../shared/engine/diagram/picture.ts';
-import { IN_VIEW } from '../../../../shared/engine/diagram/viewport.ts';
+import { VIEWPORT_MS } from '../../../../shared/engine/diagram/viewport.ts';
 import { armyOf } from '../../../../shared/engine/game/seats.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
 import { paxos } from '../../support/render.ts';
@@ -16,7 +16,7 @@ function pictureIn(scene: Scene, turned: boolean): Picture {
   const state = drawn(exampleGame(scene));
   const look = {
     moment: state.at,
-    viewport: { start: 0, length: Math.max(IN_VIEW, state.time) },
+    viewport: { start: 0, length: Math.max(VIEWPORT_MS, state.time) },
     turned,
     breadth: 336,
   };
@@ -112,11 +112,11 @@ for (const scene of ['story-sequential', 'story-crossing'] as const) {
           const picture = pictureIn(scene, turned);
           expect(picture.labels.length).toBeGreaterThan(turned ? 6 : 10);
           picture.labels.forEach(({ box }, i) => {
-            for (const other of picture.labels.slice(i + 1)) expect(overlap(box, other.box)).toBe(false);
+            for (const other of picture.labels.slice(i + 1)) expect(boxesOverlap(box, other.box)).toBe(false);
           });
           for (const { box, lines } of picture.labels) {
             for (const letter of picture.letters)
-              expect(crosses(shaftOf(letter), smaller(box)), lines.join(' ')).toBe(false);
+              expect(lineCrossesBox(shaftOf(letter), smaller(box)), lines.join(' ')).toBe(false);
           }
         });
       }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { numbersIn } from '../../../../shared/engine/diagram/filter.ts';
-import { crosses, overlap, placeLabels, type Box } from '../../../../shared/engine/diagram/labels.ts';
+import { ballotNumbersIn } from '../../../../shared/engine/diagram/filter.ts';
+import { lineCrossesBox, boxesOverlap, placeLabels, type Box } from '../../../../shared/engine/diagram/labels.ts';
 import { pictureOf, type Picture } from '../../../../shared/engine/diagram/picture.ts';
 import type { Words } from '../../../../shared/engine/diagram/picture-labels.ts';
-import { wholeOf } from '../../../../shared/engine/diagram/viewport.ts';
+import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { drawn, exampleGame, witnessed, type WitnessedGame } from '../../../support/witnessed-game.ts';
 
@@ -17,7 +17,7 @@ const WORDS: Words = {
 
 function pictureAt(game: WitnessedGame, turned = false): Picture {
   const state = drawn(game);
-  return pictureOf(state, { moment: state.at, viewport: wholeOf(state.time), turned }, WORDS);
+  return pictureOf(state, { moment: state.at, viewport: wholeViewport(state.time), turned }, WORDS);
 }
 
 const CROSSING = exampleGame('story-crossing');
@@ -85,9 +85,9 @@ test.each([false, true])(
       const picture = pictureAt(game, turned);
       labels += picture.labels.length;
       picture.labels.forEach(({ box, leader }, i) => {
-        expect(picture.labels.slice(i + 1).filter((other) => overlap(box, other.box))).toEqual([]);
+        expect(picture.labels.slice(i + 1).filter((other) => boxesOverlap(box, other.box))).toEqual([]);
         if (leader === undefined)
-          expect(picture.letters.filter(({ shaft }) => crosses(shaftOf(shaft), smaller(box)))).toEqual([]);
+          expect(picture.letters.filter(({ shaft }) => lineCrossesBox(shaftOf(shaft), smaller(box)))).toEqual([]);
       });
     }
     expect(labels).toBeGreaterThan(100);
@@ -153,7 +153,7 @@ describe('a stretch of a long game', () => {
   });
 
   test('at the least detail is drawn with a few paths, but still lists every letter', () => {
-    const { small, letters } = pictureOf(state, { ...look, viewport: wholeOf(state.time) }, WORDS);
+    const { small, letters } = pictureOf(state, { ...look, viewport: wholeViewport(state.time) }, WORDS);
     expect(letters.length).toBe(state.flights.done.length + state.flights.open.size);
     expect(small.flatMap(({ strokes }) => strokes).length).toBeLessThan(2 * 3 * 9);
   });
@@ -162,7 +162,7 @@ describe('a stretch of a long game', () => {
 describe('a filter', () => {
   const state = drawn(CROSSING);
   const shown = (n: number | null, seat: 'A2' | null) => {
-    const look = { moment: state.at, viewport: wholeOf(state.time), turned: false, filter: { n, seat } };
+    const look = { moment: state.at, viewport: wholeViewport(state.time), turned: false, filter: { n, seat } };
     return pictureOf(state, look, WORDS);
   };
 
@@ -182,6 +182,6 @@ describe('a filter', () => {
   });
 
   test('offers the proposal numbers that occur in letters', () => {
-    expect(numbersIn(state)).toEqual([1, 2, 3]);
+    expect(ballotNumbersIn(state)).toEqual([1, 2, 3]);
   });
 });

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import {
-  draw,
+  drawEvent,
   LONGEST_LULL,
   newSpaceTime,
   type Flight,
   type Mark,
   type SpaceTime,
 } from '../../../../shared/engine/diagram/space-time.ts';
-import { marksIn, spansIn } from '../../../../shared/engine/diagram/view.ts';
+import { marksBetween, spansIn } from '../../../../shared/engine/diagram/view.ts';
 import { notation } from '../../../../shared/protocols/paxos/notation.ts';
-import { LONGEST_WAIT, timeOf, timeOfSeq } from '../../../../shared/engine/diagram/time-scale.ts';
+import { LONGEST_WAIT, drawnTimeOf, timeOfSeq } from '../../../../shared/engine/diagram/time-scale.ts';
 import { lanesOf } from '../../../../shared/engine/diagram/lanes.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { randomGame } from '../../../support/random-game.ts';
@@ -181,7 +181,7 @@ describe('time', () => {
   test('an idle period is compressed sooner while no messenger is walking', () => {
     const held = { seq: 2, at: 1000, type: 'departed', letter: 'L1', copy: 1, due: null, fate: 'arrive', until: null };
     for (const before of [[wait(1, 1000)], [sent, held]]) {
-      expect(timeOf(drawn(witnessed(SETTINGS, before)), 61_000)).toBe(1000 + LONGEST_LULL);
+      expect(drawnTimeOf(drawn(witnessed(SETTINGS, before)), 61_000)).toBe(1000 + LONGEST_LULL);
       expect(drawn(witnessed(SETTINGS, [...before, wait(3, 61_000)])).time).toBe(1000 + LONGEST_LULL);
     }
   });
@@ -192,7 +192,7 @@ describe('time', () => {
 
   test('game time maps to diagram time without ever going backwards', () => {
     const moments = [0, 1000, 5000, 9000, 30_000, 61_000, 61_500, 62_000, 63_000, 99_000];
-    expect(moments.map((moment) => timeOf(folded, moment))).toEqual([
+    expect(moments.map((moment) => drawnTimeOf(folded, moment))).toEqual([
       ...[0, 1000, 5000, 9000, 9000, 9000, 9500, 10_000, 11_000, 18_000],
     ]);
   });
@@ -236,7 +236,7 @@ describe('a record in which everything happens at once', () => {
   test('the acts keep their order, each with its own event', () => {
     const times = seen.map(({ event }) => timeOfSeq(state, event.seq));
     expect(times).toEqual([...times].sort((a, b) => a - b));
-    expect(timeOf(state, 0)).toBe(times.at(-1));
+    expect(drawnTimeOf(state, 0)).toBe(times.at(-1));
     const [first] = state.flights.done;
     expect([first?.sent, first?.ended]).toEqual([1, 4]);
   });
@@ -249,7 +249,7 @@ describe('building the diagram', () => {
       const game = witnessed(header, events);
       const steps = newSpaceTime(paxos.outline, notation, header);
       game.seen.forEach((each, i) => {
-        draw(steps, each);
+        drawEvent(steps, each);
         if (i % 37 === 5) expect(steps).toEqual(drawn(game, i + 1));
       });
       expect(steps).toEqual(drawn(game));
@@ -263,7 +263,7 @@ describe('building the diagram', () => {
       const [from, to] = [state.time * 0.4, state.time * 0.6];
       const all = flightsOf(state).filter(({ start, end }) => start <= to && (end ?? Infinity) >= from);
       expect(spansIn(state.flights, from, to)).toEqual(all);
-      expect(marksIn(state, from, to)).toEqual(state.marks.filter(({ time }) => time >= from && time <= to));
+      expect(marksBetween(state, from, to)).toEqual(state.marks.filter(({ time }) => time >= from && time <= to));
     }
   });
 
@@ -279,9 +279,9 @@ describe('building the diagram', () => {
     const best = (from: number): number => {
       const tries = Array.from({ length: 5 }, () => {
         const state = newSpaceTime(paxos.outline, notation, header);
-        for (const each of seen.slice(0, from)) draw(state, each);
+        for (const each of seen.slice(0, from)) drawEvent(state, each);
         const before = spent();
-        for (const each of seen.slice(from, from + tenth)) draw(state, each);
+        for (const each of seen.slice(from, from + tenth)) drawEvent(state, each);
         return spent() - before;
       });
       return Math.min(...tries);

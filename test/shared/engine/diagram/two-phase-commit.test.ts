@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { isMistake } from '../../../../shared/engine/game/verdict.ts';
-import { overlap } from '../../../../shared/engine/diagram/labels.ts';
+import { boxesOverlap } from '../../../../shared/engine/diagram/labels.ts';
 import { pictureOf } from '../../../../shared/engine/diagram/picture.ts';
-import { sizeOf } from '../../../../shared/engine/diagram/view.ts';
-import { wholeOf } from '../../../../shared/engine/diagram/viewport.ts';
+import { markSizeOf } from '../../../../shared/engine/diagram/view.ts';
+import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
@@ -75,15 +75,15 @@ describe.each(NAMES)('the diagram of %s', (name) => {
   test.each([false, true])('keeps its notebook entries apart and in the picture (turned: %s)', (turned) => {
     const picture = pictureOf(
       drawing,
-      { moment: drawing.at, viewport: wholeOf(drawing.time), turned, breadth: 360 },
+      { moment: drawing.at, viewport: wholeViewport(drawing.time), turned, breadth: 360 },
       WORDS,
     );
-    const { width, height } = sizeOf(picture, 'page');
+    const { width, height } = markSizeOf(picture, 'page');
     const pages = picture.marks
       .filter(({ mark }) => mark.shape === 'page')
       .map(({ centre: { x, y } }) => ({ x: x - width / 2, y: y - height / 2, width, height }));
     expect(pages.length).toBeGreaterThan(0);
-    expect(pages.filter((one, i) => pages.slice(0, i).some((other) => overlap(one, other)))).toEqual([]);
+    expect(pages.filter((one, i) => pages.slice(0, i).some((other) => boxesOverlap(one, other)))).toEqual([]);
     expect(pages.filter(({ x, y }) => (turned ? y : x) < picture.edge)).toEqual([]);
   });
 });
@@ -92,7 +92,7 @@ describe('a record from another program', () => {
   const { index } = opened(FOREIGN);
 
   test('has one officer, who belongs to no army', () => {
-    const { lanes } = pictureOf(index.drawing, { moment: 7, viewport: wholeOf(0), turned: false }, WORDS);
+    const { lanes } = pictureOf(index.drawing, { moment: 7, viewport: wholeViewport(0), turned: false }, WORDS);
     expect(lanes.map(({ seat, army }) => [seat, army])).toEqual([
       ['P1', 0],
       ['A1', 1],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
-import { progressOf } from '../../../../shared/engine/diagram/messenger-progress.ts';
+import { progressAt } from '../../../../shared/engine/diagram/messenger-progress.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 const SETTINGS = { armies: 3, acceptRule: 'textbook', tent: 'separate' } as const;
@@ -25,7 +25,7 @@ function after(...events: readonly GameEvent[]): WatchedGame {
 
 function walked(state: WatchedGame, now: number): number {
   const [walker] = state.walkers.values();
-  return walker ? progressOf(walker, now) : NaN;
+  return walker ? progressAt(walker, now) : NaN;
 }
 
 describe('a messenger on the map', () => {

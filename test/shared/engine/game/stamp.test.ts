@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { UnstampedEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { stamp } from '../../../../shared/engine/game/decide.ts';
+import { stampEvent } from '../../../../shared/engine/game/decide.ts';
 import { unionMembers } from '../../../support/union-members.ts';
 
 const messenger = { letter: 'L1', copy: 1, due: 5000, fate: 'arrive', until: null } as const;
@@ -42,11 +42,11 @@ test('every type of event has an example', () => {
 test.each(Object.values(HAPPENINGS))(
   'a stamped $type event has seq and at first, followed by all its fields',
   (happening) => {
-    expect(JSON.stringify(stamp(happening, 7, 1234))).toBe(JSON.stringify({ seq: 7, at: 1234, ...happening }));
+    expect(JSON.stringify(stampEvent(happening, 7, 1234))).toBe(JSON.stringify({ seq: 7, at: 1234, ...happening }));
   },
 );
 
 test('stamping an event drops unknown fields', () => {
-  const event = stamp({ ...HAPPENINGS.wrote, secret: 'x' } as UnstampedEvent, 1, 0);
+  const event = stampEvent({ ...HAPPENINGS.wrote, secret: 'x' } as UnstampedEvent, 1, 0);
   expect(event).not.toHaveProperty('secret');
 });

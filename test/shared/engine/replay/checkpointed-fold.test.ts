@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { CheckpointedFold, type Folding } from '../../../../shared/engine/replay/checkpointed-fold.ts';
+import { CheckpointedFold, type FoldDefinition } from '../../../../shared/engine/replay/checkpointed-fold.ts';
 import { prngOf } from '../../../support/prng.ts';
 
 /** A fold that counts what it does. */
-function listing(): { readonly folding: Folding<number[], number>; readonly done: { steps: number } } {
+function listing(): { readonly folding: FoldDefinition<number[], number>; readonly done: { steps: number } } {
   const done = { steps: 0 };
-  const folding: Folding<number[], number> = {
+  const folding: FoldDefinition<number[], number> = {
     start: () => [],
     step: (state, event) => {
       done.steps += 1;

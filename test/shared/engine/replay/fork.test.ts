@@ -8,8 +8,8 @@ import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { letterSentBy } from '../../../../shared/engine/game/events.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
-import { beginningOf } from '../../../../shared/engine/replay/fork.ts';
-import { replayable } from '../../../../shared/engine/replay/tolerant-reader.ts';
+import { forkedEvents } from '../../../../shared/engine/replay/fork.ts';
+import { replayableEvents } from '../../../../shared/engine/replay/tolerant-reader.ts';
 import { gameHeader } from '../../../../shared/engine/room/settings.ts';
 import { settingsOf } from '../../../../shared/protocols/paxos/room/forks.ts';
 import { exampleText } from '../../../support/example-text.ts';
@@ -27,10 +27,10 @@ function recordOf(text: string): SessionRecord {
 
 function forked({ header, events }: SessionRecord, seq: number): { header: GameHeader; events: readonly GameEvent[] } {
   const settings = settingsOf(header);
-  const past = replayable(paxos, events.slice(0, seq), header);
+  const past = replayableEvents(paxos, events.slice(0, seq), header);
   return {
     header: gameHeader(paxos.outline, settings, `fork-of-${header.id}-${seq}`, 'another seed'),
-    events: beginningOf(past, settings.valley, [{ type: 'paused' }]),
+    events: forkedEvents(past, settings.valley, [{ type: 'paused' }]),
   };
 }
 

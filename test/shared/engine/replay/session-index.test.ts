@@ -4,7 +4,7 @@ import { timeline } from '../../../../shared/protocols/paxos/judge/timeline.ts';
 import { acceptorsOf, proposersOf, seatsOf } from '../../../../shared/engine/game/seats.ts';
 import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { valueAt } from '../../../../shared/engine/replay/value-timeline.ts';
-import { stepFrom, stepsOf } from '../../../../shared/engine/replay/steps.ts';
+import { adjacentStop, replayStopsOf } from '../../../../shared/engine/replay/steps.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 import { randomGame } from '../../../support/random-game.ts';
@@ -147,21 +147,21 @@ describe('marks', () => {
 
 describe('steps', () => {
   test('the letters of one proposal are one step by moves, and separate steps by letters', () => {
-    const { acts, letters } = stepsOf(sessionIndexOf(example('story-sequential')).events);
+    const { acts, letters } = replayStopsOf(sessionIndexOf(example('story-sequential')).events);
     expect(acts[0]).toBe(3);
     expect(letters.slice(0, 4)).toEqual([1, 2, 3, 4]);
   });
 
   test('the letters of one proposal are one step even if each has its own messenger event', () => {
     const { events } = playWithBots(newPlay(headerFor('steps', { ownCampAtOnce: true })));
-    const first = stepsOf(events).acts[0] ?? 0;
+    const first = replayStopsOf(events).acts[0] ?? 0;
     const sent = events.filter(({ type, seq }) => type === 'sent' && seq <= first);
     expect(sent.length).toBe(3);
   });
 
   test('stepping goes to the next or previous step, and stays put at either end', () => {
     const steps = [3, 7, 9];
-    expect([0, 3, 5, 9, 12].map((seq) => stepFrom(steps, seq, 1))).toEqual([3, 7, 7, 9, 12]);
-    expect([12, 9, 5, 3, 0].map((seq) => stepFrom(steps, seq, -1))).toEqual([9, 7, 3, 3, 0]);
+    expect([0, 3, 5, 9, 12].map((seq) => adjacentStop(steps, seq, 1))).toEqual([3, 7, 7, 9, 12]);
+    expect([12, 9, 5, 3, 0].map((seq) => adjacentStop(steps, seq, -1))).toEqual([9, 7, 3, 3, 0]);
   });
 });

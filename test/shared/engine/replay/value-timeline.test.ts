@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { valueAt, countUpTo, newTimeline, note } from '../../../../shared/engine/replay/value-timeline.ts';
+import { valueAt, countUpTo, newTimeline, setValueFrom } from '../../../../shared/engine/replay/value-timeline.ts';
 
 describe('a value timeline', () => {
   test('gives the initial value before the first change, and the latest value after it', () => {
     const history = newTimeline('none');
-    note(history, 3, 'one');
-    note(history, 7, 'two');
+    setValueFrom(history, 3, 'one');
+    setValueFrom(history, 7, 'two');
     expect([0, 2, 3, 6, 7, 100].map((seq) => valueAt(history, seq))).toEqual([
       'none',
       'none',
@@ -27,13 +27,13 @@ describe('a value timeline', () => {
       [5, 8],
       [5, 7],
     ] as const)
-      note(history, seq, value);
+      setValueFrom(history, seq, value);
     expect(history).toEqual({ first: 0, seqs: [2, 4], values: [5, 7] });
   });
 
   test('values may be null', () => {
     const history = newTimeline<string | null>('x');
-    note(history, 2, null);
+    setValueFrom(history, 2, null);
     expect([valueAt(history, 1), valueAt(history, 2)]).toEqual(['x', null]);
   });
 

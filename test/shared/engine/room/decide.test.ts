@@ -3,7 +3,7 @@ import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
 import type { RoomEvent } from '../../../../shared/engine/room/events.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
-import { sightOf } from '../../../../shared/engine/room/state.ts';
+import { seatOrRedOf } from '../../../../shared/engine/room/state.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../../../support/given-room.ts';
 import { done, refused } from '../../../support/room-decides.ts';
 
@@ -131,7 +131,7 @@ describe('stand, leave, remove', () => {
     ];
     done(given(...begun), 'm4', { type: 'stand' }, stood);
     const after = given(...begun, stood);
-    expect([after.red, sightOf(after, 'm4')]).toEqual([null, null]);
+    expect([after.red, seatOrRedOf(after, 'm4')]).toEqual([null, null]);
     refused(after, 'm4', { type: 'sit', seat: 'P1' }, 'seen-too-much');
     refused(after, 'm4', { type: 'command' }, 'game-on');
   });

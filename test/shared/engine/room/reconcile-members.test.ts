@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { reconcileMembers, type DesiredMember } from '../../../../shared/engine/room/reconcile-members.ts';
 import type { RoomEvent } from '../../../../shared/engine/room/events.ts';
-import { evolveRoom, seatOf, sightOf, type RoomState } from '../../../../shared/engine/room/state.ts';
+import { evolveRoom, seatOf, seatOrRedOf, type RoomState } from '../../../../shared/engine/room/state.ts';
 import { given, OPENED } from '../../../support/given-room.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 
@@ -22,7 +22,7 @@ describe('reconciling a room’s members', () => {
   test('adds and seats the listed members, removes the others, and keeps the host', () => {
     const room = after(given(...HOST), [at('a', 'P1'), at('b', 'A1'), beside('c', 'P1'), watching('d'), red('e')]);
     expect([...room.members.values()]).toEqual(['host', 'a', 'b', 'c', 'd', 'e']);
-    expect(['a', 'b', 'c', 'd', 'e'].map((token) => sightOf(room, memberOf(room, token)))).toEqual([
+    expect(['a', 'b', 'c', 'd', 'e'].map((token) => seatOrRedOf(room, memberOf(room, token)))).toEqual([
       'P1',
       'A1',
       'P1',
@@ -43,13 +43,13 @@ describe('reconciling a room’s members', () => {
   test('during a game, nobody is moved to a second seat, but they can return to their first', () => {
     const playing = evolveRoom(PROTOCOLS, after(given(...HOST), [at('a', 'P1'), red('r'), watching('w')]), begun);
     const moved = after(playing, [at('a', 'A1'), at('r', 'P2'), at('w', 'A3')]);
-    expect(['a', 'r', 'w'].map((token) => sightOf(moved, memberOf(moved, token)))).toEqual([null, null, 'A3']);
+    expect(['a', 'r', 'w'].map((token) => seatOrRedOf(moved, memberOf(moved, token)))).toEqual([null, null, 'A3']);
     // The seat that was left is a bot's, until its player comes back.
     expect(moved.chairs.get('P1')).toEqual({ member: null, bot: true });
     const gone = after(moved, []);
     expect(after(gone, [at('a', 'A1')]).chairs.get('A1')?.member).toBeNull();
     const back = after(gone, [at('a', 'P1'), red('r'), at('w', 'A3')]);
-    expect(['a', 'r', 'w'].map((token) => sightOf(back, memberOf(back, token)))).toEqual(['P1', 'red', 'A3']);
+    expect(['a', 'r', 'w'].map((token) => seatOrRedOf(back, memberOf(back, token)))).toEqual(['P1', 'red', 'A3']);
     expect(back.chairs.get('P1')).toMatchObject({ bot: false });
   });
 });
@@ -82,7 +82,7 @@ property.prop([fc.array(wantedLists, { maxLength: 5 })], { seed: 17, numRuns: 30
       room = after(room, wanted);
       expect([...room.members.values()].sort()).toEqual(['host', ...wanted.map(({ token }) => token)].sort());
       for (const { token, as, seat } of wanted) {
-        expect(sightOf(room, memberOf(room, token))).toBe(as === 'red' ? 'red' : seat);
+        expect(seatOrRedOf(room, memberOf(room, token))).toBe(as === 'red' ? 'red' : seat);
         expect(seatOf(room, memberOf(room, token))).toBe(as === 'player' ? seat : null);
       }
       expect(reconcileMembers(PROTOCOLS, room, wanted)).toEqual([]);
@@ -99,7 +99,7 @@ property.prop([wantedLists, fc.array(wantedLists, { maxLength: 5 })], { seed: 18
       for (const event of reconcileMembers(PROTOCOLS, room, wanted)) {
         room = evolveRoom(PROTOCOLS, room, event);
         for (const [member, token] of room.members) {
-          const sight = sightOf(room, member);
+          const sight = seatOrRedOf(room, member);
           if (sight === null) continue;
           seen.set(token, (seen.get(token) ?? new Set<string>()).add(sight));
         }

@@ -7,7 +7,7 @@ import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
 import { decideRoom } from '../../../../shared/engine/room/decide.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-import { evolveRoom, NO_ROOM, sightOf } from '../../../../shared/engine/room/state.ts';
+import { evolveRoom, NO_ROOM, seatOrRedOf } from '../../../../shared/engine/room/state.ts';
 import { withEvent } from '../../../support/class-state.ts';
 
 const IDLE = { fresh: [], playing: new Set(), truths: {}, moments: {}, now: 1 };
@@ -48,7 +48,7 @@ function inRoom(outline, settings, places) {
   return GAMES.map((session) => {
     for (const event of decideRoom(outline, state, { type: 'start' }, 'm1', session).events) apply(event);
     apply({ type: 'over' });
-    return members.map((member) => sightOf(state, member));
+    return members.map((member) => seatOrRedOf(state, member));
   });
 }
 

@@ -7,12 +7,12 @@ import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/on
 import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
 import { NEWER_SETTINGS } from '../../../../shared/engine/room/battle-seating.ts';
-import { gameHeader, tableOf } from '../../../../shared/engine/room/settings.ts';
+import { gameHeader, settingTableOf } from '../../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../../shared/wire/wire.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../../../..', file), 'utf8');
-const names = [...Object.keys(tableOf(paxos.outline)), 'stage'];
+const names = [...Object.keys(settingTableOf(paxos.outline)), 'stage'];
 /** No host chooses these one by one: the kind of game sets them, or the whole valley has a form of its own. */
 const WITHOUT_CHOICE = [
   'valley',
@@ -48,7 +48,7 @@ describe.each(names)('the setting %s', (name) => {
 });
 
 test.each(names.filter((name) => !WITHOUT_CHOICE.includes(name)))('the host can choose the setting %s', (name) => {
-  expect(tableOf(paxos.outline)[name].label).toBeDefined();
+  expect(settingTableOf(paxos.outline)[name].label).toBeDefined();
 });
 
 test('a lesson passes on every setting that a room has by default', () => {

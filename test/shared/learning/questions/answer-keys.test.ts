@@ -14,7 +14,7 @@ import { seedsFrom } from '../../../support/seeds.ts';
 import * as commit from './commit-keys.ts';
 import * as paxos from './paxos-keys.ts';
 import * as raft from './raft-keys.ts';
-import { subjectsAmong } from '../../../../shared/engine/game/outline.ts';
+import { selectableProtocols } from '../../../../shared/engine/game/outline.ts';
 
 /**
  * `rightOptions` gives null for a question that is too large to search. Classes store only a question's seed, so the
@@ -26,7 +26,7 @@ const CHECKS = {
   raft: { rightOptions: raft.rightOptions, inGames: [], digest: '4839b17563c3d784' },
 };
 
-const OUTLINES = subjectsAmong(PROTOCOLS).map(({ outline }) => outline);
+const OUTLINES = selectableProtocols(PROTOCOLS).map(({ outline }) => outline);
 
 describe.each(OUTLINES)('$id', ({ id: protocol, rules, syllabus: { misconceptions, topics, ownGameTopics } }) => {
   const { rightOptions, inGames, digest } = CHECKS[protocol];

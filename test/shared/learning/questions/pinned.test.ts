@@ -7,7 +7,7 @@ import { generateQuestion } from '../../../../shared/learning/questions/question
 import { ALL_PROTOCOLS as PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { AnyGame, headerOf, player } from '../../../support/any-game.ts';
 import { expectPinned, PINNED, pinnedText, seedsOf } from '../../../support/pinned-questions.ts';
-import { subjectsAmong } from '../../../../shared/engine/game/outline.ts';
+import { selectableProtocols } from '../../../../shared/engine/game/outline.ts';
 
 const NEW_VERSION = `To ask different questions:
 1. Leave the generator as it is, and write the new one beside it. It may call the old one for the concepts that stay.
@@ -47,7 +47,7 @@ function askedIn(protocol, topic: string, batch: number) {
   });
 }
 
-const ASKING = subjectsAmong(PROTOCOLS).filter(({ questions }) => questions !== undefined);
+const ASKING = selectableProtocols(PROTOCOLS).filter(({ questions }) => questions !== undefined);
 
 function pinsOf(protocol) {
   const { id, syllabus } = protocol.outline;

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Progress } from '../../../../../shared/engine/game/verdict.ts';
+  import type { MarchProgress } from '../../../../../shared/engine/game/verdict.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Road from '../Road.svelte';
   import type { Tile } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';
 
   /** The score of a finished night, as a road. It says nothing about the forts that the army didn't reach. */
-  let { night, progress }: { night: number; progress: Progress } = $props();
+  let { night, progress }: { night: number; progress: MarchProgress } = $props();
 
   const tiles = $derived(
     Array.from({ length: progress.of }, (_, i): Tile => {

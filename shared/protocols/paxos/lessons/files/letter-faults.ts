@@ -1,5 +1,5 @@
 /** Finds references in a lesson to seats that don't exist, impossible addressees, and moments that can never occur. */
-import type { LetterMatch, Until } from '../../../../engine/game/network.ts';
+import type { LetterMatch, ReleaseTrigger } from '../../../../engine/game/network.ts';
 import { armyOf, isAcceptor, isProposer, type Seat } from '../../../../engine/game/seats.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 
@@ -38,7 +38,7 @@ function goes({ from, to, kind, n }: LetterMatch): boolean {
   }
 }
 
-export function momentFaults(moment: Until, path: string, armies: number | null): readonly LessonFault[] {
+export function momentFaults(moment: ReleaseTrigger, path: string, armies: number | null): readonly LessonFault[] {
   const { type, kind } = moment;
   const faults = wayFaults(moment, path, armies);
   if (type !== 'answered' || kind === undefined || kind === 'prepare' || kind === 'accept') return faults;

@@ -1,6 +1,6 @@
 /** The schema of a lesson file. The semantic checks are in sense.ts. */
 import * as v from 'valibot';
-import { acceptor, armies, milliseconds, number, some, seat } from '../../../../engine/game/schemas.ts';
+import { acceptor, armies, durationSchema, number, some, seat } from '../../../../engine/game/schemas.ts';
 import { MAX_ARMIES, type Proposer, type Seat } from '../../../../engine/game/seats.ts';
 import type { LessonForPlayers } from '../../../../learning/lessons/for-players.ts';
 import { DEFINITIONS, LESSON_FORMAT, type Text } from '../../../../learning/lessons/lesson.ts';
@@ -76,7 +76,7 @@ const goal: v.GenericSchema<unknown, Goal> = v.variant('kind', [
   }),
   v.strictObject({ kind: v.literal('chosen'), value: time }),
   v.strictObject({ kind: v.literal('break'), rule }),
-  v.strictObject({ kind: v.literal('delay'), for: milliseconds, budget: v.exactOptional(number) }),
+  v.strictObject({ kind: v.literal('delay'), for: durationSchema, budget: v.exactOptional(number) }),
 ]);
 
 const MINUTES = 'minutes';
@@ -122,7 +122,7 @@ export const LESSON_FIELDS = {
   ...{ valley },
   ...GAME_SETTINGS,
   wishes: v.array(time),
-  night: v.nullable(milliseconds),
+  night: v.nullable(durationSchema),
   expect: v.strictObject({
     outcome: listOf(v.picklist(OUTCOMES), 1, OUTCOMES.length),
     chosen: v.exactOptional(listOf(time, 0, 4)),

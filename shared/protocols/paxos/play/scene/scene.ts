@@ -23,7 +23,7 @@ export interface Turn {
   readonly open?: boolean;
 }
 
-export type Step = Engine.Step<Turn>;
+export type Step = Engine.SceneStep<Turn>;
 
 export interface Scene extends Engine.Scene<Turn> {
   /** The officers who take part. They share out the ballot numbers in this order. */

@@ -1,6 +1,6 @@
 /** Paxos's part in directing a scene: it plays the bots, cues people, and holds back letters that are out of turn. */
 import { nextArrival } from '../../../../engine/game/delivery.ts';
-import type { Direction, Fate } from '../../../../engine/game/protocol.ts';
+import type { DirectorAction, LetterFate } from '../../../../engine/game/protocol.ts';
 import { cue, play } from '../../../../engine/game/scene/director.ts';
 import { isTurn } from '../../../../engine/game/scene/scene.ts';
 import { acceptorOf, armiesOf, proposerOf, type Acceptor, type Seat } from '../../../../engine/game/seats.ts';
@@ -30,7 +30,7 @@ const MOST_FREE_MESSENGERS = 2000;
 
 export const owesAnswer = (view: PlayerView): boolean => unanswered(view).length > 0;
 
-export function atOnce(state: GameState, scene: SceneState, step: Step): Direction | null {
+export function atOnce(state: GameState, scene: SceneState, step: Step): DirectorAction | null {
   const { people, views } = scene;
   for (const view of views.values()) {
     const [letter] = people.has(view.seat) ? [] : unanswered(view);
@@ -41,13 +41,13 @@ export function atOnce(state: GameState, scene: SceneState, step: Step): Directi
   return early === undefined ? null : cue(scene, early, { task: 'prepare' });
 }
 
-export function takeTurn(state: GameState, scene: SceneState, turn: Turn): Direction {
+export function takeTurn(state: GameState, scene: SceneState, turn: Turn): DirectorAction {
   if (!isAchieved(state, scene, turn)) return moveInTurn(state, scene, turn);
   return turn.do === 'announce' ? lastOrders(state, scene) : 'done';
 }
 
 /** The bots among the officers propose as soon as they can, and take turns to start again when nothing is on its way. */
-function playFreely(state: GameState, scene: SceneState): Direction {
+function playFreely(state: GameState, scene: SceneState): DirectorAction {
   if (state.referee.chosen.length > 0 || scene.offstage.free >= MOST_FREE_MESSENGERS) return 'done';
   const uncued = [...scene.people].find((seat) => viewAt(scene, seat).cue?.step !== scene.index);
   if (uncued !== undefined) return cue(scene, uncued, { task: 'play' });
@@ -74,7 +74,7 @@ function isIdle(scene: SceneState, seat: Seat): boolean {
   return scene.people.has(seat) && asked === null && sent.length === 0 && !down;
 }
 
-function moveInTurn(state: GameState, scene: SceneState, turn: Turn): Direction {
+function moveInTurn(state: GameState, scene: SceneState, turn: Turn): DirectorAction {
   const view = viewAt(scene, turn.by);
   const task = { task: turn.do, ...(turn.do === 'accept' ? { to: addressees(view, turn) } : {}) };
   if (scene.people.has(turn.by)) {
@@ -118,7 +118,7 @@ function inCharacter(state: GameState, view: PlayerView, command: PlayerCommand)
 }
 
 /** Every army that has heard the time gives its order. Where a person has heard it, the order is theirs to give. */
-function lastOrders({ header, referee }: GameState, scene: SceneState): Direction {
+function lastOrders({ header, referee }: GameState, scene: SceneState): DirectorAction {
   let waiting = false;
   for (const army of armiesOf(header.armies)) {
     if (referee.orders.has(army)) continue;
@@ -138,13 +138,13 @@ function lastOrders({ header, referee }: GameState, scene: SceneState): Directio
 }
 
 /** A letter that is sent out of turn waits in the valley until its turn comes, so a fast player can't overtake the scene. */
-export function fateOf(scene: SceneState, step: Step, letter: Letter, waiting: boolean): Fate {
+export function fateOf(scene: SceneState, step: Step, letter: Letter, waiting: boolean): LetterFate {
   if (isRequest(letter)) return fateOfRequest(scene, step, letter);
   if (letter.kind !== 'announce') return !waiting || step.do === 'release' ? 'pass' : 'hold';
   return step.do === 'announce' || (step.do === 'confirm' && step.by === letter.from) ? 'pass' : 'hold';
 }
 
-function fateOfRequest(scene: SceneState, step: Step, { kind, from, to }: Request): Fate {
+function fateOfRequest(scene: SceneState, step: Step, { kind, from, to }: Request): LetterFate {
   if (!isTurn(step) || step.by !== from) return 'hold';
   // An officer that has no majority to propose with must be able to get one.
   if (step.do === 'accept' && kind === 'prepare') return roundInHand(viewAt(scene, from)) === null ? 'pass' : 'hold';

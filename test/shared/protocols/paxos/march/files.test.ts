@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { writeRecord } from '../../../../../shared/engine/game/record.ts';
-import { instanceText, splitId } from '../../../../../shared/engine/judge/instances.ts';
+import { instanceRecordText, splitInstanceId } from '../../../../../shared/engine/judge/instances.ts';
 import { judgeText, readRecord } from '../../../../../shared/engine/judge/judge.ts';
 import { protocol as march } from '../../../../../shared/protocols/paxos/march/protocol.ts';
 import { PROTOCOLS } from '../../../../../shared/protocols/registry.ts';
@@ -9,13 +9,13 @@ import { playedNight } from '../../../../support/played-night.ts';
 const { text, lines } = playedNight('turncoat');
 
 test('SESSION.N names a fort, and any other id names a whole game', () => {
-  expect(splitId('night.12')).toEqual({ game: 'night', instance: 12 });
+  expect(splitInstanceId('night.12')).toEqual({ game: 'night', instance: 12 });
   for (const id of ['night', 'night.0', 'night.03', 'night.A1', '.3'])
-    expect(splitId(id)).toEqual({ game: id, instance: null });
-  const fort = instanceText(PROTOCOLS, text, 3);
+    expect(splitInstanceId(id)).toEqual({ game: id, instance: null });
+  const fort = instanceRecordText(PROTOCOLS, text, 3);
   expect(judgeText(PROTOCOLS, fort).verdict).toEqual(judgeText(PROTOCOLS, text).verdict.forts[2].verdict);
-  expect(instanceText(PROTOCOLS, text, 13)).toBe('');
-  expect(instanceText(PROTOCOLS, fort, 1)).toBe('');
+  expect(instanceRecordText(PROTOCOLS, text, 13)).toBe('');
+  expect(instanceRecordText(PROTOCOLS, fort, 1)).toBe('');
 });
 
 test.each([
