@@ -12,7 +12,7 @@ import type { LessonFiles, Lessons } from './learning/lessons/part.ts';
 import { lessonId } from './learning/lessons/schema.ts';
 import type { Model } from './learning/puzzles/part.ts';
 import type { Workshop } from './learning/puzzles/workshop.ts';
-import type { Questions } from './learning/questions/part.ts';
+import type { QuestionGenerator } from './learning/questions/part.ts';
 import type { DealtNight, ForkSupport, Hosting, HostingDefinition } from './engine/room/hosting.ts';
 import { isValidBattle } from './engine/room/battle.ts';
 import { settingSchemas, withFirstNight } from './engine/room/settings-schema.ts';
@@ -23,7 +23,7 @@ export interface BaseProtocol {
   readonly outline: Outline;
   /** Validates the settings of a room or a meeting of this protocol. */
   readonly settingsSchema: v.GenericSchema<unknown, RoomSettings>;
-  readonly questions?: Questions;
+  readonly questions?: QuestionGenerator;
   readonly puzzles?: Model;
   readonly workshop?: Workshop;
 }

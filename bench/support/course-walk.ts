@@ -1,9 +1,9 @@
 /** A track's core path, as a student who makes no mistakes takes it on a phone. */
 import type { Page } from '@playwright/test';
-import { addressOf, FIRST_TRACK, type Item } from '../../shared/learning/course/course.ts';
+import { itemAddress, FIRST_TRACK, type Item } from '../../shared/learning/course/course.ts';
 import { CHOICES } from '../../shared/protocols/paxos/puzzles/design.ts';
 import { HEAD_STARTS } from '../../shared/protocols/paxos/puzzles/puzzles.ts';
-import { modelOf, shortestSolution } from '../../shared/learning/puzzles/puzzles.ts';
+import { puzzleModelOf, shortestSolution } from '../../shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { Reader, type Visit } from './reader.ts';
 
@@ -54,7 +54,7 @@ async function pressUntil(reader: Reader, controls: string, goal: string): Promi
 
 async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   const { page } = reader;
-  const puzzle = modelOf(ALL_PROTOCOLS, id).puzzle(id);
+  const puzzle = puzzleModelOf(ALL_PROTOCOLS, id).puzzle(id);
   const moves = puzzle.repeats === undefined ? shortestSolution(ALL_PROTOCOLS, id) : [];
   for (const move of moves.slice(HEAD_STARTS[id]?.length)) await reader.press(page.locator(`[data-move=${move}]`));
   // The first dawn waits for its protocol to load, which takes real time.
@@ -121,7 +121,7 @@ export async function walkCourse(page: Page, home: string, track = FIRST_TRACK):
   for (const item of track.items.filter(({ core }) => core)) {
     const link = page.locator(visits.size === 0 ? START : NEXT);
     const address = await link.getAttribute('href');
-    if (address !== addressOf(item)) throw new Error(`The way to ${item.id} leads to ${address}`);
+    if (address !== itemAddress(item)) throw new Error(`The way to ${item.id} leads to ${address}`);
     await reader.click(link);
     await page.locator(`a.primary[href="${address}"]`).waitFor({ state: 'detached' });
     if (visits.size === 0) await reader.startReading();

@@ -7,7 +7,7 @@ import { BATTLE_PLANS, type Step } from '../../shared/class/model/plan.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
-import { questionAt } from '../../shared/learning/lessons/scene-questions.ts';
+import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
 import { paxos } from '../../shared/compat/paxos/index.ts';
 import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
@@ -266,7 +266,7 @@ export class SimulatedTerm {
       due = now + least + dice.below(most - least);
       if (view === null) return begin();
       const { cue } = view;
-      const option = questionAt(protocolIn(PROTOCOLS, view.header), view)?.key;
+      const option = cuedQuestion(protocolIn(PROTOCOLS, view.header), view)?.key;
       const command = cue && option ? ({ type: 'choose', step: cue.step, option } as const) : moveAsked(view);
       if (command !== null)
         line.emit('act', { id: `move-at-${now}`, command }, (answer) => answer.ok && see(answer.log));

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Component } from 'svelte';
-  import { itemWith, type PageId } from '../../shared/learning/course/course.ts';
+  import { findItem, type PageId } from '../../shared/learning/course/course.ts';
   import { askedTrack } from '../platform/browser/asked-track.ts';
   import { route } from '../platform/browser/navigation.ts';
   import CourseBar from '../learning/course/CourseBar.svelte';
@@ -29,7 +29,7 @@
   };
 
   const protocols = offeredProtocols();
-  const item = $derived(itemWith(route.params.id ?? '', askedTrack()));
+  const item = $derived(findItem(route.params.id ?? '', askedTrack()));
 </script>
 
 {#if item?.kind === 'workshop'}

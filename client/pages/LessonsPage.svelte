@@ -1,6 +1,13 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { itemWith, standingOf, STORY, trackOf, type Item, type Track } from '../../shared/learning/course/course.ts';
+  import {
+    findItem,
+    trackProgressOf,
+    STORY,
+    trackOf,
+    type Item,
+    type Track,
+  } from '../../shared/learning/course/course.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { askedTrack } from '../platform/browser/asked-track.ts';
   import { showFragment, showTrack } from '../platform/browser/navigation.ts';
@@ -19,10 +26,10 @@
   import Said from '../ui/parts/Said.svelte';
   import { ruleWords } from '../ui/words/by-id.ts';
 
-  const linked = itemWith(location.hash.slice(1), askedTrack());
+  const linked = findItem(location.hash.slice(1), askedTrack());
   let track = $state.raw(linked === null ? (askedTrack() ?? progress.track) : trackOf(linked));
 
-  const { next, done, count } = $derived(standingOf(track, (id) => progress.isDone(id)));
+  const { next, done, count } = $derived(trackProgressOf(track, (id) => progress.isDone(id)));
   const { best, goals } = $derived(progress.finished('exam') ?? {});
   const protocols = playableProtocols();
   const practise = $derived(toPractise(protocols, progress.kept.mistakes));

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { addressOf } from '../../shared/learning/course/course.ts';
-  import { after } from '../../shared/learning/course/paths.ts';
+  import { itemAddress } from '../../shared/learning/course/course.ts';
+  import { nextInCourse } from '../../shared/learning/course/paths.ts';
   import { isMistake } from '../../shared/engine/game/verdict.ts';
   import { withBase } from '../platform/browser/base.ts';
   import { goBack } from '../platform/browser/navigation.ts';
@@ -39,7 +39,7 @@
   const { outline } = viewerProtocol();
   const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
   const next = $derived(
-    typeof lesson === 'string' && !inClass ? after(lesson, (id) => progress.isDone(id)).next : null,
+    typeof lesson === 'string' && !inClass ? nextInCourse(lesson, (id) => progress.isDone(id)).next : null,
   );
 
   const puzzle = $derived(session.kind === 'record' ? puzzleOf(outline, session.record.header) : undefined);
@@ -64,7 +64,7 @@
     {#if touring}
       <button class="button" onclick={() => void goBack()}><Icon name="leave" />{m.tour_to_result()}</button>
       {#if next !== null}
-        <a class="button" href={withBase(addressOf(next))}><Icon name="forward" />{m.course_continue()}</a>
+        <a class="button" href={withBase(itemAddress(next))}><Icon name="forward" />{m.course_continue()}</a>
       {/if}
     {/if}
     {#if puzzle !== undefined}

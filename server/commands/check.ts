@@ -1,13 +1,13 @@
 /** The `check` command. docs/reference/programs.md describes what it plays and what it prints. */
 import path from 'node:path';
-import type { Checked } from '../../shared/learning/lab/check.ts';
+import type { CheckReport } from '../../shared/learning/lab/check.ts';
 import { cut, listed } from '../../shared/learning/lab/phrases.ts';
 import {
   areasOf,
   noScores,
   type Role,
   type SavedGame,
-  type Scores,
+  type AreaScores,
   type Trial,
 } from '../../shared/learning/lab/role.ts';
 import { LABS, ROLES } from '../../shared/protocols/labs.ts';
@@ -231,7 +231,7 @@ async function checkAll(session: Session): Promise<void> {
 function directionsTo(
   saved: string,
   { cwd, opens, summary, commandWith }: Session,
-  { failures, failed, isLeftover }: Checked & { readonly isLeftover: boolean },
+  { failures, failed, isLeftover }: CheckReport & { readonly isLeftover: boolean },
 ): string {
   const [stage] = [...failures].find(([, trial]) => trial === failed) ?? [];
   const file = path.dirname(saved) === cwd ? path.basename(saved) : saved;
@@ -274,7 +274,7 @@ const show = async (record: string): Promise<void> => (await import('../programs
 
 const reporter =
   (file: string | undefined, role: Role, cwd: string) =>
-  (scores: Scores, feedback: string, cutShort?: ReadonlySet<string>): void => {
+  (scores: AreaScores, feedback: string, cutShort?: ReadonlySet<string>): void => {
     try {
       if (file !== undefined) writeGradescope(path.resolve(cwd, file), role, scores, feedback, cutShort);
     } catch (error) {
@@ -284,7 +284,7 @@ const reporter =
 
 function scoreLines(
   role: Role,
-  { failures, scores, cutShort, remarks, interruption }: Checked,
+  { failures, scores, cutShort, remarks, interruption }: CheckReport,
   stage?: string,
 ): string {
   const isPartly = (area: string): boolean => (stage ?? area) === area && scores[area] === 1 && cutShort.has(area);

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { addressOf, FORMER_IDS, ITEMS } from '../../shared/learning/course/course.ts';
+import { itemAddress, FORMER_IDS, COURSE_ITEMS } from '../../shared/learning/course/course.ts';
 import { builtInLessons } from '../../shared/learning/lessons/built-in.ts';
 import { PACKAGE_FILE, PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { built } from '../system/package-root.ts';
@@ -29,7 +29,7 @@ const pageAt = (html: string, address: string): string =>
 /** The addresses that get an index.html of their own, so that they open on a first visit. */
 const WRITTEN = [
   ...PAGE_ADDRESSES.filter((address) => address !== '/' && !address.includes(':')),
-  ...ITEMS.map(addressOf),
+  ...COURSE_ITEMS.map(itemAddress),
   ...[...FORMER_IDS.values()].map((id) => `/course/${id}`),
   ...builtInLessons(PROTOCOLS).map(({ id }) => `/lessons/${id}`),
 ];

@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import { protocolOfItem } from '../../shared/class/course-work.ts';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
-import { passes } from '../../shared/learning/puzzles/workshop.ts';
+import { designPasses } from '../../shared/learning/puzzles/workshop.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 
@@ -11,7 +11,7 @@ const FUNCTIONS = {
   judgeGame: (text: string) => judgeGame(PROTOCOLS, text),
   judgeDesign(item: string, design: string): boolean {
     const workshop = protocolOfItem(ALL_PROTOCOLS, item)?.workshop;
-    return workshop !== undefined && passes(workshop, item, design);
+    return workshop !== undefined && designPasses(workshop, item, design);
   },
 };
 export type JudgeThread = typeof FUNCTIONS;

@@ -1,7 +1,7 @@
 /** Writes Gradescope's results.json: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { areasOf, type Role, type Scores } from '../../shared/learning/lab/role.ts';
+import { areasOf, type Role, type AreaScores } from '../../shared/learning/lab/role.ts';
 import { ROLES } from '../../shared/protocols/labs.ts';
 
 interface Test {
@@ -21,7 +21,7 @@ const nameOf = (role: Role, area: string): string => `${role.name}: ${area}`;
 export function writeGradescope(
   file: string,
   role: Role,
-  scores: Scores,
+  scores: AreaScores,
   feedback: string,
   cutShort?: ReadonlySet<string>,
 ): void {

@@ -1,7 +1,7 @@
 /** The processes of a student's program, one for each node of a game. Each starts when it is first asked. */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { Breakdown, InvalidAnswer, type Input, type Subject } from '../../shared/learning/lab/breakdown.ts';
+import { Breakdown, InvalidAnswer, type Input, type TestedProgram } from '../../shared/learning/lab/breakdown.ts';
 import type { Role } from '../../shared/learning/lab/role.ts';
 import { Hangs } from './hangs.ts';
 import { Program, ProgramError, type Patience } from './program.ts';
@@ -29,7 +29,7 @@ const [DEBUG_LENGTH, DEBUG_INPUTS] = [4000, 600];
 /** Stderr is a pipe of its own, so it may arrive just after the answer. */
 const DEBUG_WAIT_MS = 3;
 
-export class Processes implements Subject {
+export class Processes implements TestedProgram {
   readonly logs = new Logs();
   /** Called at the first hang with an early notice, because the full report comes only after the remaining games. */
   onFirstHang: ((notice: string) => void) | undefined;
@@ -52,7 +52,7 @@ export class Processes implements Subject {
    * checked for one.
    */
   #hasWrittenTooMuch = false;
-  readonly watched: Subject = {
+  readonly watched: TestedProgram = {
     restart: (node) => this.restart(node),
     ask: async (input, node) => {
       const output = await this.ask(input, node);
@@ -85,7 +85,7 @@ export class Processes implements Subject {
   }
 
   /** Wraps `subject` for one game, so that the stderr of each input is added to `debug`. */
-  recording(subject: Subject, debug: string[]): Subject {
+  recording(subject: TestedProgram, debug: string[]): TestedProgram {
     return {
       restart: (node) => subject.restart(node),
       ask: async (input, node = 0) => {

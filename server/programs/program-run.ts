@@ -1,7 +1,7 @@
 /** Takes a student's program through a whole check, or through one saved game. */
-import { Breakdown, type Subject } from '../../shared/learning/lab/breakdown.ts';
-import { check, type Checked } from '../../shared/learning/lab/check.ts';
-import { noScores, type SavedGame, type Scores, type Trial } from '../../shared/learning/lab/role.ts';
+import { Breakdown, type TestedProgram } from '../../shared/learning/lab/breakdown.ts';
+import { checkProgram, type CheckReport } from '../../shared/learning/lab/check.ts';
+import { noScores, type SavedGame, type AreaScores, type Trial } from '../../shared/learning/lab/role.ts';
 import { Processes, type RunOptions } from './processes.ts';
 import { ProgramError } from './program.ts';
 
@@ -23,8 +23,8 @@ interface Findings {
 /** One run of the program, with its progress and its log. */
 export class Run {
   games = 0;
-  scores: Scores;
-  cutShort: Checked['cutShort'] = new Set();
+  scores: AreaScores;
+  cutShort: CheckReport['cutShort'] = new Set();
   readonly #options: RunOptions;
   readonly #processes: Processes;
   #log: string | null = null;
@@ -42,18 +42,18 @@ export class Run {
     return this.#log ?? this.#processes.logs.show();
   }
 
-  check(seed: string, stage?: string): Promise<Checked & Findings & { readonly isLeftover: boolean }> {
+  check(seed: string, stage?: string): Promise<CheckReport & Findings & { readonly isLeftover: boolean }> {
     const { role, timeLimit } = this.#options;
     const processes = this.#processes;
     processes.onFirstHang = (notice) =>
       console.error(`${this.#isLive ? '\r' : ''}${notice} Looking for a short game, and scoring the rest…`);
     const onFailure = (): Promise<void> => processes.confirmLockstep();
-    const onGame = (played: number, total: number, earned: Scores): void => {
+    const onGame = (played: number, total: number, earned: AreaScores): void => {
       this.scores = earned;
       this.#showProgress(played, total);
     };
     return this.#supervise(async () => {
-      const checked = await check({
+      const checked = await checkProgram({
         role,
         seed,
         stage,
@@ -117,7 +117,7 @@ export class Run {
     }
   }
 
-  #play({ setup, steps }: SavedGame, subject: Subject = this.#processes): Promise<Trial> {
+  #play({ setup, steps }: SavedGame, subject: TestedProgram = this.#processes): Promise<Trial> {
     this.#processes.logs.clear();
     this.#debug = [];
     const { role } = this.#options;
@@ -130,7 +130,7 @@ export class Run {
     this.#log = this.log;
     [processes.isMuted, processes.onFirstHang] = [true, undefined];
     const deadline = performance.now() + EXAMINE_MS;
-    const subject: Subject = {
+    const subject: TestedProgram = {
       restart: (node) => processes.restart(node),
       ask: (input, node) =>
         performance.now() < deadline

@@ -1,19 +1,19 @@
 /** The parts of the course that can be homework: those that the server can judge. */
-import { ITEMS, type Item } from '../learning/course/course.ts';
+import { COURSE_ITEMS, type Item } from '../learning/course/course.ts';
 import type { BaseProtocols } from '../full-protocol.ts';
 import type { Outlined } from '../engine/game/outline.ts';
-import { lessonWith } from '../learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../learning/lessons/built-in.ts';
 import { conceptsOf } from '../learning/questions/concepts.ts';
 import { contentsOf, type Task } from './model/homework.ts';
 
 /** The puzzles that can be won, the lessons and the workshop's tasks, in the order of the course. */
 export function solvableItems(protocols: BaseProtocols): readonly string[] {
   const isSolvable = ({ kind, id }: Item): boolean => {
-    if (kind === 'lesson') return lessonWith(protocols, id) !== null;
+    if (kind === 'lesson') return findBuiltInLesson(protocols, id) !== null;
     const owner = protocolOfItem(protocols, id);
     return owner !== undefined && (kind === 'workshop' || owner.puzzles?.puzzle(id).isImpossible !== true);
   };
-  return ITEMS.filter(isSolvable).map(({ id }) => id);
+  return COURSE_ITEMS.filter(isSolvable).map(({ id }) => id);
 }
 
 /** The solvable items, plus the exams. */

@@ -13,7 +13,7 @@ import type { Concept } from '../learning/questions/concepts.ts';
 import type { Question } from '../learning/questions/question.ts';
 import type { HelpReceived, LessonAnswer } from '../engine/room/events.ts';
 import type { Role } from '../learning/lessons/goals.ts';
-import type { Mark } from '../learning/lessons/result.ts';
+import type { AnswerMark } from '../learning/lessons/result.ts';
 import type { Evidence } from './model/evidence.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
@@ -53,7 +53,7 @@ export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, H
     role: Role,
     lesson: Lesson,
     replies: readonly LessonAnswer[],
-  ) => { readonly marks: readonly Mark[]; readonly evidence: readonly Evidence[] };
+  ) => { readonly marks: readonly AnswerMark[]; readonly evidence: readonly Evidence[] };
 }
 
 /** A decision in a finished game. */

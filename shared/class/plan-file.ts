@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { faultInJson } from '../files/json-fault.ts';
 import { decodeFile, sizeFault, unicodeOf, type FileFault } from '../files/text-file.ts';
-import { customLessonIn, lessonWith } from '../learning/lessons/built-in.ts';
+import { customLessonIn, findBuiltInLesson } from '../learning/lessons/built-in.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { FullProtocol } from '../full-protocol.ts';
 import { protocolIn, protocolIdOf, findProtocol, type Named } from '../engine/game/protocol-id.ts';
@@ -192,7 +192,7 @@ export function faultInPlan(
     const { lesson, settings } = playsOf(step);
     if (settings !== undefined && protocolIdOf(settings) !== protocol) return fault('other-protocol', 0, [at]);
     if (typeof lesson !== 'string') continue;
-    const played = lessons.find(({ id }) => id === lesson) ?? lessonWith(protocols, lesson);
+    const played = lessons.find(({ id }) => id === lesson) ?? findBuiltInLesson(protocols, lesson);
     if (played === null) return fault('unknown-lesson', 0, [at]);
     if (protocolIdOf(played) !== protocol) return fault('other-protocol', 0, [at]);
   }

@@ -6,7 +6,7 @@ import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { cellOf } from '../../shared/class/marks/gradebook.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { lessonWith } from '../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../shared/learning/lessons/built-in.ts';
 import { instructorAt } from '../support/live-class.ts';
 import { startServer } from '../support/live-server.ts';
 import { isLong } from '../support/seeds.ts';
@@ -108,7 +108,7 @@ describe('a built-in lesson as homework', () => {
       attempts: [{ lesson: { goals: { length: 3 }, questions: 0 }, result: { goals: [true, true, true] } }],
     });
     expect(await instructor.request('assignment', { code, assignment: 1 })).toMatchObject({
-      assignment: { lesson: { goals: lessonWith(PROTOCOLS, 'one-general')?.goals } },
+      assignment: { lesson: { goals: findBuiltInLesson(PROTOCOLS, 'one-general')?.goals } },
     });
   });
 

@@ -13,12 +13,12 @@ import { openDatabase } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { readClassFile } from '../../shared/class/material/class-file.ts';
 import { readPlan } from '../../shared/class/plan-file.ts';
-import { itemWith } from '../../shared/learning/course/course.ts';
+import { findItem } from '../../shared/learning/course/course.ts';
 import { areasOf } from '../../shared/learning/lab/role.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
-import { lessonWith } from '../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../shared/learning/lessons/built-in.ts';
 import { ROLES } from '../../shared/protocols/labs.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
@@ -303,12 +303,12 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
     const { scripts } = JSON.parse(readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as { scripts: object };
     expect(release.scripts.filter((script) => !(script in scripts))).toEqual([]);
     expect(release.benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'bench', `${bench}.ts`)))).toEqual([]);
-    expect(release.lessons.filter((id) => lessonWith(PROTOCOLS, id) === null)).toEqual([]);
+    expect(release.lessons.filter((id) => findBuiltInLesson(PROTOCOLS, id) === null)).toEqual([]);
   });
 
   if (release.course !== undefined) {
     test('its course items, commands and their options still exist', async () => {
-      expect(release.course?.filter((id) => !itemWith(id))).toEqual([]);
+      expect(release.course?.filter((id) => !findItem(id))).toEqual([]);
       expect(differences(release.commands, await commandsIn(ROOT), 'commands')).toEqual([]);
     });
   }

@@ -1,6 +1,6 @@
 /** Raft's puzzles fit a small phone and a laptop. `npm run screens -- raft-look` checks and pictures all of them. */
 import { startIn } from '../../shared/learning/puzzles/part.ts';
-import { finish, search } from '../../shared/learning/puzzles/search.ts';
+import { runSearch, searchForWin } from '../../shared/learning/puzzles/search.ts';
 import { outline } from '../../shared/protocols/raft/outline.ts';
 import { puzzles, RUNGS } from '../../shared/protocols/raft/puzzles.ts';
 import { expect, test } from './fixtures.ts';
@@ -41,7 +41,7 @@ function mostCrowded(puzzle) {
 for (const id of variantsFor('raft', outline.puzzles)) {
   test(`${id} fits the screen at its start, at its most crowded and when won`, async ({ page }) => {
     const puzzle = puzzles.puzzle(id);
-    const states = { start: [], crowded: mostCrowded(puzzle), won: finish(search(puzzles, puzzle)).moves };
+    const states = { start: [], crowded: mostCrowded(puzzle), won: runSearch(searchForWin(puzzles, puzzle)).moves };
     await page.goto(`/puzzles/${id}`);
     for (const [state, moves] of Object.entries(states)) {
       await page.locator('.raft').waitFor();

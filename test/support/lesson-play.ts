@@ -1,7 +1,7 @@
 /** Plays lessons as the server does: bots in all seats, at the lesson's pace; the same seed gives the same game. */
 import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
 import type { Verdict } from '../../shared/protocols/paxos/judge/verdict.ts';
-import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
 import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
 import { armyOf, type Seat } from '../../shared/engine/game/seats.ts';
 import { gameHeader } from '../../shared/engine/room/settings.ts';
@@ -23,7 +23,7 @@ export interface LessonTable extends Pick<StageTable, 'first' | 'until' | 'seats
 export function playLesson(lesson: Lesson, seed: number, { person, ...table }: LessonTable = {}): PlayedLesson {
   const header = gameHeader(
     paxos.outline,
-    settingsOf(paxos, lesson, false),
+    lessonRoomSettings(paxos, lesson, false),
     `lesson-${lesson.id}-${seed}`,
     `seed of ${lesson.id} ${seed}`,
   );

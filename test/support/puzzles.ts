@@ -4,7 +4,7 @@ import { legalMove, play } from '../../shared/protocols/paxos/puzzles/moves.ts';
 import type { Move, Position } from '../../shared/protocols/paxos/puzzles/position.ts';
 import { puzzles as model } from '../../shared/protocols/paxos/puzzles/model.ts';
 import { startIn, type Model, type Types } from '../../shared/learning/puzzles/part.ts';
-import { search, type Found } from '../../shared/learning/puzzles/search.ts';
+import { searchForWin, type SearchResult } from '../../shared/learning/puzzles/search.ts';
 import { prngOf } from './prng.ts';
 
 export function finish<Result>(steps: Generator<unknown, Result>): Result {
@@ -14,8 +14,8 @@ export function finish<Result>(steps: Generator<unknown, Result>): Result {
   }
 }
 
-export const solve = (challenge: Challenge, from = startOf(challenge)): Found<Move> =>
-  finish(search(model, challenge, from));
+export const solve = (challenge: Challenge, from = startOf(challenge)): SearchResult<Move> =>
+  finish(searchForWin(model, challenge, from));
 
 export function shortestWin(challenge: Challenge, from?: Position): readonly Move[] {
   const found = solve(challenge, from);

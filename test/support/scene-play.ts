@@ -10,7 +10,7 @@ import type { Seat } from '../../shared/engine/game/seats.ts';
 import { hasEnded, type GameState } from '../../shared/engine/game/state.ts';
 import type { PlayerView } from '../../shared/engine/game/view.ts';
 import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
-import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
 import { gameHeader } from '../../shared/engine/room/settings.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
@@ -49,7 +49,7 @@ export function playScene(lesson: Lesson, seed: number, { seats, until, wakes, f
   const protocol = protocolIn(PROTOCOLS, lesson);
   const header = gameHeader(
     protocolIn(PROTOCOLS, lesson).outline,
-    settingsOf(protocolIn(PROTOCOLS, lesson), lesson, false),
+    lessonRoomSettings(protocolIn(PROTOCOLS, lesson), lesson, false),
     `lesson-${lesson.id}-${seed}`,
     `seed of ${lesson.id} ${seed}`,
   );

@@ -10,8 +10,8 @@ import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { hasEnded } from '../../shared/engine/game/state.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
-import { questionAt } from '../../shared/learning/lessons/scene-questions.ts';
-import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
+import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
+import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
 import { gameHeader } from '../../shared/engine/room/settings.ts';
 import { act, headerFor, newPlay, take, viewOf, direct, playPrologue, type Play } from './play.ts';
@@ -24,7 +24,7 @@ export const sceneHeader = (scene: Scene, further: Partial<GameHeader> = {}): Ga
 export const lessonHeader = (lesson: Lesson): GameHeader =>
   gameHeader(
     protocolIn(PROTOCOLS, lesson).outline,
-    settingsOf(protocolIn(PROTOCOLS, lesson), lesson, false),
+    lessonRoomSettings(protocolIn(PROTOCOLS, lesson), lesson, false),
     lesson.id,
     'a seed',
   );
@@ -34,7 +34,7 @@ export const lessonHeader = (lesson: Lesson): GameHeader =>
  * `stage` proposes its own time.
  */
 export function modelMove(view: PlayerView, stage?: Stage): PlayerCommand | ChooseCommand | null {
-  const question = questionAt(protocolIn(PROTOCOLS, view.header), view);
+  const question = cuedQuestion(protocolIn(PROTOCOLS, view.header), view);
   if (question !== null) return { type: 'choose', step: view.cue?.step ?? 0, option: question.key };
   const move = moveAsked(view);
   const sabotages = move?.type === 'accept' && stage?.[view.seat]?.breaks !== undefined;

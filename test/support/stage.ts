@@ -5,7 +5,7 @@ import type { ChooseCommand } from '../../shared/engine/game/commands.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
-import { questionAt } from '../../shared/learning/lessons/scene-questions.ts';
+import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
 import { adviceForOfficer } from '../../shared/protocols/paxos/play/help.ts';
 import { nextDeadline } from '../../shared/engine/game/delivery.ts';
 import { followEvent, isOver, newParts, type Parts } from '../../shared/compat/lessons/script-progress.ts';
@@ -99,7 +99,7 @@ function commandOf(
   const view = viewOf(play, seat);
   const { scene } = play.state;
   if (scene !== null) {
-    const key = seat === person ? questionAt(protocolIn(PROTOCOLS, view.header), view)?.key : undefined;
+    const key = seat === person ? cuedQuestion(protocolIn(PROTOCOLS, view.header), view)?.key : undefined;
     if (key !== undefined) return { type: 'choose', step: scene.index, option: key };
     return seat === person ? moveAsked(view) : null;
   }

@@ -4,7 +4,7 @@ import type { Evidence, Scope } from '../../shared/class/model/evidence.ts';
 import { PLANS } from '../../shared/class/model/plan.ts';
 import { CLASS_DEFAULTS, PAXOS_QUESTIONS } from './class-state.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
-import { lessonWith } from '../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../shared/learning/lessons/built-in.ts';
 import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
@@ -97,7 +97,7 @@ export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] 
   }
 
   function setLesson(assignment: number): void {
-    const [lesson, scope] = [lessonWith(PROTOCOLS, 'one-officer'), { assignment }];
+    const [lesson, scope] = [findBuiltInLesson(PROTOCOLS, 'one-officer'), { assignment }];
     if (lesson === null) throw new Error('The built-in lesson is missing.');
     batches.push([{ type: 'assigned', assignment, lesson, own: false, title: null, until: null }]);
     for (const person of numbers.map((number) => `p${number}`)) {

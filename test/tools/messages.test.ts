@@ -21,7 +21,7 @@ import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { settingTableOf } from '../../shared/engine/room/settings.ts';
 import { outline as commit, RULES as COMMIT_RULES } from '../../shared/protocols/two-phase-commit/outline.ts';
 import { TRICKS } from '../../shared/engine/room/battle-set.ts';
-import { CHAPTERS, ITEMS } from '../../shared/learning/course/course.ts';
+import { CHAPTERS, COURSE_ITEMS } from '../../shared/learning/course/course.ts';
 import { COMMIT_DEFINITIONS, DEFINITIONS } from '../../shared/learning/lessons/lesson.ts';
 import { FEATS } from '../../shared/protocols/paxos/account/feats.ts';
 import { DEEDS } from '../../shared/protocols/paxos/march/deeds.ts';
@@ -183,7 +183,7 @@ const COMMIT_OUTCOMES = unionMembers(`${COMMIT}/referee.ts`, 'Outcome');
 /** The ids that can stand for the star in each key. */
 const IDS: Readonly<Record<string, readonly string[]>> = {
   'course_chapter_*': CHAPTERS.map(({ id }) => id),
-  'course_item_*': ITEMS.flatMap(({ kind, id }) => (kind === 'lesson' || kind === 'puzzle' ? [] : id)),
+  'course_item_*': COURSE_ITEMS.flatMap(({ kind, id }) => (kind === 'lesson' || kind === 'puzzle' ? [] : id)),
   'def_*': [...DEFINITIONS, ...COMMIT_DEFINITIONS].flatMap((id) => [id, `${id}_means`]),
   'lesson_goal_*': GOALS,
   'goal_*_missed': GOALS,

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { oneOfficer } from '../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { settingsOf } from '../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
 import { LABS } from '../../shared/protocols/labs.ts';
 import { isBuilt } from '../../tools/build.ts';
 import { isInstalled } from '../../tools/programs.ts';
@@ -158,7 +158,7 @@ test.each([['a tarball', fromTarball] as const, ...(isLong ? [['a git URL', inst
     const cwd = temporaryFolder();
     const { run, serve } = commandIn(cwd, install());
     const origin = await serve();
-    const host = await new LivePlayer(origin, 'host').open(settingsOf(paxos, oneOfficer, false));
+    const host = await new LivePlayer(origin, 'host').open(lessonRoomSettings(paxos, oneOfficer, false));
     await host.arrange({ type: 'fill' });
     await host.arrange({ type: 'start' });
     await host.arrange({ type: 'speed', speed: 8 });

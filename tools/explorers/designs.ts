@@ -6,7 +6,7 @@ import { BALLOTS } from '../../shared/protocols/paxos/puzzles/design.ts';
 import { timesChosen, type Position as PaxosPosition } from '../../shared/protocols/paxos/puzzles/position.ts';
 import { workshop as paxos } from '../../shared/protocols/paxos/puzzles/workshop.ts';
 import type { Types } from '../../shared/learning/puzzles/part.ts';
-import { finish, search } from '../../shared/learning/puzzles/search.ts';
+import { runSearch, searchForWin } from '../../shared/learning/puzzles/search.ts';
 import { readDesign, writeDesign, type Design, type Workshop } from '../../shared/learning/puzzles/workshop.ts';
 import { BOUND } from '../../shared/protocols/raft/attacks.ts';
 import {
@@ -50,8 +50,8 @@ export function checkDesign<T extends Types, D extends Design>(
   const { model } = workshop;
   const { design } = readDesign(workshop, text);
   const attack = workshop.attackOn(design);
-  const split = finish(search(model, attack, undefined, limit));
-  const outage = finish(search(model, workshop.outageOf(attack, 1)));
+  const split = runSearch(searchForWin(model, attack, undefined, limit));
+  const outage = runSearch(searchForWin(model, workshop.outageOf(attack, 1)));
   const moves = split.kind === 'win' ? split.moves : workshop.storedAttack?.(attack);
   console.log(`${writeDesign(workshop, design) || name}: ${bound}, ${split.searched.toLocaleString('en')} positions`);
   if (split.kind === 'limit')

@@ -2,7 +2,7 @@
 import type { PlayerHeader, Setting } from '../../../shared/engine/game/header.ts';
 import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-import { clockOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
+import { gameTimesOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
 import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
@@ -46,7 +46,7 @@ export function reviewOf(
   // A march's debrief begins at the start, with the road of forts.
   const turn = progress !== null ? 0 : turnOf(account, story());
   const { seq, at } = record.events.findLast((event) => event.seq < turn) ?? BEGINNING;
-  const isGoalMet = isRoomGoalMet(protocol, goals, verdict, clockOf(record.events));
+  const isGoalMet = isRoomGoalMet(protocol, goals, verdict, gameTimesOf(record.events));
   return { account, isPlain, isGoalMet, from: { seq, at }, story };
 }
 

@@ -7,7 +7,7 @@ import { isWaitingItsTurn, progressAt } from '../../../shared/engine/diagram/mes
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { BaseHeader } from '../../../shared/engine/game/header.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { clockOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
+import { gameTimesOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import { seatingAt } from '../../../shared/engine/replay/account.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
@@ -186,7 +186,7 @@ export class RoomCardModel {
       this.review = reviewOf(protocol, record, verdict, goals);
       this.isGoalMet = this.review.isGoalMet;
     } else if (goals.length > 0) {
-      const [soFar, clock] = [protocol.judge(record), clockOf(record.events)];
+      const [soFar, clock] = [protocol.judge(record), gameTimesOf(record.events)];
       const early = goals.filter(({ kind }) => EARLY_GOALS.has(kind));
       if (isRoomGoalMet(protocol, early, soFar, clock) === false) this.isGoalMet = false;
       else if (isRoomGoalMet(protocol, goals, soFar, clock) === true) this.isGoalMet = true;

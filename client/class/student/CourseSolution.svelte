@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { WorksheetCommand } from '../../../shared/class/model/homework.ts';
-  import { itemWith } from '../../../shared/learning/course/course.ts';
+  import { findItem } from '../../../shared/learning/course/course.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { solutionTo } from '../../learning/progress/solutions.ts';
@@ -15,7 +15,7 @@
   }
   let { id, title, send }: Props = $props();
 
-  const kind = $derived(itemWith(id)?.kind);
+  const kind = $derived(findItem(id)?.kind);
   let solution = $derived(solutionTo(id));
   let refusal = $state.raw<Refusal | null>(null);
 

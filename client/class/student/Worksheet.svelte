@@ -3,7 +3,7 @@
   import { protocolOfItem } from '../../../shared/class/course-work.ts';
   import { contentsOf, type Task, type WorksheetCommand } from '../../../shared/class/model/homework.ts';
   import type { WorksheetView } from '../../../shared/class/questions/worksheets.ts';
-  import { itemWith } from '../../../shared/learning/course/course.ts';
+  import { findItem } from '../../../shared/learning/course/course.ts';
   import { roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -71,7 +71,7 @@
 
   /** A lesson is played in a room of its own, whose ending leads back here. */
   async function open(id: string): Promise<void> {
-    const item = itemWith(id);
+    const item = findItem(id);
     if (item?.kind !== 'lesson') opened = id;
     else if (!isBeginning) {
       isBeginning = true;
@@ -117,7 +117,7 @@
 {:else if sheet === null}
   <p class="muted waiting-note" role="status">{m.assignment_looking()}</p>
 {:else if opened !== null}
-  {@const item = itemWith(opened)}
+  {@const item = findItem(opened)}
   {@const id = opened}
   {@const solved = sheet.solved.includes(id)}
   {@const owner = protocolOfItem(protocols, id)}
@@ -146,7 +146,7 @@
       <Fault of={trouble} />
       <ul class="stack-2">
         {#each items as id (id)}
-          {@const item = itemWith(id)}
+          {@const item = findItem(id)}
           {@render row(
             item ? itemTitle(item) : puzzleTitle(id),
             item ? itemKind(item) : '',

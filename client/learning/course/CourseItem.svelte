@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { addressOf, isFinale, STORY, type Item } from '../../../shared/learning/course/course.ts';
+  import { itemAddress, isFinale, STORY, type Item } from '../../../shared/learning/course/course.ts';
   import { protocolOfLesson, roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { withBase } from '../../platform/browser/base.ts';
@@ -54,7 +54,7 @@
   <span class="stop"><Icon name={done ? 'check' : isFinale(item) ? 'attack' : ICONS[item.kind]} /></span>
   <div class="about">
     {#if scene > 0}<p class="small bold">{m.course_scene({ number: scene })}</p>{/if}
-    <h4><a href={withBase(addressOf(item))}>{itemTitle(item)}</a></h4>
+    <h4><a href={withBase(itemAddress(item))}>{itemTitle(item)}</a></h4>
     {#if isFinale(item)}<p>{m.course_finale_words()}</p>{/if}
     {#if idea !== undefined}<p class="muted"><Said text={idea} /></p>{/if}
     <p class="facts muted small line-0">

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { addressOf, FIRST_TRACK, standingOf, type Track } from '../../../shared/learning/course/course.ts';
+  import { itemAddress, FIRST_TRACK, trackProgressOf, type Track } from '../../../shared/learning/course/course.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../progress/progress.svelte.ts';
@@ -23,12 +23,12 @@
 
   const track = $derived(given ?? progress.track);
   const name = $derived({ track: trackTitle(track) });
-  const { next, started, done, count, minutesLeft } = $derived(standingOf(track, (id) => progress.isDone(id)));
+  const { next, started, done, count, minutesLeft } = $derived(trackProgressOf(track, (id) => progress.isDone(id)));
 </script>
 
 <div class="start" class:compact>
   {#if next !== null}
-    <a class="button" class:main-button={!compact} class:primary={!compact} href={withBase(addressOf(next))}>
+    <a class="button" class:main-button={!compact} class:primary={!compact} href={withBase(itemAddress(next))}>
       {#if !compact}<Icon name="play" />{/if}
       {#if !started}{track === FIRST_TRACK ? m.course_start() : m.course_start_track(name)}
       {:else if done < count}{m.course_continue_with({ title: itemTitle(next) })}

@@ -1,19 +1,19 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { addressOf, courseAddress, itemWith } from '../../../shared/learning/course/course.ts';
-  import { after as inCourse } from '../../../shared/learning/course/paths.ts';
+  import { itemAddress, courseAddress, findItem } from '../../../shared/learning/course/course.ts';
+  import { nextInCourse } from '../../../shared/learning/course/paths.ts';
   import type { Verdict } from '../../../shared/engine/game/verdict.ts';
-  import { lessonWith } from '../../../shared/learning/lessons/built-in.ts';
+  import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
   import { isAsExpected } from '../../../shared/learning/lessons/expectation.ts';
   import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
   import {
     goalsReached,
     ownMistakes,
-    type OwnPart,
-    type Reached,
+    type OwnContribution,
+    type GoalResult,
     type Role,
   } from '../../../shared/learning/lessons/goals.ts';
-  import type { Clock } from '../../../shared/learning/lessons/part.ts';
+  import type { GameTimes } from '../../../shared/learning/lessons/part.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
@@ -47,13 +47,13 @@
     /** Null for a reader whom the lesson gives no goals. */
     role: Role | null;
     /** `acted`: the player made at least one move. */
-    headlineOf: (goals: readonly Reached[], acted: boolean) => Headline;
+    headlineOf: (goals: readonly GoalResult[], acted: boolean) => Headline;
     /** Lays out the protocol's account of the game around the result and the story. */
     ending: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
     /** What a guest or a class does next. */
     next: Snippet;
     /** For goals that depend on the game time. */
-    clock?: Clock | null;
+    clock?: GameTimes | null;
     /** Whether the last of a version-1 lesson's questions was answered correctly. */
     lastAnswer?: boolean | undefined;
     /** True if the closing story applies however the game went. */
@@ -113,7 +113,7 @@
   /** The server scores homework from its record, so there the questions are only practice, and the slips stay. */
   const isHomework = $derived(view.attempt !== null);
   const erred = $derived(notes.slips[isHomework ? mended : 0] ?? null);
-  const own = $derived.by((): OwnPart => {
+  const own = $derived.by((): OwnContribution => {
     const acted = model.play === null ? role === 'red' : lessons?.hasPlayed(model.play.view) === true;
     const { asked, decided } = notes;
     const answered = asked.length > 0 ? asked.every(({ right }) => right) : lastAnswer;
@@ -152,7 +152,7 @@
    * host's own lesson sends no `expect`, so its goals decide.
    */
   const isTold = $derived.by(() => {
-    const expected = view.lesson?.own === null ? lessonWith([protocol], lesson.id)?.expect : undefined;
+    const expected = view.lesson?.own === null ? findBuiltInLesson([protocol], lesson.id)?.expect : undefined;
     if (expected === undefined) return reached === goals.length;
     return alwaysTold || isAsExpected(protocol, expected, verdict);
   });
@@ -166,7 +166,7 @@
   });
 
   /** The first half of a two-part lesson links to the second, even in an assignment. */
-  const sequel = $derived(isHalfOfRaid(item) ? inCourse(item, () => false).next : null);
+  const sequel = $derived(isHalfOfRaid(item) ? nextInCourse(item, () => false).next : null);
   const isCompared = $derived(sequel !== null && role !== null && isTold && view.record);
   $effect(() => {
     if (isCompared) void untrack(keepRecord);
@@ -224,7 +224,7 @@
     {#if shouldRestart}{@render again()}{/if}
     {#if view.class === null}<NextInCourse after={item} primary={!shouldRestart} />
     {:else if sequel !== null && view.attempt !== null}
-      <a class="button" href={withBase(addressOf(sequel))}>{m.course_next({ title: itemTitle(sequel) })}</a>
+      <a class="button" href={withBase(itemAddress(sequel))}>{m.course_next({ title: itemTitle(sequel) })}</a>
     {/if}
     <ReplayButton {model} {view} />
     {#if canRestart && !shouldRestart}{@render again()}{/if}
@@ -286,7 +286,7 @@
     </div>
   {/if}
   {#if item !== null && view.class === null}
-    <p class="screen-only"><a class="tap-line" href={withBase(courseAddress(itemWith(item)))}>{m.course_title()}</a></p>
+    <p class="screen-only"><a class="tap-line" href={withBase(courseAddress(findItem(item)))}>{m.course_title()}</a></p>
   {/if}
 {/snippet}
 

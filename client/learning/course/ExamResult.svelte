@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { addressOf, itemWith } from '../../../shared/learning/course/course.ts';
+  import { itemAddress, findItem } from '../../../shared/learning/course/course.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { beginsScreen } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -36,14 +36,14 @@
   <ul class="stack-2">
     {#each missed as { entry: { question, taughtBy }, answer } (question.concept)}
       {@const { concept } = question}
-      {@const item = itemWith(taughtBy)}
+      {@const item = findItem(taughtBy)}
       <li class="card pad-4 stack-1">
         <h2 class="heading-3">{questionWords(protocols, question)}</h2>
         <p>{feedbackWords(protocols, question, answer)}</p>
         {#if item !== null}
           <a
             class="tap-line bold"
-            href={withBase(`${addressOf(item)}?${item.kind === 'puzzle' ? 'at=summary&' : ''}from=exam`)}
+            href={withBase(`${itemAddress(item)}?${item.kind === 'puzzle' ? 'at=summary&' : ''}from=exam`)}
           >
             {m.exam_revisit({ title: itemTitle(item) })}
           </a>

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { ONE_RAID } from '../../../shared/learning/course/course.ts';
+  import { RAID_LESSONS } from '../../../shared/learning/course/course.ts';
   import { protocolOfLesson } from '../../../shared/learning/course/lesson-outlines.ts';
   import { writeRecord } from '../../../shared/engine/game/record.ts';
-  import { lessonWith } from '../../../shared/learning/lessons/built-in.ts';
+  import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
   import { playByBots } from '../../../shared/learning/lessons/by-bots.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../progress/progress.svelte.ts';
@@ -15,7 +15,7 @@
 
   /** Ends the lesson "One raid, two protocols" with what makes the difference, and both replays. */
 
-  /** Each list follows the order of `ONE_RAID`. */
+  /** Each list follows the order of `RAID_LESSONS`. */
   const CAPTIONS = [m.compare_caption_commit, m.compare_caption_paxos];
   const ROWS = [
     [m.compare_letter, m.compare_letter_commit, m.compare_letter_paxos],
@@ -24,7 +24,7 @@
   ] as const;
 
   const protocols = playableProtocols();
-  const titles = $derived(ONE_RAID.map((id) => protocolIn(protocols, protocolOfLesson(id)).cast.title()));
+  const titles = $derived(RAID_LESSONS.map((id) => protocolIn(protocols, protocolOfLesson(id)).cast.title()));
 
   interface Game {
     readonly text: string;
@@ -35,12 +35,12 @@
     const kept = keptRaid(id);
     if (kept !== null) return { text: kept, own: true };
     const protocol = await protocolIn(protocols, protocolOfLesson(id)).full.load();
-    const lesson = lessonWith([protocol], id);
+    const lesson = findBuiltInLesson([protocol], id);
     if (lesson === null) throw new RangeError(`unknown lesson: ${id}`);
     return { text: writeRecord(playByBots(protocol, lesson)), own: false };
   }
 
-  const games = async () => ({ default: await Promise.all(ONE_RAID.map(gameOf)) });
+  const games = async () => ({ default: await Promise.all(RAID_LESSONS.map(gameOf)) });
 
   const sidesOf = (played: readonly Game[]) =>
     played.map(({ text, own }, i) => ({

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { standingOf, TRACKS, type Track } from '../../../shared/learning/course/course.ts';
+  import { trackProgressOf, TRACKS, type Track } from '../../../shared/learning/course/course.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../progress/progress.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -11,7 +11,7 @@
 
 <div role="group" aria-label={m.course_tracks()}>
   {#each TRACKS as track (track.id)}
-    {@const { done, count, minutesLeft } = standingOf(track, (id) => progress.isDone(id))}
+    {@const { done, count, minutesLeft } = trackProgressOf(track, (id) => progress.isDone(id))}
     <button class="button" aria-pressed={track === chosen} onclick={() => onchoose(track)}>
       <b>{trackTitle(track)}</b>
       <span class="small muted">

@@ -1,8 +1,8 @@
 /** The games that the page `side-by-side` compares: the student's own if they went as the lessons tell, or else the bots'. */
-import { ONE_RAID } from '../../../shared/learning/course/course.ts';
+import { RAID_LESSONS } from '../../../shared/learning/course/course.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
 
-export const isHalfOfRaid = (lesson: string | null): boolean => ONE_RAID.some((id) => id === lesson);
+export const isHalfOfRaid = (lesson: string | null): boolean => RAID_LESSONS.some((id) => id === lesson);
 
 export function keepRaid(lesson: string, record: string): void {
   remember(`raid:${lesson}`, record);

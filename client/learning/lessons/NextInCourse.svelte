@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { addressOf, STORY, type Item } from '../../../shared/learning/course/course.ts';
-  import { after } from '../../../shared/learning/course/paths.ts';
+  import { itemAddress, STORY, type Item } from '../../../shared/learning/course/course.ts';
+  import { nextInCourse } from '../../../shared/learning/course/paths.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { isFromExam } from './from-exam.ts';
@@ -18,7 +18,7 @@
   let { after: id, primary = true }: Props = $props();
 
   const isDone = (other: string): boolean => progress.isDone(other);
-  const { next, track, way, finished, scene, again } = $derived(after(id, isDone));
+  const { next, track, way, finished, scene, again } = $derived(nextInCourse(id, isDone));
 
   function linkWords(item: Item): string {
     const title = itemTitle(item);
@@ -38,16 +38,16 @@
     {#if finished !== null}<p class="finished"><Icon name="check" />{finishedWords(finished)}</p>{/if}
     <a
       class={['button', primary && 'primary main-button']}
-      href={withBase(next === null ? '/lessons' : addressOf(next))}
+      href={withBase(next === null ? '/lessons' : itemAddress(next))}
     >
       {next === null ? m.course_back() : linkWords(next)}<Icon name="forward" />
     </a>
     {#if scene !== null}
-      <a class="button" href={withBase(addressOf(scene))}>
+      <a class="button" href={withBase(itemAddress(scene))}>
         {m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}
       </a>
     {:else if again !== null}
-      <a class="button" href={withBase(addressOf(again))}>{m.course_next_again({ title: itemTitle(again) })}</a>
+      <a class="button" href={withBase(itemAddress(again))}>{m.course_next_again({ title: itemTitle(again) })}</a>
     {/if}
   {/if}
 </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { questionAt } from '../../../shared/learning/lessons/scene-questions.ts';
+  import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
   import { isAboutOwnGame } from '../../../shared/learning/questions/concepts.ts';
   import type { Question } from '../../../shared/learning/questions/question.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
@@ -57,7 +57,7 @@
   });
 
   async function pose(step: number | null): Promise<void> {
-    let question = step === null ? null : questionAt(protocol, play.view);
+    let question = step === null ? null : cuedQuestion(protocol, play.view);
     const own = isAboutOwnGame(protocols, play.view.cue?.topic ?? '');
     if (question !== null && !own && !closing) {
       // If the result is already settled, it is shown first, and the result page asks the question.

@@ -3,7 +3,7 @@
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import type { Role } from '../../../shared/learning/lessons/goals.ts';
   import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
-  import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+  import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
   import { loadWithRetry } from '../../platform/browser/late-page.svelte.ts';
   import { playableProtocols } from '../../protocol.ts';
   import PlayButton from './PlayButton.svelte';
@@ -22,7 +22,7 @@
   const seat = $derived(role ?? lesson.seats[0] ?? 'red');
 
   async function settings() {
-    return settingsOf(await loadWithRetry(() => protocolIn(protocols, lesson).table.load()), lesson, own);
+    return lessonRoomSettings(await loadWithRetry(() => protocolIn(protocols, lesson).table.load()), lesson, own);
   }
 </script>
 

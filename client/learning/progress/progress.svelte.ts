@@ -6,9 +6,9 @@ import { untrack } from 'svelte';
 import {
   FIRST_TRACK,
   FORMER_IDS,
-  itemWith,
+  findItem,
   lessonItem,
-  standingOf,
+  trackProgressOf,
   trackOf,
   trackWith,
   type Item,
@@ -69,7 +69,7 @@ export class LearnerProgress {
   get track(): Track {
     const isDone = (id: string): boolean => this.isDone(id);
     const last = trackWith(recall(TRACK_KEY)) ?? FIRST_TRACK;
-    return standingOf(last, isDone).next === null ? (nextTrack(isDone)?.track ?? last) : last;
+    return trackProgressOf(last, isDone).next === null ? (nextTrack(isDone)?.track ?? last) : last;
   }
 
   /** False while the latest change exists only in this page. */
@@ -88,15 +88,15 @@ export class LearnerProgress {
 
   /** True if the learner has finished this course item. A lesson needs only half its goals, so one slip doesn't force a replay. */
   isDone(id: string): boolean {
-    if ((itemWith(id)?.kind ?? 'lesson') !== 'lesson') return this.finished(id) !== null;
+    if ((findItem(id)?.kind ?? 'lesson') !== 'lesson') return this.finished(id) !== null;
     const climbed = this.climbed(id);
     return climbed !== null && 2 * climbed.best >= climbed.goals;
   }
 
   /** Marks a puzzle or course page as done, keeping its best result. An effect may call this without depending on it. */
   finish(id: string, result: Finished = {}): void {
-    if (itemWith(id)?.kind === 'puzzle') askToPersist();
-    untrack(() => rememberTrack(itemWith(id)));
+    if (findItem(id)?.kind === 'puzzle') askToPersist();
+    untrack(() => rememberTrack(findItem(id)));
     untrack(() =>
       this.#change((kept) => ({ ...kept, items: { ...kept.items, [id]: bestOf(result, kept.items?.[id] ?? {}) } })),
     );

@@ -1,5 +1,5 @@
 /** The solutions that a learner has found in the course, kept so that they can be handed in as homework. */
-import { ITEMS } from '../../../shared/learning/course/course.ts';
+import { COURSE_ITEMS } from '../../../shared/learning/course/course.ts';
 import { forget, recall, remember } from '../../platform/browser/storage.ts';
 
 const keyOf = (id: string): string => `solution:${id}`;
@@ -12,5 +12,5 @@ export function keepSolution(id: string, text: string): void {
 export const solutionTo = (id: string): string | null => recall(keyOf(id));
 
 export function forgetSolutions(): void {
-  for (const { id } of ITEMS) forget(keyOf(id));
+  for (const { id } of COURSE_ITEMS) forget(keyOf(id));
 }

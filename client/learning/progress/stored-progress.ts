@@ -2,7 +2,7 @@
  * The format of a learner's progress, in storage and in files. It holds no name and no account. Parsing keeps only
  * valid data, from storage or from an imported file.
  */
-import { FORMER_IDS, ITEMS } from '../../../shared/learning/course/course.ts';
+import { FORMER_IDS, COURSE_ITEMS } from '../../../shared/learning/course/course.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Concept } from '../../../shared/learning/questions/concepts.ts';
 
@@ -148,7 +148,7 @@ export function merged(one: Progress, other: Progress): Progress {
 }
 
 function itemsOf(resultOf: (id: string) => Finished | undefined): Pick<Progress, 'items'> {
-  const ids = ITEMS.flatMap(({ id, kind }) => (kind === 'lesson' ? [] : [id]));
+  const ids = COURSE_ITEMS.flatMap(({ id, kind }) => (kind === 'lesson' ? [] : [id]));
   const entries = [...ids, ...FORMER_IDS.values()].flatMap((id) => {
     const result = resultOf(id);
     return result === undefined ? [] : [[id, result] as const];

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { courseAddress, itemWith } from '../../../shared/learning/course/course.ts';
+  import { courseAddress, findItem } from '../../../shared/learning/course/course.ts';
   import CoursePlace from '../../ui/parts/CoursePlace.svelte';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -10,7 +10,7 @@
   /** The page around a puzzle. Its header is compact, so that the board fits on a phone. `id` identifies the course item. */
   let { id, title, score, children }: { id: string; title: string; score: string; children: Snippet } = $props();
 
-  const item = $derived(itemWith(id));
+  const item = $derived(findItem(id));
 </script>
 
 <Page {title} footer={false}>

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { Dice } from '../../../shared/engine/game/dice.ts';
-  import type { Flaw } from '../../../shared/learning/puzzles/part.ts';
+  import type { PlanFlaw } from '../../../shared/learning/puzzles/part.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import PlanEditor from './PlanEditor.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
 
   /** The student rewrites the faulty line. Each choice is what that line says in a repaired plan. */
-  let { run, flaw }: { run: PuzzleRun; flaw: Flaw } = $props();
+  let { run, flaw }: { run: PuzzleRun; flaw: PlanFlaw } = $props();
 
   const { kit, id, puzzle } = $derived(run);
   const choices = $derived(

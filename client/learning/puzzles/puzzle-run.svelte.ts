@@ -5,7 +5,7 @@
 import type { Component, Snippet } from 'svelte';
 import type { Puzzle, Rematch } from '../../../shared/learning/puzzles/part.ts';
 import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
-import { finish, search } from '../../../shared/learning/puzzles/search.ts';
+import { runSearch, searchForWin } from '../../../shared/learning/puzzles/search.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { progress } from '../progress/progress.svelte.ts';
@@ -102,7 +102,7 @@ export class PuzzleRun {
   get attack(): readonly object[] {
     const { kit, puzzle, ownWin } = this;
     if (ownWin !== null) return ownWin.allMoves;
-    const found = finish(search(kit.model, puzzle));
+    const found = runSearch(searchForWin(kit.model, puzzle));
     return new Attempt(kit, puzzle, found.kind === 'win' ? found.moves : []).allMoves;
   }
 

@@ -1,16 +1,16 @@
 /** Runs the puzzles' search in a worker, so that the page stays usable. */
 import { createBirpc } from 'birpc';
 import { startIn, type Model, type Types } from '../../../shared/learning/puzzles/part.ts';
-import { analyse, type Analysis, type Progress } from '../../../shared/learning/puzzles/search.ts';
+import { analyse, type PuzzleAnalysis, type SearchProgress } from '../../../shared/learning/puzzles/search.ts';
 import { channelTo } from '../../platform/browser/worker-channel.ts';
 
 export interface SearchListener {
-  progress(id: number, progress: Progress): void;
+  progress(id: number, progress: SearchProgress): void;
 }
 
 export interface SearchWorker {
   /** Null if the search was stopped. */
-  analyse(id: number, challenge: object, moves: readonly object[]): Promise<Analysis | null>;
+  analyse(id: number, challenge: object, moves: readonly object[]): Promise<PuzzleAnalysis | null>;
   stop(id: number): void;
 }
 

@@ -1,14 +1,14 @@
 /** A search that runs in the worker, as the page sees it. */
 import type { BirpcReturn } from 'birpc';
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
-import type { Analysis, Progress } from '../../../shared/learning/puzzles/search.ts';
+import type { PuzzleAnalysis, SearchProgress } from '../../../shared/learning/puzzles/search.ts';
 import { callsToWorker } from '../../platform/browser/worker-calls.ts';
 import type { Kit } from './kit.ts';
 import type { SearchListener, SearchWorker } from './search-server.ts';
 
 type Calls = BirpcReturn<SearchWorker, SearchListener>;
 
-const listeners: Partial<Record<number, (progress: Progress) => void>> = {};
+const listeners: Partial<Record<number, (progress: SearchProgress) => void>> = {};
 /** One worker for each protocol. */
 // eslint-disable-next-line svelte/prefer-svelte-reactivity -- No page reads it.
 const workers = new Map<string, Calls>();
@@ -27,8 +27,8 @@ function connect(script: string): Calls {
 
 export class Search<T extends Types = Types> {
   /** Null unless the search is running. */
-  progress = $state.raw<Progress | null>(null);
-  result = $state.raw<Analysis<T['move']> | null>(null);
+  progress = $state.raw<SearchProgress | null>(null);
+  result = $state.raw<PuzzleAnalysis<T['move']> | null>(null);
   /** True if the worker couldn't be loaded, or died. */
   failed = $state(false);
   #id: number | null = null;
@@ -44,7 +44,7 @@ export class Search<T extends Types = Types> {
     const id = (this.#id = lastId += 1);
     this.progress = { searched: 0, depth: 0 };
     listeners[id] = (progress) => (this.progress = progress);
-    const end = (result: Analysis | null): void => {
+    const end = (result: PuzzleAnalysis | null): void => {
       if (this.#id !== id) return;
       this.stop();
       this.result = result;

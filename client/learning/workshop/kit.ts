@@ -1,11 +1,11 @@
 /** How a protocol shows its workshop, and what a task leaves to the student. */
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
-import type { Choices, Demands, Design, Workshop } from '../../../shared/learning/puzzles/workshop.ts';
+import type { DesignChoices, WorkshopDemands, Design, Workshop } from '../../../shared/learning/puzzles/workshop.ts';
 import type { Gap, PlanSection } from '../../ui/parts/plan-sections.ts';
 import type { Kit } from '../puzzles/kit.ts';
 import type { Fault, Work } from './stored-work.ts';
 
-export interface Task extends Demands {
+export interface Task extends WorkshopDemands {
   /** Lines that the course hasn't taught yet. They start with the textbook's choice, and can be changed. */
   readonly given?: readonly string[];
   /** Winning designs, for hints. Each lists what it changes in the textbook's, besides the locked lines. */
@@ -42,7 +42,7 @@ export interface WorkshopKit<T extends Types, D extends Design> extends Workshop
     /** Texts for the liveness test: its question and its two results. */
     readonly outage: () => string;
     readonly stuck: () => string;
-    readonly survives: (down: Demands['down']) => string;
+    readonly survives: (down: WorkshopDemands['down']) => string;
   };
   /** Reads work that an earlier release stored in another form. */
   readonly readEarlierWork?: (stored: string, task: Task, isDone: boolean) => Work | null;
@@ -55,7 +55,7 @@ export function linesIn({ lineIds, choices }: Lines, { locked }: Task): readonly
   return Object.keys(lineIds).filter((line) => line in choices && !(line in locked));
 }
 
-export function choicesIn(kit: Lines, task: Task): Choices {
+export function choicesIn(kit: Lines, task: Task): DesignChoices {
   return Object.fromEntries(linesIn(kit, task).map((line) => [line, kit.choices[line]]));
 }
 

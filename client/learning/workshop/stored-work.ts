@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { hasChoice, type Choices, type Design } from '../../../shared/learning/puzzles/workshop.ts';
+import { hasChoice, type DesignChoices, type Design } from '../../../shared/learning/puzzles/workshop.ts';
 
 /** The line that the red army exploited, and whether it made the armies disagree or stopped them. */
 const FAULT = v.object({ line: v.optional(v.string()), goal: v.picklist(['split', 'outage']) });
@@ -27,7 +27,7 @@ export function blankWork(): Work {
 }
 
 /** Null if the text holds no work with these choices. `isDone` is whether the course counts the task as finished. */
-export function readWork(text: string, choices: Choices, isDone: boolean): Work | null {
+export function readWork(text: string, choices: DesignChoices, isDone: boolean): Work | null {
   const read = v.safeParse(v.pipe(v.string(), v.parseJson(), WORK), text);
   if (!read.success) return null;
   const { draft, isWon } = read.output;

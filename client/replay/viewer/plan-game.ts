@@ -2,7 +2,7 @@
  * A game from a puzzle, the workshop or the sandbox. Everyone in it follows a plan, so nobody makes a mistake, whatever
  * the referee finds by the protocol's full rules. Only the plan can be at fault.
  */
-import { itemWith } from '../../../shared/learning/course/course.ts';
+import { findItem } from '../../../shared/learning/course/course.ts';
 import type { BaseHeader } from '../../../shared/engine/game/header.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { replayOf, type ReplayPart, type ReplayProtocol } from './replay-part.ts';
@@ -13,7 +13,7 @@ export const puzzleOf = ({ puzzles }: Outline, { id }: Named): string | undefine
   puzzles?.find((one) => id === `puzzle-${one}`);
 
 export const followsPlan = (outline: Outline, header: Named): boolean =>
-  puzzleOf(outline, header) !== undefined || header.id === 'sandbox' || itemWith(header.id)?.kind === 'workshop';
+  puzzleOf(outline, header) !== undefined || header.id === 'sandbox' || findItem(header.id)?.kind === 'workshop';
 
 /** The protocol's `ReplayPart` for this game. If the game follows a plan, it describes what happened and blames nobody. */
 export function replayFor(protocol: ReplayProtocol, header: Named): ReplayPart {

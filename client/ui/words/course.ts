@@ -1,5 +1,5 @@
 import { chapterOfLesson, type Chapter, type Item, type Track } from '../../../shared/learning/course/course.ts';
-import { outlineOf } from '../../../shared/learning/course/lesson-outlines.ts';
+import { lessonOutlineOf } from '../../../shared/learning/course/lesson-outlines.ts';
 import type { Path } from '../../../shared/learning/course/paths.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { localized } from './lesson-texts.ts';
@@ -27,7 +27,7 @@ export const pageTitle = (id: Exclude<Item, { kind: 'lesson' | 'puzzle' }>['id']
   messageFor(`course_item_${id}`);
 
 export function itemTitle(item: Item): string {
-  if (item.kind === 'lesson') return localized(outlineOf(item.id).title);
+  if (item.kind === 'lesson') return localized(lessonOutlineOf(item.id).title);
   return item.kind === 'puzzle' ? puzzleTitle(item.id) : pageTitle(item.id);
 }
 

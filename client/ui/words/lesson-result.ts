@@ -1,5 +1,5 @@
 /** A player's result in a lesson: the ending's headline, and a sentence for each goal. */
-import type { Reached } from '../../../shared/learning/lessons/goals.ts';
+import type { GoalResult } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal, Lesson } from '../../../shared/learning/lessons/lesson.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { saidIn } from './lesson-texts.ts';
@@ -10,7 +10,7 @@ import { messageFor } from './by-id.ts';
 
 interface Played {
   readonly lesson: Pick<Lesson, 'headline'>;
-  readonly goals: readonly Reached[];
+  readonly goals: readonly GoalResult[];
   /** The player made at least one move. */
   readonly acted: boolean;
 }
@@ -35,7 +35,7 @@ function failureWords(missed: readonly Goal['kind'][]): string | null {
 }
 
 /** Names a goal, or says how it was missed. A player who made no move gets only the name. */
-export function reachedWords({ goal, reached }: Reached, acted: boolean): string {
+export function reachedWords({ goal, reached }: GoalResult, acted: boolean): string {
   if (reached !== false || !acted) return capitalised(goalWords(goal));
   const facts = factsOfGoal(goal);
   return messageFor(`goal_${facts.kind}_missed`, facts);

@@ -2,7 +2,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { cut } from '../../../shared/learning/lab/phrases.ts';
-import { noScores, type Role, type Scores } from '../../../shared/learning/lab/role.ts';
+import { noScores, type Role, type AreaScores } from '../../../shared/learning/lab/role.ts';
 import { errorMessageIn, stderrShownIn } from '../stderr.ts';
 import { timeLimitWords } from '../time-limit.ts';
 import { diagnose, isBeforeFirstAnswer } from './diagnose.ts';
@@ -30,7 +30,7 @@ export interface Mark {
   readonly role: Role;
   readonly status: 'passed' | 'failed' | 'error' | 'timeout' | Obstacle['status'];
   /** Null if a person has to step in, so that an LMS doesn't import a zero. */
-  readonly scores: Scores | null;
+  readonly scores: AreaScores | null;
   readonly reason: string;
   /** Whether the program got as far as a valid answer. Absent if it has no scores from a check. */
   readonly hasAnswered?: boolean;
@@ -52,7 +52,7 @@ interface Summary {
   readonly errorRecord?: string;
   readonly error?: string;
   readonly remarks: readonly { readonly id: string }[];
-  readonly scores: Scores;
+  readonly scores: AreaScores;
 }
 
 export const ungraded = (role: Role, reason: string): Mark => ({ role, status: 'ungraded', scores: null, reason });

@@ -6,7 +6,7 @@ import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
-import { seedAt } from '../../learning/lessons/scene-questions.ts';
+import { cuedQuestionSeed } from '../../learning/lessons/scene-questions.ts';
 import { conceptOfRule, type Topic } from '../../learning/questions/concepts.ts';
 import type { Question } from '../../learning/questions/question.ts';
 import type { HelpReceived, Member } from '../../engine/room/events.ts';
@@ -130,7 +130,7 @@ class SeatAttempts {
     if (event.type === 'cued' && event.seat === this.view.seat) {
       const topic = this.#protocol.outline.syllabus?.topics.find((one) => one === event.cue.topic);
       this.#asked = topic
-        ? { topic, question: this.#protocol.questions.generate(topic, seedAt(this.view), this.view) }
+        ? { topic, question: this.#protocol.questions.generate(topic, cuedQuestionSeed(this.view), this.view) }
         : null;
       this.#answer(null);
     }
@@ -154,7 +154,7 @@ class SeatAttempts {
 
   #answer(option: string | null): void {
     if (this.#asked === null) return;
-    this.#add(answerEvidence(this.#asked.question, this.#asked.topic, seedAt(this.view), option));
+    this.#add(answerEvidence(this.#asked.question, this.#asked.topic, cuedQuestionSeed(this.view), option));
   }
 
   #attempt(command: Move, seq: number, stopped: boolean): void {

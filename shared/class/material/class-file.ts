@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
-import { lessonWith } from '../../learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import { midnightOf } from '../calendar-day.ts';
 import type { LocalTime, Material } from '../model/material.ts';
 import {
@@ -87,7 +87,7 @@ function misfitInMaterial(
   const lacking = homework.findIndex(
     (one) =>
       'lesson' in one &&
-      !(one.own ? (one.copy ?? lessons.find(({ id }) => id === one.lesson)) : lessonWith(protocols, one.lesson)),
+      !(one.own ? (one.copy ?? lessons.find(({ id }) => id === one.lesson)) : findBuiltInLesson(protocols, one.lesson)),
   );
   return lacking === -1 ? null : fault('unknown-lesson', 0, ['homework', lacking]);
 }

@@ -1,5 +1,5 @@
 /** Extracts a class's material. Only the fields listed here are copied, and none holds personal data. */
-import { customLessonIn, lessonWith } from '../../learning/lessons/built-in.ts';
+import { customLessonIn, findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import { homeworkColumn } from '../marks/gradebook.ts';
 import type { Assignment, Draft } from '../model/homework.ts';
 import { uploadsIn, type ColumnId } from '../model/marks.ts';
@@ -62,7 +62,8 @@ function asWritten(protocols: ClassProtocols, { lessons }: ClassState, assignmen
     };
   }
   const { lesson, own } = assignment;
-  if (own ? lessons.has(lesson.id) : lessonWith(protocols, lesson.id) !== null) return { lesson: lesson.id, own };
+  if (own ? lessons.has(lesson.id) : findBuiltInLesson(protocols, lesson.id) !== null)
+    return { lesson: lesson.id, own };
   return customLessonIn(protocols, lesson) && { lesson: lesson.id, own: true, copy: lesson };
 }
 

@@ -1,7 +1,7 @@
 /** A class's own lessons, and its homework: preparing it, assigning it and changing its terms. */
 import { selectableProtocols, type Outline } from '../../engine/game/outline.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
-import { lessonWith } from '../../learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { Lesson } from '../../learning/lessons/lesson.ts';
 import { allClassPuzzles } from '../../learning/puzzles/puzzles.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
@@ -328,6 +328,6 @@ export function homeworkOf(
 ): Homework | null {
   if ('task' in draft) return taskToAssign(meetingProtocol(protocols, state).outline, draft.task);
   const { lesson: id, own, copy, script } = draft;
-  const lesson = own ? (state.lessons.get(id) ?? copy) : (script ?? lessonWith(protocols, id));
+  const lesson = own ? (state.lessons.get(id) ?? copy) : (script ?? findBuiltInLesson(protocols, id));
   return lesson ? { lesson, own } : null;
 }

@@ -2,7 +2,7 @@
  * Worksheets: a person's work on an assignment of questions, puzzles or parts of the course. Each
  * person has only one, which they can continue until the assignment closes.
  */
-import { solves, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
+import { solvesPuzzle, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
 import type { Result } from '../../learning/lessons/result.ts';
 import type { QuestionSources } from '../../learning/questions/question.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
@@ -133,7 +133,7 @@ function decideSolve(
 ): ClassDecision {
   const id = command.type === 'solve' ? command.puzzle : command.item;
   if (!contentsOf(task).items.includes(id)) return { ok: false, code: 'not-offered' };
-  const passes = command.type === 'solve' ? solves(protocols, id, command.moves) : command.passes;
+  const passes = command.type === 'solve' ? solvesPuzzle(protocols, id, command.moves) : command.passes;
   if (!passes) return { ok: false, code: 'not-solved' };
   return { ok: true, events: solved.includes(id) ? [] : [{ type: 'solved', assignment, person, puzzle: id }] };
 }

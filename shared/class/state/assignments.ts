@@ -1,9 +1,9 @@
 /** A class's assignments, with the attempts at their lessons and the worksheets of their questions and puzzles. */
 import type { Lesson } from '../../learning/lessons/lesson.ts';
-import { itemWith } from '../../learning/course/course.ts';
+import { findItem } from '../../learning/course/course.ts';
 import { roleInLesson } from '../../learning/course/lesson-outlines.ts';
 import type { Role } from '../../learning/lessons/goals.ts';
-import { askingSteps } from '../../learning/lessons/scene-questions.ts';
+import { questionStepIndexes } from '../../learning/lessons/scene-questions.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import { workIn } from '../model/evidence.ts';
@@ -88,7 +88,7 @@ export function lessonOf({ assignments }: Assigning, { assignment: number, scrip
 }
 
 export function questionCount(lesson: Lesson): number {
-  return (lesson.scene === undefined ? (lesson.questions ?? []) : askingSteps(lesson.scene)).length;
+  return (lesson.scene === undefined ? (lesson.questions ?? []) : questionStepIndexes(lesson.scene)).length;
 }
 
 export function attemptsAt({ attempts }: Assigning, assignment: number): readonly Attempt[] {
@@ -161,7 +161,7 @@ export function againstAttempt(
 /** The roles on offer. A worksheet's lesson has the one that the course gives it. Null if there is no such lesson. */
 function seatsAt(assignment: Assignment, lesson: string | undefined): readonly Role[] | null {
   if ('lesson' in assignment) return lesson === undefined ? assignment.lesson.seats : null;
-  const item = itemWith(lesson ?? null);
+  const item = findItem(lesson ?? null);
   return item?.kind === 'lesson' && contentsOf(assignment.task).items.includes(item.id)
     ? [roleInLesson(item.id)]
     : null;

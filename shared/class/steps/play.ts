@@ -2,9 +2,9 @@
 import * as v from 'valibot';
 import { selectableProtocols, type Outline } from '../../engine/game/outline.ts';
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
-import { lessonWith } from '../../learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import { lessonId } from '../../learning/lessons/schema.ts';
-import { settingsOf } from '../../learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../learning/lessons/settings-of.ts';
 import { anySettingsSchema } from '../../engine/room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import { botSeatFor, move, newRound } from '../seats.ts';
@@ -62,7 +62,7 @@ function lessonSettings(
   }
   if (id === undefined || room.lesson?.id === id) return null;
   const own = lessons.get(id);
-  const lesson = own ?? lessonWith([protocol], id);
+  const lesson = own ?? findBuiltInLesson([protocol], id);
   const fits = lesson !== null && protocolIdOf(lesson) === protocol.outline.id;
-  return fits ? settingsOf(protocol, lesson, own !== undefined) : null;
+  return fits ? lessonRoomSettings(protocol, lesson, own !== undefined) : null;
 }

@@ -1,7 +1,13 @@
 /** The warm-up: every student solves a puzzle alone, and the instructor projects attempts or a model solution. */
 import * as v from 'valibot';
 import type { Outline } from '../../engine/game/outline.ts';
-import { allClassPuzzles, classPuzzlesOf, isAttempt, solves, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
+import {
+  allClassPuzzles,
+  classPuzzlesOf,
+  isAttempt,
+  solvesPuzzle,
+  type PuzzleId,
+} from '../../learning/puzzles/puzzles.ts';
 import { closing, offering, type OpenActivity } from '../marks/counting.ts';
 import type { ShownAttempt, Solve, Try } from '../model/puzzle-attempts.ts';
 import type { ClassDecision } from '../model/decision.ts';
@@ -194,7 +200,7 @@ function decideWarmUp(
     const earns = !isEarlier && activities?.[warmUpActivity(state.plan)] !== true;
     return { ok: true, events: earns ? [participation(state, student)] : [] };
   }
-  if (!solves([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
+  if (!solvesPuzzle([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
   const best = currentWarmUp(state).solutions.get(student);
   if (best !== undefined && best.length <= moves.length) return { ok: true, events: [] };
   return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, student)] };
@@ -217,7 +223,7 @@ function decideShowAttempt(
   const { moves, at = 0, model = false } = attempt;
   if (puzzle !== openPuzzle(protocol.outline, state) || at > moves.length || !isAttempt([protocol], puzzle, moves))
     return { ok: false, code: 'not-offered' };
-  if (model && !solves([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
+  if (model && !solvesPuzzle([protocol], puzzle, moves)) return { ok: false, code: 'not-solved' };
   const isShown = JSON.stringify(attempt) === JSON.stringify(currentWarmUp(state).shown);
   return { ok: true, events: isShown ? [] : [{ type: 'solution-shown', student: null, attempt }] };
 }

@@ -9,7 +9,7 @@ import { newView, viewEvent } from '../../protocols/paxos/play/view.ts';
 import type { Role } from '../../learning/lessons/goals.ts';
 import type { Question } from './format.ts';
 import { isRight, hasCome } from './questions.ts';
-import type { Mark } from '../../learning/lessons/result.ts';
+import type { AnswerMark } from '../../learning/lessons/result.ts';
 import { advance, newReferee } from '../../protocols/paxos/referee.ts';
 import type { LessonAnswer } from '../../engine/room/events.ts';
 import type { Evidence } from '../../class/model/evidence.ts';
@@ -20,7 +20,7 @@ export function gradeReplies(
   role: Role,
   { questions = [] }: Lesson,
   replies: readonly LessonAnswer[],
-): { readonly marks: readonly Mark[]; readonly evidence: readonly Evidence[] } {
+): { readonly marks: readonly AnswerMark[]; readonly evidence: readonly Evidence[] } {
   if (questions.length === 0) return { marks: [], evidence: [] };
   const record = played as SessionRecord;
   const marks = gradeAnswers(record, role, questions as readonly Question[], replies);
@@ -39,8 +39,8 @@ export function gradeAnswers(
   role: Role,
   questions: readonly Question[],
   replies: readonly LessonAnswer[],
-): readonly Mark[] {
-  const marks = questions.map((): Mark => null);
+): readonly AnswerMark[] {
+  const marks = questions.map((): AnswerMark => null);
   if (role === 'red') return marks;
   const referee = newReferee(header);
   const around = redactionContext(referee);

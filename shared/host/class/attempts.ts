@@ -33,12 +33,12 @@ import type { Room } from '../room/room.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
 import type { Role } from '../../learning/lessons/goals.ts';
-import { resultOf } from '../../learning/lessons/result.ts';
+import { lessonResultOf } from '../../learning/lessons/result.ts';
 import { markScene } from '../../learning/lessons/scene-questions.ts';
-import { settingsOf } from '../../learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../learning/lessons/settings-of.ts';
 import { isNamesake } from '../../engine/room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
-import { lessonWith } from '../../learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { Section } from '../../class/model/sections.ts';
 
 /** Unless `returning` is false, a known name continues that student's work. */
@@ -110,7 +110,7 @@ export class Attempts {
       if (reason !== null || game === null) return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
       const { lesson, isSent, script } = game;
-      const settings = settingsOf(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
+      const settings = lessonRoomSettings(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
@@ -194,7 +194,7 @@ export class Attempts {
   }
 
   #builtIn({ lesson }: Pick<AttemptRequest, 'lesson'>): Lesson | null {
-    return lesson === undefined ? null : lessonWith(this.#deps.protocols, lesson);
+    return lesson === undefined ? null : findBuiltInLesson(this.#deps.protocols, lesson);
   }
 
   /** Whether this is a homework pseudonym that still has a name. A person whose name was deleted starts over. */
@@ -331,7 +331,7 @@ export class Attempts {
         ? markScene(protocol, read.record, attempt.role)
         : (protocol.teaching.marking.repliesIn?.(read.record, attempt.role, lesson, replies).marks ?? []);
     const result = {
-      ...resultOf(protocol, lesson, attempt.role, judged.verdict, read.record, answers),
+      ...lessonResultOf(protocol, lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),
     };
     this.#log.runInternal({ type: 'score', room: room.code, result });

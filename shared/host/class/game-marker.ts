@@ -20,7 +20,7 @@ import { readRecord } from '../../engine/judge/judge.ts';
 import type { Played } from '../../class/state/games.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
 import { lessonOf } from '../../class/state/assignments.ts';
-import { lessonWith } from '../../learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { sightsIn, type RoomState, type SeatOrRed } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
@@ -100,7 +100,7 @@ export class GameMarker {
     await verdicts.on(session);
     const summary = await verdicts.summary(session);
     if (summary === null) return null;
-    const lesson = id === null ? null : (this.#log.decided.lessons.get(id) ?? lessonWith(protocols, id));
+    const lesson = id === null ? null : (this.#log.decided.lessons.get(id) ?? findBuiltInLesson(protocols, id));
     const decisions = lesson === null ? null : (lesson.decisions ?? []);
     const isTracked = this.#log.decided.tracksRules && game.battle !== undefined && !('story' in record.header);
     const byMember = evidenceInMeeting(protocols, record, room.aids, decisions, isTracked);

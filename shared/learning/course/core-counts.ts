@@ -2,9 +2,9 @@
  * The measured counts from which each core item's duration is estimated. `npm run bench -- course --write` rewrites them,
  * so don't edit them by hand.
  */
-import type { Counts } from './duration.ts';
+import type { EffortCounts } from './duration.ts';
 
-export const CORE_COUNTS: Readonly<Partial<Record<string, Counts>>> = {
+export const CORE_COUNTS: Readonly<Partial<Record<string, EffortCounts>>> = {
   replicas: { presses: 7, words: 194, filmSeconds: 0 },
   'accept-everything': { presses: 10, words: 230, filmSeconds: 4 },
   'first-order-wins': { presses: 10, words: 242, filmSeconds: 3 },

@@ -4,7 +4,7 @@
  */
 import { CORE_COUNTS } from './core-counts.ts';
 import { minutesFor } from './duration.ts';
-import { outlineOf, type LessonId } from './lesson-outlines.ts';
+import { lessonOutlineOf, type LessonId } from './lesson-outlines.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
 
 export type PageId =
@@ -58,7 +58,7 @@ export interface Track {
   readonly items: readonly Item[];
 }
 
-const lesson = (id: LessonId): Item => ({ kind: 'lesson', id, minutes: outlineOf(id).minutes, core: false });
+const lesson = (id: LessonId): Item => ({ kind: 'lesson', id, minutes: lessonOutlineOf(id).minutes, core: false });
 const puzzle = (id: PuzzleId): Item => ({ kind: 'puzzle', id, minutes: 4, core: false });
 const page = (id: PageId): Item => ({ kind: 'page', id, minutes: 4, core: false });
 const workshop = (id: WorkshopId): Item => ({ kind: 'workshop', id, minutes: 3, core: false });
@@ -71,7 +71,7 @@ function core(item: Item): Item {
 }
 
 /** The two halves of one lesson: the same raid under each protocol. The page `side-by-side` compares their replays. */
-export const ONE_RAID = ['one-raid', 'same-raid'] as const satisfies readonly LessonId[];
+export const RAID_LESSONS = ['one-raid', 'same-raid'] as const satisfies readonly LessonId[];
 
 const FIRST_SCENE = lesson('one-after-another');
 const SECOND_SCENE = lesson('crossing');
@@ -201,7 +201,7 @@ const COMMIT_TRACK = defineTrack('two-phase-commit', [
       puzzle('leave-after-yes'),
       lesson('yes-is-a-promise'),
       lesson('the-notebook'),
-      ...ONE_RAID.map(lesson),
+      ...RAID_LESSONS.map(lesson),
       page('side-by-side'),
     ].map(core),
   },
@@ -209,7 +209,7 @@ const COMMIT_TRACK = defineTrack('two-phase-commit', [
 
 export const TRACKS: readonly Track[] = [FIRST_TRACK, RAFT_TRACK, COMMIT_TRACK];
 export const CHAPTERS: readonly Chapter[] = TRACKS.flatMap(({ chapters }) => chapters);
-export const ITEMS: readonly Item[] = TRACKS.flatMap(({ items }) => items);
+export const COURSE_ITEMS: readonly Item[] = TRACKS.flatMap(({ items }) => items);
 
 export function trackWith(id: string | null): Track | undefined {
   return TRACKS.find((track) => track.id === id);
@@ -231,20 +231,20 @@ export const FORMER_IDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** If two items match the id, the one on `track` is preferred. */
-export function itemWith(id: string | null, track = FIRST_TRACK): Item | null {
-  return [...track.items, ...ITEMS].find((item) => item.id === id || FORMER_IDS.get(item.id) === id) ?? null;
+export function findItem(id: string | null, track = FIRST_TRACK): Item | null {
+  return [...track.items, ...COURSE_ITEMS].find((item) => item.id === id || FORMER_IDS.get(item.id) === id) ?? null;
 }
 
 /** Null for a lesson outside the course, even if it shares its id with a puzzle. */
 export function lessonItem(id: string): Item | null {
-  return ITEMS.find((item) => item.kind === 'lesson' && item.id === id) ?? null;
+  return COURSE_ITEMS.find((item) => item.kind === 'lesson' && item.id === id) ?? null;
 }
 
 /** Lessons outside the course come last. */
 export function inCourseOrder<Lesson extends { readonly id: string }>(lessons: readonly Lesson[]): readonly Lesson[] {
   const rankOf = ({ id }: Lesson): number => {
-    const place = ITEMS.findIndex((item) => item.id === id);
-    return place === -1 ? ITEMS.length : place;
+    const place = COURSE_ITEMS.findIndex((item) => item.id === id);
+    return place === -1 ? COURSE_ITEMS.length : place;
   };
   return lessons.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
@@ -254,7 +254,7 @@ export function chapterOfLesson(id: string): Chapter | null {
   return CHAPTERS.find(({ items }) => items.some((item) => item.kind === 'lesson' && item.id === id)) ?? null;
 }
 
-export function addressOf({ kind, id }: Item): string {
+export function itemAddress({ kind, id }: Item): string {
   if (kind === 'sandbox') return '/sandbox';
   return `/${{ lesson: 'lessons', puzzle: 'puzzles', page: 'course', workshop: 'course' }[kind]}/${id}`;
 }
@@ -269,11 +269,11 @@ function minutesOf(items: readonly Item[]): number {
 }
 
 /** Whether the student must still do this item to finish its track. */
-export function isOwed(item: Item, isDone: (id: string) => boolean): boolean {
+export function isStillRequired(item: Item, isDone: (id: string) => boolean): boolean {
   return item.core && !isDone(item.id) && (item.formerEnd === undefined || !isDone(item.formerEnd));
 }
 
-export interface Standing {
+export interface TrackProgress {
   /** The first required item that isn't done, or else an unfinished optional one after the core path. Null when nothing is left. */
   readonly next: Item | null;
   /** True once any item is done. */
@@ -285,9 +285,9 @@ export interface Standing {
 }
 
 /** How far a student is along a track's core path. */
-export function standingOf({ items }: Track, isDone: (id: string) => boolean): Standing {
+export function trackProgressOf({ items }: Track, isDone: (id: string) => boolean): TrackProgress {
   const unfinished = items.filter(({ id }) => !isDone(id));
-  const left = items.filter((item) => isOwed(item, isDone));
+  const left = items.filter((item) => isStillRequired(item, isDone));
   const done = items.filter((item) => item.core && isDone(item.id)).length;
   const end = items.findLastIndex(({ core }) => core);
   const onward = unfinished.find((item) => item.core || items.indexOf(item) > end);

@@ -1,7 +1,7 @@
 /** How long an item of the course takes. docs/players/course.md gives the reasons for the rates. */
 
 /** What a student who makes no mistakes presses, reads and watches. */
-export interface Counts {
+export interface EffortCounts {
   readonly presses: number;
   readonly words: number;
   readonly filmSeconds: number;
@@ -12,7 +12,7 @@ const SECONDS_PER_PRESS = 5;
 /** The factor that allows for a student's mistakes. */
 const DETOURS = 1.25;
 
-export function minutesFor({ presses, words, filmSeconds }: Counts): number {
+export function minutesFor({ presses, words, filmSeconds }: EffortCounts): number {
   const minutes = words / WORDS_PER_MINUTE + (presses * SECONDS_PER_PRESS + filmSeconds) / 60;
   return Math.max(1, Math.round(minutes * DETOURS));
 }

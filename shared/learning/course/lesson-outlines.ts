@@ -52,7 +52,7 @@ interface Outline extends Named {
   readonly minutes: number;
 }
 
-export function outlineOf(id: LessonId): Outline {
+export function lessonOutlineOf(id: LessonId): Outline {
   const outline: Omit<Outline, 'id'> = OUTLINES[id];
   const { protocol, title, minutes } = outline;
   return { id, title, minutes, ...(protocol === undefined ? {} : { protocol }) };
@@ -61,4 +61,5 @@ export function outlineOf(id: LessonId): Outline {
 export const roleInLesson = (id: LessonId): Seat | 'red' => OUTLINES[id].role;
 
 /** A lesson outside the course is about Paxos. */
-export const protocolOfLesson = (id: string): Named => (Object.hasOwn(OUTLINES, id) ? outlineOf(id as LessonId) : {});
+export const protocolOfLesson = (id: string): Named =>
+  Object.hasOwn(OUTLINES, id) ? lessonOutlineOf(id as LessonId) : {};

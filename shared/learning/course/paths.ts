@@ -1,9 +1,9 @@
 /** The paths through the course: where an item stands on its path, and where a student goes after it. */
 import {
   FIRST_TRACK,
-  isOwed,
-  itemWith,
-  standingOf,
+  isStillRequired,
+  findItem,
+  trackProgressOf,
   STORY,
   trackOf,
   TRACKS,
@@ -39,12 +39,12 @@ interface Place {
   readonly count: number;
 }
 
-export function placeOf(item: Item): Place {
+export function placeOnPath(item: Item): Place {
   const path = pathOf(item, trackOf(item));
   return { path, number: path.items.indexOf(item) + 1, count: path.items.length };
 }
 
-export interface Onward {
+export interface NextUp {
   /** An unfinished item. Null when there is none, and outside the course. */
   readonly next: Item | null;
   /** The track on which `next` is taken. */
@@ -59,16 +59,16 @@ export interface Onward {
   readonly again: Item | null;
 }
 
-const NOWHERE: Onward = { next: null, track: FIRST_TRACK, way: 'elsewhere', finished: null, scene: null, again: null };
+const NOWHERE: NextUp = { next: null, track: FIRST_TRACK, way: 'elsewhere', finished: null, scene: null, again: null };
 
 /**
  * Where a student goes after an item. They stay on its path until all of it is done, first going ahead and then back to
  * what they skipped. Then the track's core path comes first, its other paths after that, and other tracks last.
  */
-export function after(id: string | null, isDone: (id: string) => boolean): Onward {
-  const item = itemWith(id);
+export function nextInCourse(id: string | null, isDone: (id: string) => boolean): NextUp {
+  const item = findItem(id);
   if (item === null) return NOWHERE;
-  const { path, number } = placeOf(item);
+  const { path, number } = placeOnPath(item);
   const { track } = path;
   const isBefore = (a: Item, b: Item): boolean => track.items.indexOf(a) < track.items.indexOf(b);
   const isAllDone = ({ items }: Path): boolean => items.every((one) => isDone(one.id));
@@ -76,7 +76,7 @@ export function after(id: string | null, isDone: (id: string) => boolean): Onwar
   const nextOf = (items: readonly Item[]): Item | undefined =>
     left(items).find((one) => isBefore(item, one)) ?? left(items)[0];
 
-  const coreGap = left(track.items).find((one) => isOwed(one, isDone));
+  const coreGap = left(track.items).find((one) => isStillRequired(one, isDone));
   // After a scene that was played where the core path offers it, the student returns to the core path.
   const isDetour = path.kind === 'story' && coreGap === coreOf(track).find((one) => isBefore(item, one));
   const next = isDetour ? undefined : nextOf(path.items);
@@ -110,7 +110,9 @@ function coreChapterOf(item: Item, track: Track): Path | null {
 }
 
 /** The first track whose core path is unfinished, or else the first with anything left. */
-export function nextTrack(isDone: (id: string) => boolean): Pick<Onward, 'track' | 'next' | 'way'> | undefined {
-  const ways = TRACKS.map((track) => ({ track, next: standingOf(track, isDone).next, way: 'new-track' as const }));
-  return ways.find(({ next }) => next !== null && isOwed(next, isDone)) ?? ways.find(({ next }) => next !== null);
+export function nextTrack(isDone: (id: string) => boolean): Pick<NextUp, 'track' | 'next' | 'way'> | undefined {
+  const ways = TRACKS.map((track) => ({ track, next: trackProgressOf(track, isDone).next, way: 'new-track' as const }));
+  return (
+    ways.find(({ next }) => next !== null && isStillRequired(next, isDone)) ?? ways.find(({ next }) => next !== null)
+  );
 }

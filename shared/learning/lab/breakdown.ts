@@ -6,7 +6,7 @@ export interface Input {
 }
 
 /** The program under test. It runs as one process for each node, and nodes count from 0, which is the default. */
-export interface Subject<I = Input, O = object> {
+export interface TestedProgram<I = Input, O = object> {
   /** After a `Breakdown`, each node's next input is `init`, and goes to a new process. Any other error ends the check. */
   ask(input: I, node?: number): Promise<O>;
   /** Kills the node's process. Its next input is `init`, and goes to a new one. */
@@ -52,12 +52,16 @@ export class InvalidAnswer extends Breakdown {}
  * situations the program breaks down, and ends later games there without asking it. It counts instead of measuring
  * time, so that scores don't depend on the machine.
  */
-export class Hazards {
+export class BreakdownPredictor {
   readonly #survived = new Set<string>();
   readonly #fatal = new Map<string, Breakdown[]>();
 
   /** Wraps the program for one game, failing at once on inputs known to break it. An essential game sends every input anyway. */
-  sparing<I extends Input, O>(subject: Subject<I, O>, observer: Observer<I>, isEssential = false): Subject<I, O> {
+  sparing<I extends Input, O>(
+    subject: TestedProgram<I, O>,
+    observer: Observer<I>,
+    isEssential = false,
+  ): TestedProgram<I, O> {
     return {
       restart: (node) => subject.restart(node),
       ask: async (input, node = 0) => {

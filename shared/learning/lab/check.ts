@@ -1,6 +1,6 @@
 /** Checks a program: plays it through every game, shrinks those that it fails, and scores it. */
-import { Breakdown, Hazards, type Subject } from './breakdown.ts';
-import { areasOf, scoresOf, type Game, type Role, type Scores, type Trial } from './role.ts';
+import { Breakdown, BreakdownPredictor, type TestedProgram } from './breakdown.ts';
+import { areasOf, scoresOf, type Game, type Role, type AreaScores, type Trial } from './role.ts';
 
 export interface CheckOptions {
   readonly role: Role;
@@ -9,25 +9,25 @@ export interface CheckOptions {
   readonly stage?: string | undefined;
   /** Overrides the role's number of random games. */
   readonly randomGames?: number;
-  readonly subject: Subject;
+  readonly subject: TestedProgram;
   /**
    * The same program, checked for surplus output lines after every answer. That is slow, so it is used only to shrink
    * breakdowns.
    */
-  readonly watched?: Subject;
+  readonly watched?: TestedProgram;
   /** Called after each game, except while shrinking. `earned` has the scores that would stand if the check were interrupted. */
-  readonly onGame?: (played: number, total: number, earned: Scores) => void;
+  readonly onGame?: (played: number, total: number, earned: AreaScores) => void;
   /** Called when a failure has been shrunk. If it throws, that failure doesn't count. */
   readonly onFailure?: () => Promise<void>;
 }
 
-export interface Checked {
+export interface CheckReport {
   readonly games: number;
   /** The first shrunk game in each area that the program has failed. */
   readonly failures: ReadonlyMap<string, Trial>;
   /** The failure to explain, which is a breakdown only if that was the first failure. Null if the program has passed. */
   readonly failed: Trial | null;
-  readonly scores: Scores;
+  readonly scores: AreaScores;
   /** The areas with a game that failed or had steps left out. If one keeps its point, it is still not fully tested. */
   readonly cutShort: ReadonlySet<string>;
   /** The harmless findings in the games that it passed. */
@@ -36,7 +36,7 @@ export interface Checked {
   readonly interruption?: Error;
 }
 
-export async function check(options: CheckOptions): Promise<Checked> {
+export async function checkProgram(options: CheckOptions): Promise<CheckReport> {
   const { role, stage, subject, watched = subject, onGame, onFailure } = options;
   const schedule = scheduleOf(options);
   const total = schedule.length;
@@ -46,7 +46,7 @@ export async function check(options: CheckOptions): Promise<Checked> {
   const charged = new Set<string>();
   /** The signatures of the breakdowns that have been penalised, which also count only once. */
   const known = new Set<string>();
-  const hazards = new Hazards();
+  const hazards = new BreakdownPredictor();
   /** The kinds of step that later games omit, because the program has already lost that point and would get no further. */
   const omitted = new Set<string>();
   const cutShort = new Set<string>();
@@ -59,8 +59,9 @@ export async function check(options: CheckOptions): Promise<Checked> {
 
   const isJudged = (area: string, game?: Game): boolean => (stage ?? area) === area || game?.isEssential === true;
   const lastGameIn = new Map(schedule.map(({ area }, i) => [area, i]));
-  const earned = (): Scores => scoresOf(role, (area) => games > (lastGameIn.get(area) ?? total) && !failures.has(area));
-  const result = (scores: Scores): Checked => {
+  const earned = (): AreaScores =>
+    scoresOf(role, (area) => games > (lastGameIn.get(area) ?? total) && !failures.has(area));
+  const result = (scores: AreaScores): CheckReport => {
     // A broken rule tells the student more than a lack of progress.
     const trials = [...failures.values()].filter(({ breakdown }) => breakdown === null);
     const failed = brokenFirst ?? trials.find((trial) => !role.isStall(trial)) ?? trials[0] ?? null;
@@ -104,7 +105,7 @@ export async function check(options: CheckOptions): Promise<Checked> {
     const isNew = !known.has(again.breakdown.signature);
     known.add(breakdown.signature).add(again.breakdown.signature);
     if (!isNew && !game.isEssential) return;
-    const shrunk = await shrink(role, again, watched);
+    const shrunk = await shrinkFailure(role, again, watched);
     await onFailure?.();
     // Detect a program that can't start any more, as with a stale lock file, because it would skip all the remaining games.
     const cannotStart = shrunk.exchanges.length === 0 && !(await startsAsAtFirst());
@@ -126,7 +127,7 @@ export async function check(options: CheckOptions): Promise<Checked> {
       return game.isEssential === true || keys.length === 0 || keys.some((key) => !charged.has(key));
     };
     if (!counts(trial)) return;
-    const shrunk = await shrink(role, trial, subject);
+    const shrunk = await shrinkFailure(role, trial, subject);
     await onFailure?.();
     if (pardon === undefined && role.pardon?.covers(shrunk)) {
       pardon = role.pardon;
@@ -186,7 +187,7 @@ function scheduleOf({ role, seed, stage, randomGames = role.randomGames }: Check
 const testedBy = ({ area, tests = [] }: Game): readonly string[] => (area === undefined ? tests : [area]);
 
 /** Drops ever shorter runs of steps, for as long as the game still fails in the same way and breaks no other rule. */
-export async function shrink(role: Role, failed: Trial, subject: Subject): Promise<Trial> {
+export async function shrinkFailure(role: Role, failed: Trial, subject: TestedProgram): Promise<Trial> {
   let best = failed;
   const failsAlike = (trial: Trial): boolean =>
     trial.hasFailed &&

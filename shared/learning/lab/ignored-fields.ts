@@ -7,15 +7,15 @@ import { json, listed } from './phrases.ts';
 const MOST_NAMED = 5;
 
 /** The fields of an answer, each with a pattern for the names that students write instead. */
-export type Fields = Readonly<Record<string, RegExp>>;
+export type FieldPatterns = Readonly<Record<string, RegExp>>;
 
-export const COMMON_FIELDS: Fields = {
+export const COMMON_FIELDS: FieldPatterns = {
   store: /^(sto|stro|state|sav|persist)/i,
   send: /^(sen[dt]|sned|message|msg|repl|respon|out)/i,
 };
 
 /** One line about these fields, or none if there are none. */
-export function explainIgnored(fields: Iterable<string>, known: Fields): readonly string[] {
+export function explainIgnored(fields: Iterable<string>, known: FieldPatterns): readonly string[] {
   const all = [...new Set(fields)];
   if (all.length === 0) return [];
   const ownFirst = Object.entries(known).toSorted(

@@ -1,6 +1,6 @@
 /** Writes a program's input lines, and helps a role to read its answers with messages that a student can act on. */
 import type { Input } from './breakdown.ts';
-import type { Fields } from './ignored-fields.ts';
+import type { FieldPatterns } from './ignored-fields.ts';
 import { cut } from './phrases.ts';
 
 /**
@@ -28,7 +28,7 @@ export function writeInput(input: Input): string {
 function writeExactly(value: unknown): string {
   if (value instanceof HugeNumber) return value.text;
   if (Array.isArray(value)) return `[${value.map(writeExactly).join(',')}]`;
-  if (!isObject(value)) return JSON.stringify(value ?? null);
+  if (!isAnswerObject(value)) return JSON.stringify(value ?? null);
   const fields = Object.entries(value)
     .filter(([, field]) => field !== undefined)
     .map(([key, field]) => `${JSON.stringify(key)}:${writeExactly(field)}`);
@@ -55,38 +55,38 @@ function readExactly(text: string): unknown {
  */
 export function readAnswer<O extends object>(
   line: string,
-  fields: Fields,
-  read: (answer: Json) => O,
+  fields: FieldPatterns,
+  read: (answer: AnswerObject) => O,
 ): (O & { readonly ignored?: readonly string[] }) | string {
-  let answer: Json = {};
+  let answer: AnswerObject = {};
   try {
     answer = parse(line);
     const output = read(answer);
     const ignored = ignoredIn(answer, Object.keys(fields));
     return ignored.length === 0 ? output : { ...output, ignored };
   } catch (error) {
-    if (error instanceof Unexpected) return error.message + insteadOf(error.missing, answer);
+    if (error instanceof MalformedAnswer) return error.message + insteadOf(error.missing, answer);
     throw error;
   }
 }
 
 /** Unknown fields, and known top-level fields that were put inside a message by mistake. */
-function ignoredIn(answer: Json, known: readonly string[]): readonly string[] {
+function ignoredIn(answer: AnswerObject, known: readonly string[]): readonly string[] {
   const misplaced = messagesIn(answer).flatMap((message) => known.filter((field) => field in message));
   const unknown = Object.keys(answer).filter((field) => !known.includes(field) && answer[field] !== null);
   return [...unknown, ...new Set(misplaced.map((field) => `send[…].${field}`))];
 }
 
 /** Lists the fields beside a missing one, such as `send[0].value`, because it is probably among them, misspelt. */
-function insteadOf(path: string | undefined, answer: Json): string {
+function insteadOf(path: string | undefined, answer: AnswerObject): string {
   const keys = path?.match(/\w+/g)?.slice(0, -1);
-  const fields = Object.keys(keys?.reduce((outer, key) => outer[key] as Json, answer) ?? {});
+  const fields = Object.keys(keys?.reduce((outer, key) => outer[key] as AnswerObject, answer) ?? {});
   const names = fields.map((field) => JSON.stringify(field)).join(', ');
   return names === '' ? '' : ` The fields there are ${cut(names, 100)}.`;
 }
 
 /** Thrown when an answer is malformed. `readAnswer` catches it. */
-export class Unexpected extends Error {
+export class MalformedAnswer extends Error {
   /** The path of the field, if one is missing. */
   readonly missing: string | undefined;
 
@@ -96,22 +96,22 @@ export class Unexpected extends Error {
   }
 }
 
-export type Json = Readonly<Record<string, unknown>>;
+export type AnswerObject = Readonly<Record<string, unknown>>;
 
-export const isObject = (value: unknown): value is Json =>
+export const isAnswerObject = (value: unknown): value is AnswerObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof HugeNumber);
 
-function parse(line: string): Json {
+function parse(line: string): AnswerObject {
   const text = line.trim();
   try {
     const value = readExactly(text);
-    if (isObject(value)) return value;
+    if (isAnswerObject(value)) return value;
     // PHP has one type for lists and objects, and writes an empty one as [].
     if (Array.isArray(value) && value.length === 0) return {};
   } catch {
     // The advice below covers this case too.
   }
-  throw new Unexpected(`Expected one JSON object on one line. ${adviceOnText(text)}`);
+  throw new MalformedAnswer(`Expected one JSON object on one line. ${adviceOnText(text)}`);
 }
 
 function adviceOnText(text: string): string {
@@ -125,7 +125,7 @@ function adviceOnText(text: string): string {
   return /^\{\s*['\w]/.test(text) ? `Serialise the answer with json.dumps or JSON.stringify. ${log}` : log;
 }
 
-export function check<T>(
+export function expectField<T>(
   value: unknown,
   path: string,
   want: string,
@@ -134,13 +134,13 @@ export function check<T>(
 ): T {
   if (holds(value)) return value;
   const message = `Expected ${path} to be ${want}, but it is ${describe(value)}. ${advice}`.trimEnd();
-  throw new Unexpected(message, value === undefined ? path : undefined);
+  throw new MalformedAnswer(message, value === undefined ? path : undefined);
 }
 
 function describe(value: unknown): string {
   if (value === undefined) return 'missing';
   if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : 'a list';
-  return isObject(value) ? 'an object' : cut(writeExactly(value), 60);
+  return isAnswerObject(value) ? 'an object' : cut(writeExactly(value), 60);
 }
 
 /** What to do instead of writing a number that is too large, or not whole. */
@@ -151,7 +151,7 @@ export interface NumberAdvice {
 
 export function integer(value: unknown, path: string, want: string, least: number, advice?: NumberAdvice): number {
   const holds = (one: unknown): one is number => Number.isSafeInteger(one) && (one as number) >= least;
-  return holds(value) ? value : check(value, path, want, holds, adviceOnNumber(value, advice));
+  return holds(value) ? value : expectField(value, path, want, holds, adviceOnNumber(value, advice));
 }
 
 function adviceOnNumber(value: unknown, advice?: NumberAdvice): string {
@@ -166,19 +166,20 @@ function adviceOnNumber(value: unknown, advice?: NumberAdvice): string {
 }
 
 export const text = (value: unknown, path: string): string =>
-  check(value, path, 'a non-empty string', (one): one is string => typeof one === 'string' && one !== '');
+  expectField(value, path, 'a non-empty string', (one): one is string => typeof one === 'string' && one !== '');
 
-export function oneOf<const T>(value: unknown, path: string, options: readonly T[], reason = ''): T {
+export function expectOneOf<const T>(value: unknown, path: string, options: readonly T[], reason = ''): T {
   const want = `${options.map((option) => JSON.stringify(option)).join(' or ')}${reason && ` (${reason})`}`;
   const advice = typeof options[0] === 'number' && typeof value === 'string' ? adviceOnNumber(value) : '';
-  return check(value, path, want, (one): one is T => options.includes(one as T), advice);
+  return expectField(value, path, want, (one): one is T => options.includes(one as T), advice);
 }
 
 /** Many languages write an unused field as null, so that counts as absent. Lua writes an empty list as {}. */
-export function objectsIn(value: unknown, path: string, want: string): readonly Json[] {
-  if (isObject(value) && Object.keys(value).length === 0) return [];
-  const list = check<unknown[]>(value ?? [], path, want, Array.isArray);
-  return list.map((item, i) => check(item, `${path}[${i}]`, 'an object', isObject));
+export function expectObjects(value: unknown, path: string, want: string): readonly AnswerObject[] {
+  if (isAnswerObject(value) && Object.keys(value).length === 0) return [];
+  const list = expectField<unknown[]>(value ?? [], path, want, Array.isArray);
+  return list.map((item, i) => expectField(item, `${path}[${i}]`, 'an object', isAnswerObject));
 }
 
-export const messagesIn = (answer: Json): readonly Json[] => objectsIn(answer['send'], 'send', 'a list of messages');
+export const messagesIn = (answer: AnswerObject): readonly AnswerObject[] =>
+  expectObjects(answer['send'], 'send', 'a list of messages');

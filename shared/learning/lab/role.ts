@@ -1,5 +1,5 @@
 /** What a protocol provides so that students' programs can be checked, replayed and graded. */
-import type { Breakdown, Input, Observer, Subject } from './breakdown.ts';
+import type { Breakdown, Input, Observer, TestedProgram } from './breakdown.ts';
 
 /** Steps must fit any program, and still make sense when earlier ones are dropped. */
 interface Step {
@@ -60,7 +60,7 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
   /** Each gets a seed of its own. `index` counts the random games from 0. */
   randomGame(seed: string, index: number): Game<T>;
   /** Plays until the steps run out or the program fails. A `Breakdown` ends up in the trial. */
-  play(setup: T['setup'], subject: Subject<I, O>, steps: (trial: T) => Iterable<StepOf<T>>): Promise<T>;
+  play(setup: T['setup'], subject: TestedProgram<I, O>, steps: (trial: T) => Iterable<StepOf<T>>): Promise<T>;
 
   /** The ids that --json reports. Shrinking never adds one. */
   brokenRules(trial: T): readonly string[];
@@ -85,12 +85,12 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
   };
 
   /** Searches for a longer game in which the mistake does harm. */
-  playOn?(failed: T, subject: Subject<I, O>, isLate: () => boolean): Promise<T | null>;
+  playOn?(failed: T, subject: TestedProgram<I, O>, isLate: () => boolean): Promise<T | null>;
   /**
    * Queries the program after a finished game, for details that the replay shows. `debug` has the program's stderr for
    * each input. If the program breaks down during these queries, the game keeps what has been added.
    */
-  examine?(trial: T, subject: Subject<I, O>, debug: readonly string[]): Promise<void>;
+  examine?(trial: T, subject: TestedProgram<I, O>, debug: readonly string[]): Promise<void>;
   /** Explains a failure. The first line is the `reason` in a table of grades. `longer` is what `playOn` has found. */
   explainFailure(failed: T, longer: T | null): string;
   /** Describes the game that leads to a breakdown. It is printed after the breakdown's own message. */
@@ -112,14 +112,14 @@ export interface Lab {
 }
 
 /** Sets `tests` on each of these games that doesn't have its own. */
-export const testing = <T extends Trial>(tests: readonly string[], games: readonly Game<T>[]): readonly Game<T>[] =>
+export const withTests = <T extends Trial>(tests: readonly string[], games: readonly Game<T>[]): readonly Game<T>[] =>
   games.map((game) => ({ tests, ...game }));
 
-export type Scores = Readonly<Record<string, 0 | 1>>;
+export type AreaScores = Readonly<Record<string, 0 | 1>>;
 
 export const areasOf = ({ areas }: Pick<Role, 'areas'>): readonly string[] => Object.keys(areas);
 
-export const scoresOf = (role: Pick<Role, 'areas'>, isEarned: (area: string) => boolean): Scores =>
+export const scoresOf = (role: Pick<Role, 'areas'>, isEarned: (area: string) => boolean): AreaScores =>
   Object.fromEntries(areasOf(role).map((area) => [area, isEarned(area) ? 1 : 0]));
 
-export const noScores = (role: Pick<Role, 'areas'>): Scores => scoresOf(role, () => false);
+export const noScores = (role: Pick<Role, 'areas'>): AreaScores => scoresOf(role, () => false);

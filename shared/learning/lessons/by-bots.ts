@@ -9,7 +9,7 @@ import { directScene, playPrologue } from '../../engine/game/scene/director.ts';
 import { hasEnded, type GameState } from '../../engine/game/state.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import type { Lesson } from './lesson.ts';
-import { settingsOf } from './settings-of.ts';
+import { lessonRoomSettings } from './settings-of.ts';
 import type { Protocol } from '../../engine/game/protocol.ts';
 import type { WithLessons } from './part.ts';
 
@@ -23,7 +23,7 @@ export function playByBots(
   watch: (state: GameState, event: GameEvent) => boolean = () => true,
 ): SessionRecord {
   const valley = { ...lesson.valley, capture: 0, delay: 0, copy: 0 };
-  const settings = settingsOf(protocol, { ...lesson, valley, night: null }, false);
+  const settings = lessonRoomSettings(protocol, { ...lesson, valley, night: null }, false);
   const header = gameHeader(protocol.outline, settings, `bots-${lesson.id}`, 'rehearsal');
   const state = newGame(protocol, header);
   const events: GameEvent[] = [];

@@ -6,10 +6,10 @@ import type { RecordEvent, SessionRecord } from '../../engine/game/record.ts';
 import type { Verdict } from '../../engine/game/verdict.ts';
 import { ownMistakes, type Role } from './goals.ts';
 import type { Decision } from './lesson.ts';
-import type { Act, Moved, WithLessons } from './part.ts';
+import type { DecidableMove, RecordedMove, WithLessons } from './part.ts';
 
 /** The index of the decision that matches this seat's act, or -1. */
-export function decisionAt(decisions: readonly Decision[], seat: Role, act: Act | null): number {
+export function decisionAt(decisions: readonly Decision[], seat: Role, act: DecidableMove | null): number {
   if (act === null) return -1;
   return decisions.findIndex((one) => one.by === seat && one.act === act.act && (act.n ?? 1) >= (one.n ?? 1));
 }
@@ -18,7 +18,7 @@ export function decisionAt(decisions: readonly Decision[], seat: Role, act: Act 
  * Whether the seat made at least one decision, and got them right. A version-1 lesson marks only the first of
  * each kind.
  */
-export function hasDecided(
+export function hasDecidedRight(
   protocol: WithLessons,
   decisions: readonly Decision[],
   role: Role,
@@ -51,7 +51,7 @@ export function startOfPlay({ events }: Pick<SessionRecord, 'events'>): number {
 }
 
 /** The moves made in a seat after the prologue. */
-function movesOf({ lessons }: WithLessons, role: Role, { events }: SessionRecord): readonly Moved[] {
+function movesOf({ lessons }: WithLessons, role: Role, { events }: SessionRecord): readonly RecordedMove[] {
   const start = startOfPlay({ events });
   return lessons?.movesIn(events).filter(({ by, seq }) => by === role && seq > start) ?? [];
 }

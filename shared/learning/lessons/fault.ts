@@ -12,7 +12,7 @@ export type LessonFaultCode =
   | 'not-json'
   | 'unknown-format'
   | 'too-big'
-  /** Schema faults. `bad-field` names the expected kind of value, a `LessonWant`. */
+  /** Schema faults. `bad-field` names the expected kind of value, a `LessonExpectedType`. */
   | 'missing'
   | 'unknown-field'
   | 'bad-field'
@@ -57,7 +57,7 @@ export type LessonFaultCode =
   | 'unexpected'
   | 'goal-missed';
 
-export type LessonWant =
+export type LessonExpectedType =
   | 'object'
   | 'list'
   | 'text'

@@ -5,14 +5,14 @@ import { armyOf } from '../../engine/game/seats.ts';
 import { messengerKey } from '../../engine/game/state.ts';
 import type { Verdict, Violation, RuleId } from '../../engine/game/verdict.ts';
 import type { Goal, Lesson } from './lesson.ts';
-import type { Clock, WithLessons } from './part.ts';
+import type { GameTimes, WithLessons } from './part.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 
 /** The player's role in a lesson: a seat, or the commander of the red army. */
 export type Role = Lesson['seats'][number];
 
 /** The player's own contribution. A player who did nothing reaches no goal. */
-export interface OwnPart {
+export interface OwnContribution {
   readonly acted: boolean;
   /** The player got their decisions right at the first try. */
   readonly decided: boolean;
@@ -20,16 +20,16 @@ export interface OwnPart {
   readonly answered: boolean | null;
 }
 
-export function clockOf(events: readonly RecordEvent[]): Clock {
+export function gameTimesOf(events: readonly RecordEvent[]): GameTimes {
   return {
     at: (seq) => events.find((event) => event.seq === seq)?.at ?? 0,
     end: events.at(-1)?.at ?? 0,
-    stopped: (before) => stoppedBefore(events, before),
+    stopped: (before) => messengersStopped(events, before),
   };
 }
 
 /** The number of messengers that were captured, held or delayed before this game time. Each counts once. */
-export function stoppedBefore(events: readonly RecordEvent[], time: number): number {
+export function messengersStopped(events: readonly RecordEvent[], time: number): number {
   const stops = (events as readonly GameEvent[]).filter(isStop).filter(({ at }) => at < time);
   return new Set(stops.map(messengerKey)).size;
 }
@@ -40,7 +40,7 @@ function isStop(event: GameEvent): event is Extract<GameEvent, { type: 'captured
 }
 
 /** `reached` is null if the check needs the record and there is none. */
-export interface Reached {
+export interface GoalResult {
   readonly goal: Goal;
   readonly reached: boolean | null;
 }
@@ -50,9 +50,9 @@ export function goalsReached(
   goals: readonly Goal[],
   role: Role,
   verdict: Verdict,
-  clock: Clock | null,
-  own: OwnPart,
-): readonly Reached[] {
+  clock: GameTimes | null,
+  own: OwnContribution,
+): readonly GoalResult[] {
   return goals.map((goal) => ({ goal, reached: own.acted && isReached(protocol, goal, role, verdict, clock, own) }));
 }
 
@@ -64,7 +64,7 @@ export function isRoomGoalMet(
   protocol: WithLessons,
   goals: readonly Goal[],
   verdict: Verdict,
-  clock: Clock,
+  clock: GameTimes,
 ): boolean | null {
   const met = goals
     .filter(({ kind }) => !PERSONAL.has(kind))
@@ -81,8 +81,8 @@ function isReached(
   goal: Goal,
   role: Role,
   verdict: Verdict,
-  clock: Clock | null,
-  { decided, answered }: OwnPart,
+  clock: GameTimes | null,
+  { decided, answered }: OwnContribution,
 ): boolean | null {
   switch (goal.kind) {
     case 'decide':

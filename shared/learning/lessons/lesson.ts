@@ -35,7 +35,7 @@ export interface Lesson extends Setting, Omit<CommonSettings, PlotSetting | 'nig
   /** Missing in lessons that were written before this field existed. */
   readonly decisions?: readonly Decision[];
   readonly goals: readonly Goal[];
-  readonly cards: readonly Card[];
+  readonly cards: readonly DebriefCard[];
   readonly expect: Expectation;
 }
 
@@ -51,7 +51,8 @@ export const LESSON_BASICS = {
 } as const satisfies Partial<Lesson>;
 
 /** The fields that a built-in lesson's file must give: those not in its outline or the defaults. It may also override defaults. */
-export type Written<L extends Lesson, Defaults> = Omit<L, keyof Defaults | 'id' | 'title' | 'minutes'> & Partial<L>;
+export type LessonSource<L extends Lesson, Defaults> = Omit<L, keyof Defaults | 'id' | 'title' | 'minutes'> &
+  Partial<L>;
 
 export const text = (en: string, zh: string): Text => ({ en, zh });
 
@@ -93,12 +94,12 @@ export type ProtocolGoal =
   | { readonly kind: 'delay'; readonly for: number; readonly budget?: number };
 
 /** Shown in the debrief: a sentence to remember, and the rule or definition behind it. */
-export interface Card {
+export interface DebriefCard {
   readonly cites: Citation;
   readonly text: Text;
 }
 
-export const card = (cites: Citation, en: string, zh: string): Card => ({ cites, text: text(en, zh) });
+export const card = (cites: Citation, en: string, zh: string): DebriefCard => ({ cites, text: text(en, zh) });
 
 export const DEFINITIONS = [
   'quorum',

@@ -7,20 +7,20 @@ import type { Lesson, ProtocolGoal } from './lesson.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 
 /** A player's move, in the form that decisions use. */
-export interface Act {
+export interface DecidableMove {
   readonly act: string;
   readonly n?: number;
 }
 
 /** A move in a record. `act` is null if it cannot be a decision. */
-export interface Moved {
+export interface RecordedMove {
   readonly seq: number;
   readonly by: Seat;
-  readonly act: Act | null;
+  readonly act: DecidableMove | null;
 }
 
 /** The game time in milliseconds: `at` for the event with this seq, and `end` for the end of the game. */
-export interface Clock {
+export interface GameTimes {
   readonly at: (seq: number) => number;
   readonly end: number;
   /** The number of messengers that were stopped before a game time. Null if the reader can't tell. */
@@ -32,9 +32,9 @@ export interface Lessons {
   readonly builtIn: readonly Lesson[];
   /** The concept that each kind of decision tests. */
   readonly concepts: Readonly<Record<string, string>>;
-  movesIn(events: readonly RecordEvent[]): readonly Moved[];
+  movesIn(events: readonly RecordEvent[]): readonly RecordedMove[];
   /** Null for a move that cannot be a decision. */
-  actIn(move: Move, view: PlayerView): Act | null;
+  actIn(move: Move, view: PlayerView): DecidableMove | null;
   /** Whether the referee would find no fault with the move. */
   isSound(move: Move, view: PlayerView): boolean;
   /** Whether a player did anything at all, by its own view. */
@@ -45,7 +45,7 @@ export interface Lessons {
    */
   marksOnlyFirst?(view: PlayerView): boolean;
   /** Null if the check needs the clock, and there is none. */
-  reaches?(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock: Clock | null): boolean | null;
+  reaches?(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock: GameTimes | null): boolean | null;
   /** The values that were chosen, for a lesson's expectation. */
   chosenIn?(verdict: Verdict): readonly string[];
   /** The settings that a lesson implies, beyond those that it names. */

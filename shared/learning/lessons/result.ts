@@ -1,13 +1,13 @@
 /** The result of a lesson that was played, computed from its record by the judge. */
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Verdict, RuleId } from '../../engine/game/verdict.ts';
-import { hasActed, hasDecided, startOfPlay } from './decisions.ts';
-import { clockOf, goalsReached, ownViolations, type Role } from './goals.ts';
+import { hasActed, hasDecidedRight, startOfPlay } from './decisions.ts';
+import { gameTimesOf, goalsReached, ownViolations, type Role } from './goals.ts';
 import type { Lesson } from './lesson.ts';
 import type { WithLessons } from './part.ts';
 
 /** Null for a question that was not answered, or not when it was asked. */
-export type Mark = 'right' | 'wrong' | null;
+export type AnswerMark = 'right' | 'wrong' | null;
 
 export interface Result {
   /** Milliseconds since 1970. */
@@ -20,13 +20,13 @@ export interface Result {
   /** The player's violations, in the judge's order. An army's order counts for both its players. */
   readonly broken: readonly { readonly rule: RuleId; readonly root: boolean }[];
   /** One mark for each question of the lesson. */
-  readonly answers: readonly Mark[];
+  readonly answers: readonly AnswerMark[];
   /** The player did anything at all; older results do not say. */
   readonly acted?: boolean;
 }
 
 /** Fills every field. A field is optional only because older results lack it. */
-export function resultOf(
+export function lessonResultOf(
   protocol: WithLessons,
   { goals, decisions = [] }: Pick<Lesson, 'goals' | 'decisions'>,
   role: Role,
@@ -36,11 +36,11 @@ export function resultOf(
 ): Required<Omit<Result, 'ended'>> {
   const start = startOfPlay(record);
   const verdict = { ...judged, violations: judged.violations.filter(({ seq }) => seq > start) };
-  const clock = clockOf(record.events);
+  const clock = gameTimesOf(record.events);
   const acted = hasActed(protocol, role, record);
   const reached = goalsReached(protocol, goals, role, verdict, clock, {
     acted,
-    decided: hasDecided(protocol, decisions, role, verdict, record),
+    decided: hasDecidedRight(protocol, decisions, role, verdict, record),
     answered:
       record.header['scene'] === undefined
         ? answers.findLast((mark) => mark !== null) === 'right'

@@ -9,28 +9,28 @@ import type { GameState } from '../../engine/game/state.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
 import type { Question } from '../questions/question.ts';
 import type { Role } from './goals.ts';
-import type { Mark } from './result.ts';
+import type { AnswerMark } from './result.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { Protocol } from '../../engine/game/protocol.ts';
-import type { Questions } from '../questions/part.ts';
+import type { QuestionGenerator } from '../questions/part.ts';
 
 interface WithQuestions {
   readonly outline: Outline;
-  readonly questions?: Questions;
+  readonly questions?: QuestionGenerator;
 }
 
 /** The question that the player's cue asks. It differs from game to game. Null if the cue asks none. */
-export function questionAt({ outline, questions }: WithQuestions, view: PlayerView): Question | null {
+export function cuedQuestion({ outline, questions }: WithQuestions, view: PlayerView): Question | null {
   const topic = outline.syllabus?.topics.find((one) => one === view.cue?.topic);
-  return topic === undefined ? null : (questions?.generate(topic, seedAt(view), view) ?? null);
+  return topic === undefined ? null : (questions?.generate(topic, cuedQuestionSeed(view), view) ?? null);
 }
 
-export function seedAt({ header, cue }: PlayerView): string {
+export function cuedQuestionSeed({ header, cue }: PlayerView): string {
   return `${header.id} ${cue?.step ?? 0}`;
 }
 
 /** The indexes of the steps that ask a question. */
-export function askingSteps({ prologue = [], steps }: Scene): readonly number[] {
+export function questionStepIndexes({ prologue = [], steps }: Scene): readonly number[] {
   return steps.flatMap((step, i) => (step.do === 'ask' ? [prologue.length + i] : []));
 }
 
@@ -50,17 +50,17 @@ export function markScene(
   protocol: Protocol & WithQuestions,
   { header, events }: SessionRecord,
   role: Role,
-): readonly Mark[] {
+): readonly AnswerMark[] {
   const state = newGame(protocol, header as GameHeader);
   const view = role === 'red' ? undefined : state.scene?.views.get(role);
-  const marks = new Map<number, Mark>();
+  const marks = new Map<number, AnswerMark>();
   let question: Question | null = null;
   for (const event of events as readonly GameEvent[]) {
     evolve(protocol, state, event);
-    if (event.type === 'cued' && event.seat === role && view !== undefined) question = questionAt(protocol, view);
+    if (event.type === 'cued' && event.seat === role && view !== undefined) question = cuedQuestion(protocol, view);
     if (event.type === 'chose' && event.seat === role && event.option !== null) {
       marks.set(event.step, event.option === question?.key ? 'right' : 'wrong');
     }
   }
-  return state.scene === null ? [] : askingSteps(state.scene.scene).map((step) => marks.get(step) ?? null);
+  return state.scene === null ? [] : questionStepIndexes(state.scene.scene).map((step) => marks.get(step) ?? null);
 }

@@ -25,7 +25,7 @@ const NO_SETTINGS: ReadonlySet<string> = new Set([
 ]);
 
 /** `own`: the lesson is a custom one, which clients don't have, so the room's settings include its texts. */
-export function settingsOf({ lessons }: WithLessons, lesson: Lesson, own: boolean): RoomSettings {
+export function lessonRoomSettings({ lessons }: WithLessons, lesson: Lesson, own: boolean): RoomSettings {
   const settings = Object.entries(lesson).filter(([name]) => !NO_SETTINGS.has(name));
   return {
     ...(Object.fromEntries(settings) as unknown as RoomSettings),

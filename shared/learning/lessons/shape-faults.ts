@@ -1,11 +1,11 @@
 /** The schema's findings as `LessonFault`s, and all unknown keys. */
 import type { BaseIssue } from 'valibot';
-import type { LessonFault, LessonWant } from './fault.ts';
+import type { LessonFault, LessonExpectedType } from './fault.ts';
 
 type Issue = BaseIssue<unknown>;
 
 /** The expected kind of value, for schema types whose message does not name it. */
-const BY_TYPE: Readonly<Partial<Record<string, LessonWant>>> = {
+const BY_TYPE: Readonly<Partial<Record<string, LessonExpectedType>>> = {
   strict_object: 'object',
   variant: 'object',
   record: 'object',

@@ -51,7 +51,7 @@ export function gameOf<Setup, Position, Move>(rules: Rules<Setup, Position, Move
   };
 }
 
-export interface Flaw<Line extends string = string, Repair extends string = string> {
+export interface PlanFlaw<Line extends string = string, Repair extends string = string> {
   /** The line of the plan that the attack exploits. */
   readonly line: Line;
   /** Each rewrites that line in a different way. */
@@ -61,7 +61,7 @@ export interface Flaw<Line extends string = string, Repair extends string = stri
 
 export type Puzzle<T extends Types = Types> = T['challenge'] & {
   /** Null if the plan is sound, so that there is nothing to repair. */
-  readonly flaw: Flaw | null;
+  readonly flaw: PlanFlaw | null;
   /** The goal is out of reach, and the student plays until they are convinced. */
   readonly isImpossible?: boolean;
   /** An earlier puzzle whose attack works here too. It is replayed for the student. */

@@ -1,7 +1,7 @@
 /** Finds, checks and solves puzzles by their ids, which are unique across protocols. */
 import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import { startIn, type Model } from './part.ts';
-import { search, finish } from './search.ts';
+import { searchForWin, runSearch } from './search.ts';
 
 export type PuzzleId = string;
 
@@ -22,7 +22,7 @@ export function protocolOfPuzzle<P extends Outlined[number]>(protocols: readonly
   return owner;
 }
 
-export function modelOf(protocols: PuzzleSources, id: PuzzleId): Model {
+export function puzzleModelOf(protocols: PuzzleSources, id: PuzzleId): Model {
   const { outline, puzzles } = protocolOfPuzzle(protocols, id);
   if (puzzles === undefined) throw new RangeError(`${outline.id} lists puzzles but has no model of them`);
   return puzzles;
@@ -30,14 +30,14 @@ export function modelOf(protocols: PuzzleSources, id: PuzzleId): Model {
 
 /** Whether there are any moves, and all of them are legal. */
 export function isAttempt(protocols: PuzzleSources, id: PuzzleId, ids: readonly string[]): boolean {
-  const model = modelOf(protocols, id);
+  const model = puzzleModelOf(protocols, id);
   const puzzle = model.puzzle(id);
   return ids.length > 0 && model.movesNamed(puzzle, ids, startIn(model, puzzle)).length === ids.length;
 }
 
 /** Whether the moves with these ids are all legal, and win the puzzle. */
-export function solves(protocols: PuzzleSources, id: PuzzleId, ids: readonly string[]): boolean {
-  const model = modelOf(protocols, id);
+export function solvesPuzzle(protocols: PuzzleSources, id: PuzzleId, ids: readonly string[]): boolean {
+  const model = puzzleModelOf(protocols, id);
   const puzzle = model.puzzle(id);
   const start = startIn(model, puzzle);
   const moves = model.movesNamed(puzzle, ids, start);
@@ -46,7 +46,7 @@ export function solves(protocols: PuzzleSources, id: PuzzleId, ids: readonly str
 
 /** The ids of the moves of a shortest solution. */
 export function shortestSolution(protocols: PuzzleSources, id: PuzzleId): readonly string[] {
-  const model = modelOf(protocols, id);
-  const found = finish(search(model, model.puzzle(id)));
+  const model = puzzleModelOf(protocols, id);
+  const found = runSearch(searchForWin(model, model.puzzle(id)));
   return found.kind === 'win' ? found.moves.map(model.moveId) : [];
 }

@@ -1,14 +1,14 @@
 /** Breadth-first search for the shortest win. Par scores, hints and "you can't win from here" all come from it. */
 import { startIn, type Model, type Types } from './part.ts';
 
-export type Found<Move = object> =
+export type SearchResult<Move = object> =
   | { readonly kind: 'win'; readonly moves: readonly Move[]; readonly searched: number }
   /** Every position was tried. */
   | { readonly kind: 'none'; readonly searched: number }
   /** The search stopped early, so there may still be a win. */
   | { readonly kind: 'limit'; readonly searched: number };
 
-export interface Progress {
+export interface SearchProgress {
   readonly searched: number;
   /** There is no win in this many moves or fewer. */
   readonly depth: number;
@@ -25,12 +25,12 @@ export const MOST_POSITIONS = 300_000;
 const REPORT_EVERY = 1000;
 
 /** Yields its progress regularly, so that the caller can show it or give up. */
-export function* search<T extends Types>(
+export function* searchForWin<T extends Types>(
   model: Model<T>,
   challenge: T['challenge'],
   from = startIn(model, challenge),
   limit = MOST_POSITIONS,
-): Generator<Progress, Found<T['move']>> {
+): Generator<SearchProgress, SearchResult<T['move']>> {
   type Reached = readonly [T['position'], Path<T['move']> | null];
   const { legalMoves, play, isWon, keyOf, isHopeless = () => false } = model;
   if (isWon(challenge, from)) return { kind: 'win', moves: [], searched: 1 };
@@ -56,7 +56,7 @@ export function* search<T extends Types>(
   return { kind: 'none', searched: seen.size };
 }
 
-export function finish<Result>(steps: Generator<Progress, Result>): Result {
+export function runSearch<Result>(steps: Generator<SearchProgress, Result>): Result {
   for (;;) {
     const step = steps.next();
     if (step.done === true) return step.value;
@@ -67,8 +67,8 @@ function movesOf<Move>(path: Path<Move> | null): readonly Move[] {
   return path === null ? [] : [...movesOf(path.before), path.move];
 }
 
-export interface Analysis<Move = object> {
-  readonly found: Found<Move>;
+export interface PuzzleAnalysis<Move = object> {
+  readonly found: SearchResult<Move>;
   /** If there is no win: how many moves must be undone to get one back, or null if there never was one. */
   readonly undo: number | null;
 }
@@ -78,11 +78,11 @@ export function* analyse<T extends Types>(
   model: Model<T>,
   challenge: T['challenge'],
   positions: readonly T['position'][],
-): Generator<Progress, Analysis<T['move']>> {
+): Generator<SearchProgress, PuzzleAnalysis<T['move']>> {
   const [now = startIn(model, challenge), ...earlier] = positions.toReversed();
-  const found = yield* search(model, challenge, now);
+  const found = yield* searchForWin(model, challenge, now);
   for (const [index, position] of found.kind === 'none' ? earlier.entries() : []) {
-    if ((yield* search(model, challenge, position)).kind === 'win') return { found, undo: index + 1 };
+    if ((yield* searchForWin(model, challenge, position)).kind === 'win') return { found, undo: index + 1 };
   }
   return { found, undo: null };
 }

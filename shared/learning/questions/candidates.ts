@@ -14,7 +14,7 @@ interface Offer<Choice, Misconception> {
   readonly misconceptions: Readonly<Record<string, Misconception>>;
 }
 
-export type Verdict = 'yes' | 'no' | 'unknown';
+export type YesNoUnknown = 'yes' | 'no' | 'unknown';
 
 const MAX_WRONG = 3;
 
@@ -28,9 +28,9 @@ export function judged<const Choice, const Misconception>(
 
 /** The candidates yes, no and "I can't tell". */
 export function verdicts<Misconception>(
-  key: Verdict,
-  misconceptions: Readonly<Record<Verdict, Misconception>>,
-): readonly Candidate<{ readonly kind: 'verdict'; readonly verdict: Verdict }, Misconception>[] {
+  key: YesNoUnknown,
+  misconceptions: Readonly<Record<YesNoUnknown, Misconception>>,
+): readonly Candidate<{ readonly kind: 'verdict'; readonly verdict: YesNoUnknown }, Misconception>[] {
   return judged(
     (['yes', 'no', 'unknown'] as const).map((verdict) => [{ kind: 'verdict', verdict }, misconceptions[verdict]]),
     ({ verdict }) => verdict === key,
@@ -49,7 +49,7 @@ export function usable<Choice, Misconception>(
 }
 
 /** The candidates are in order of preference. Verdicts keep their order, and other options are shuffled. */
-export function offerOf<Choice extends { readonly kind: string }, Misconception>(
+export function buildOptions<Choice extends { readonly kind: string }, Misconception>(
   candidates: readonly Candidate<Choice, Misconception>[],
   idOf: (choice: Choice) => string,
   dice: Dice,

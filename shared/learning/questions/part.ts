@@ -5,7 +5,7 @@ type AnyPrompt = { readonly form: string };
 type AnyOption = { readonly id: string; readonly kind: string };
 
 /** The part of a question that a student may see before answering. A protocol adds its own fields at every level. */
-export interface Posed<Concept extends string, Prompt = AnyPrompt, Position = object, Option = AnyOption> {
+export interface QuestionFront<Concept extends string, Prompt = AnyPrompt, Position = object, Option = AnyOption> {
   readonly concept: Concept;
   readonly prompt: Prompt;
   readonly position: Position;
@@ -27,16 +27,16 @@ export interface Solution<Misconception extends string, Reason = { readonly code
   };
 }
 
-type Keyed = Posed<string> & Solution<string>;
+type Keyed = QuestionFront<string> & Solution<string>;
 
-export interface Questions {
+export interface QuestionGenerator {
   /**
    * Version 1. Answers store only a topic and a seed, so the same arguments must give the same question in every release
    * (ADR 39). Only a topic about the player's own game needs the view.
    */
   readonly generate: (topic: string, seed: string, view?: PlayerView) => Keyed;
   /** For simulated students: works out the id of the right option from what the page is sent, without the key. */
-  readonly solve: (question: Posed<string>) => string | undefined;
+  readonly solve: (question: QuestionFront<string>) => string | undefined;
   /** Version 2 and later. New questions come from the last one, except in scenes. It must cover every concept. */
   readonly revisions?: readonly ((topic: string, seed: string) => Keyed)[];
 }

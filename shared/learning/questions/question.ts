@@ -1,12 +1,12 @@
 import type { Outline } from '../../engine/game/outline.ts';
 import { protocolOfTopic, type Concept, type Misconception, type Topic } from './concepts.ts';
-import type { Posed, Questions, Solution } from './part.ts';
+import type { QuestionFront, QuestionGenerator, Solution } from './part.ts';
 
-export type PosedQuestion = Posed<Concept>;
+export type PosedQuestion = QuestionFront<Concept>;
 export type Question = PosedQuestion & Solution<Misconception>;
 
 /** Protocols, for code that only generates questions. */
-export type QuestionSources = readonly { readonly outline: Outline; readonly questions?: Questions }[];
+export type QuestionSources = readonly { readonly outline: Outline; readonly questions?: QuestionGenerator }[];
 
 /** A seed without this prefix belongs to version 1. */
 const VERSIONED = /^v(\d+):/;

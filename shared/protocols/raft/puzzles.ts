@@ -1,5 +1,5 @@
 /** Eight puzzles whose repairs add up to Raft, and five about mistakes in implementing it. */
-import type { Flaw, Model, Rematch } from '../../learning/puzzles/part.ts';
+import type { PlanFlaw, Model, Rematch } from '../../learning/puzzles/part.ts';
 import { RAFT, type Plan } from './design.ts';
 import { keyOf } from './key.ts';
 import { game, holdersOf } from './moves.ts';
@@ -173,7 +173,7 @@ function planAfter(id: PuzzleId): Plan {
 }
 
 /** The right repair is named after its puzzle. */
-function puzzle(id: PuzzleId): Challenge & { readonly flaw: Flaw } {
+function puzzle(id: PuzzleId): Challenge & { readonly flaw: PlanFlaw } {
   const { flaw, start, wrong, ...limits }: Draft = DRAFTS[id];
   const plan = { ...planAfter(id), ...flaw };
   const [line = ''] = Object.keys(flaw);

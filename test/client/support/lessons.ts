@@ -2,7 +2,7 @@
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
 import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
 import type { PlayerEvent } from '../../../shared/protocols/paxos/play/redact.ts';
-import { lessonWith } from '../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
 import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
@@ -17,7 +17,7 @@ export interface LessonRoom {
 }
 
 export function builtIn(id: string): Lesson {
-  const lesson = lessonWith(PROTOCOLS, id);
+  const lesson = findBuiltInLesson(PROTOCOLS, id);
   if (lesson === null) throw new Error(`no lesson ${id}`);
   return lesson;
 }

@@ -14,7 +14,7 @@ import { judgeGame } from '../../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { createHost } from '../../../shared/host/host.ts';
 import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
-import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { fakeClock } from '../../../bench/support/fake-clock.ts';
@@ -51,7 +51,7 @@ export async function soloLesson(
     `seed of ${played.id}`,
   );
   const deps: AloneDeps = { host, tokenHash: (token) => `hash of ${token}` };
-  const settings = { ...settingsOf(protocolIn(PROTOCOLS, played), played, isOwn), ...further };
+  const settings = { ...lessonRoomSettings(protocolIn(PROTOCOLS, played), played, isOwn), ...further };
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });
   if (!opened.ok) throw new Error(opened.code);
   const enter = async (): Promise<RoomModel> => {

@@ -14,7 +14,7 @@ import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts'
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import { fold } from '../../../shared/protocols/paxos/play/game.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import { judgeText } from '../../../shared/engine/judge/judge.ts';
 import type { RoomEvent } from '../../../shared/engine/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../../shared/engine/room/state.ts';
@@ -86,7 +86,7 @@ test('a lesson written before newer fields existed is still valid, and so are it
   const text = readFileSync(fileOf('lesson.json'), 'utf8');
   const checked = parseLesson(text);
   if (!checked.ok) expect.fail(JSON.stringify(checked.faults));
-  expect(v.safeParse(paxos.settingsSchema, settingsOf(paxos, checked.lesson, true)).issues).toBeUndefined();
+  expect(v.safeParse(paxos.settingsSchema, lessonRoomSettings(paxos, checked.lesson, true)).issues).toBeUndefined();
 });
 
 test.each([

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
 import type { Role } from '../../../shared/learning/lessons/goals.ts';
-import { questionAt } from '../../../shared/learning/lessons/scene-questions.ts';
+import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../../shared/wire/wire.ts';
 import { expect } from '../fixtures.ts';
@@ -86,7 +86,7 @@ export async function rightOption(page: Page): Promise<Locator> {
   const { newView, viewEvent } = protocolIn(PROTOCOLS, room.game.header);
   const view = newView(room.game.header, room.you.seat);
   for (const event of events) viewEvent(view, event);
-  const question = questionAt(protocolIn(PROTOCOLS, view.header), view);
+  const question = cuedQuestion(protocolIn(PROTOCOLS, view.header), view);
   if (question === null) throw new Error('no question is due');
   return optionsOn(page).and(page.locator(`[data-option="${question.key}"]`));
 }

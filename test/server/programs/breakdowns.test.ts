@@ -1,13 +1,13 @@
 /** A program that throws, writes an invalid line or misspells a field is scored and explained like any other. */
 import { expect, test } from 'vitest';
 import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
-import { check } from '../../../shared/learning/lab/check.ts';
+import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import { explainBreakdown, explainFailure } from '../../../shared/protocols/paxos/programs/explain.ts';
 import { paxos } from '../../support/programs/paxos.mjs';
 import { firstFailure, subjectOf } from '../../support/programs/subject.ts';
 import { PAXOS_AREAS, roleNamed } from '../../support/programs/roles.ts';
 
-const run = (role, subject) => check({ role: roleNamed(role), seed: '1', randomGames: 20, subject });
+const run = (role, subject) => checkProgram({ role: roleNamed(role), seed: '1', randomGames: 20, subject });
 const lost = ({ scores }) => PAXOS_AREAS.filter((area) => scores[area] === 0).join(' ');
 
 /** The sample, which throws whenever a fault holds. `life` has its inputs since `init`, before this one. */

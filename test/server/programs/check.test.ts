@@ -4,7 +4,7 @@ import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
 import { InvalidAnswer } from '../../../shared/learning/lab/breakdown.ts';
 import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
-import { check } from '../../../shared/learning/lab/check.ts';
+import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import { explainFailure, explainRemark } from '../../../shared/protocols/paxos/programs/explain.ts';
 import { initFor, readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
 import { Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
@@ -13,7 +13,7 @@ import { shareOf } from '../../support/seeds.ts';
 import { roleNamed } from '../../support/programs/roles.ts';
 
 const run = (role, traits, randomGames = 1000, seed = '1') =>
-  check({ role: roleNamed(role), seed, randomGames, subject: sampleOf(traits) });
+  checkProgram({ role: roleNamed(role), seed, randomGames, subject: sampleOf(traits) });
 
 describe('a correct program passes', () => {
   test.each([
@@ -118,7 +118,7 @@ test('a seed repeats its games, and another seed plays others', async () => {
   const inputsWith = async (seed) => {
     const [inputs, sample] = [[], sampleOf('')];
     const subject = { ...sample, ask: (input) => (inputs.push(input), sample.ask(input)) };
-    await check({ role: roleNamed('acceptor'), seed, randomGames: 5, subject });
+    await checkProgram({ role: roleNamed('acceptor'), seed, randomGames: 5, subject });
     return inputs;
   };
   expect(await inputsWith('a')).toEqual(await inputsWith('a'));

@@ -10,8 +10,8 @@ import { Program } from '../../../server/programs/program.ts';
 import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { lessonWith } from '../../../shared/learning/lessons/built-in.ts';
-import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
+import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -90,7 +90,7 @@ async function start(host) {
 
 const repliesTo = (host) => host.log.filter(({ type }) => type === 'delivered').map(({ letter }) => letter);
 const quickLesson = (id) => {
-  const settings = settingsOf(paxos, lessonWith(PROTOCOLS, id), false);
+  const settings = lessonRoomSettings(paxos, findBuiltInLesson(PROTOCOLS, id), false);
   return { ...settings, valley: { ...settings.valley, walk: [0, 0] } };
 };
 

@@ -1,13 +1,13 @@
 /** A bug costs the score of the fault that it needs, and no other. */
 import { expect, test } from 'vitest';
 import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
-import { check } from '../../../shared/learning/lab/check.ts';
+import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import { explainFailure } from '../../../shared/protocols/paxos/programs/explain.ts';
 import { paxos } from '../../support/programs/paxos.mjs';
 import { firstFailure, sampleOf, subjectOf } from '../../support/programs/subject.ts';
 import { PAXOS_AREAS, roleNamed } from '../../support/programs/roles.ts';
 
-const run = (role, subject) => check({ role: roleNamed(role), seed: '1', randomGames: 20, subject });
+const run = (role, subject) => checkProgram({ role: roleNamed(role), seed: '1', randomGames: 20, subject });
 const lost = ({ scores }) => PAXOS_AREAS.filter((area) => scores[area] === 0).join(' ');
 
 test.each([
@@ -44,7 +44,7 @@ test.each([
 ])('checked stage by stage, the %s "%s" fails only "%s"', async (role, traits, area) => {
   const failing = [];
   for (const stage of PAXOS_AREAS) {
-    const { failed } = await check({
+    const { failed } = await checkProgram({
       role: roleNamed(role),
       seed: '1',
       randomGames: 20,
@@ -69,7 +69,7 @@ test('a program that breaks a rule and later writes nonsense fails for the rule,
     return (input) => (hasFailed ? 'nonsense' : answer(input));
   });
   const onFailure = () => Promise.resolve(void (hasFailed = true));
-  const checked = await check({ role: roleNamed('acceptor'), seed: '1', randomGames: 60, subject, onFailure });
+  const checked = await checkProgram({ role: roleNamed('acceptor'), seed: '1', randomGames: 60, subject, onFailure });
   expect([brokenRules(checked.failed), lost(checked)]).toEqual([['G4'], 'rivals network crashes progress']);
   expect(checked.interruption?.message).toContain('Expected one JSON object');
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
-import { check } from '../../../shared/learning/lab/check.ts';
+import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import { explainFailure, explainRemark } from '../../../shared/protocols/paxos/programs/explain.ts';
 import { randomGame, scenes, type Role } from '../../../shared/protocols/paxos/programs/games.ts';
 import { type Game } from '../../../shared/learning/lab/role.ts';
@@ -191,7 +191,7 @@ test.each(UNSAFE)('the %s that %s fails', async (role, _name, options, rules) =>
 
 test('a proposer that never runs phase 1 scores nothing', async () => {
   const subject = proposerWith({ skip: ({ own }) => own });
-  const { scores } = await check({ role: roleNamed('proposer'), seed: '1', randomGames: 0, subject });
+  const { scores } = await checkProgram({ role: roleNamed('proposer'), seed: '1', randomGames: 0, subject });
   expect(Object.values(scores)).not.toContain(1);
 });
 

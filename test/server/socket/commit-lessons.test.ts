@@ -2,8 +2,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { questionAt } from '../../../shared/learning/lessons/scene-questions.ts';
-import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
+import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import { lessons } from '../../../shared/protocols/two-phase-commit/lessons/lessons.ts';
 import { oneRaid } from '../../../shared/protocols/two-phase-commit/lessons/one-raid.ts';
 import { promptOf } from '../../support/any-committer.ts';
@@ -41,7 +41,7 @@ async function finish(player: LivePlayer): Promise<void> {
   for (let turns = 0; !player.view.ended; turns += 1) {
     if (turns > 100) throw new Error('the scene is stuck');
     const { view } = player;
-    const question = questionAt(twoPhaseCommit, view);
+    const question = cuedQuestion(twoPhaseCommit, view);
     const move = question === null ? promptOf(view) : { type: 'choose', step: view.cue?.step, option: question.key };
     await (move === null ? passTime(clock, 1000, [player]) : player.do(move));
     await allHeard(player);
@@ -51,7 +51,7 @@ async function finish(player: LivePlayer): Promise<void> {
 
 test('a room plays a built-in lesson, and refuses any other scene', async () => {
   const player = arrive('Ada');
-  const settings = settingsOf(twoPhaseCommit, oneRaid, false);
+  const settings = lessonRoomSettings(twoPhaseCommit, oneRaid, false);
   await player.open(settings);
   for (const change of [{ scene: { steps: [{ do: 'play' }] } }, { armies: 2 }, { lesson: { id: 'crossing' } }]) {
     expect(await player.arrange({ type: 'settle', settings: { ...settings, ...change } })).toMatchObject({ ok: false });

@@ -6,7 +6,7 @@ import type { Store } from '../../../shared/host/base/store.ts';
 import { lostNotebook } from '../../../shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
 import { accept, announce, ask, prepare } from '../../../shared/protocols/paxos/lessons/ladder/notation.ts';
 import { retry } from '../../../shared/protocols/paxos/lessons/ladder/retry.ts';
-import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
@@ -24,7 +24,7 @@ import { scriptLesson } from '../../support/script-lesson.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
-const RETRY = settingsOf(paxos, retry, false);
+const RETRY = lessonRoomSettings(paxos, retry, false);
 const WON = { outcome: 'consensus', violations: [], battle: { outcome: 'victory', value: '06:00' } };
 
 let store: Store;
@@ -236,7 +236,7 @@ describe('a fork of a scene is an ordinary game', () => {
 });
 
 test('a client of wire version 1 opens a room with its own lesson, and gets only events that it knows', async () => {
-  const player = await alone('P2', settingsOf(paxos, scriptLesson('one-after-another'), false), 1);
+  const player = await alone('P2', lessonRoomSettings(paxos, scriptLesson('one-after-another'), false), 1);
   await passTime(clock, 60_000, [player], 2000);
   expect(player.room?.you.part).toMatchObject({ done: 0, due: true });
   await player.do({ type: 'prepare', to: ALL, n: 2 });

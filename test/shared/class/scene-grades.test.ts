@@ -11,7 +11,7 @@ import { lostNotebook } from '../../../shared/protocols/paxos/lessons/ladder/los
 import { accept, ask, prepare } from '../../../shared/protocols/paxos/lessons/ladder/notation.ts';
 import { retry } from '../../../shared/protocols/paxos/lessons/ladder/retry.ts';
 import { examOf, type Lesson } from '../../../shared/learning/lessons/lesson.ts';
-import { resultOf } from '../../../shared/learning/lessons/result.ts';
+import { lessonResultOf } from '../../../shared/learning/lessons/result.ts';
 import { markScene } from '../../../shared/learning/lessons/scene-questions.ts';
 import { unanswered } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../../support/scene-table.ts';
@@ -20,7 +20,7 @@ import { paxos } from '../../../shared/protocols/paxos/index.ts';
 function marksOf(lesson: Pick<Lesson, 'goals' | 'decisions'>, { play, view }: SceneTable) {
   const verdict = judgeRecord(play);
   const answers = markScene(paxos, play, view.seat);
-  const result = { ...resultOf(paxos, lesson, view.seat, verdict, play, answers), ended: 0 };
+  const result = { ...lessonResultOf(paxos, lesson, view.seat, verdict, play, answers), ended: 0 };
   return {
     verdict,
     result,

@@ -1,9 +1,9 @@
 /** Six people who read, think and write for long, and do what the page advises, in the games of a class. */
 import { describe, expect, test } from 'vitest';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import { lessonWith } from '../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
 import { allAtOnce } from '../../../shared/protocols/paxos/lessons/rooms/all-at-once.ts';
-import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
 import { gameHeader, type RoomSettings } from '../../../shared/engine/room/settings.ts';
@@ -78,8 +78,8 @@ describe('the single games of a plan', () => {
   test.each(GAMES)(
     '$lesson: all six players move early, and the game has the expected outcome',
     ({ minutes, lesson: id }) => {
-      const lesson = id === null ? null : lessonWith(PROTOCOLS, id);
-      const settings = lesson === null ? FREE : settingsOf(paxos, lesson, false);
+      const lesson = id === null ? null : findBuiltInLesson(PROTOCOLS, id);
+      const settings = lesson === null ? FREE : lessonRoomSettings(paxos, lesson, false);
       const games = new Map(SEEDS.map((seed) => [seed, played(settings, seed, SLOW, minutes)]));
       for (const [seed, { commands }] of games) {
         const early = commands.flatMap(({ actor, at }) =>

@@ -3,7 +3,7 @@ import { groundTruthOf } from '../../../shared/compat/poll/ground-truth.ts';
 import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
 import type { Stage } from '../../../shared/compat/lessons/script.ts';
 import { isProtocolEvent } from '../../../shared/protocols/paxos/play/record.ts';
-import { lessonWith } from '../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
 import type { ProtocolEvent } from '../../../shared/protocols/paxos/events.ts';
 import { advance, newReferee } from '../../../shared/protocols/paxos/referee.ts';
 import type { Acceptor } from '../../../shared/engine/game/seats.ts';
@@ -87,7 +87,7 @@ test('of two armies, a general who has promised nothing knows that the choice is
 });
 
 test.each(['one-officer', 'crossing', 'retry', 'five-armies'])('every deduction is true throughout %s', (id) => {
-  const { header, events } = playLesson(lessonWith(PROTOCOLS, id) ?? expect.fail(id), 1).play;
+  const { header, events } = playLesson(findBuiltInLesson(PROTOCOLS, id) ?? expect.fail(id), 1).play;
   const referee = newReferee(header);
   for (const event of events.filter(isProtocolEvent)) {
     advance(referee, event as ProtocolEvent);

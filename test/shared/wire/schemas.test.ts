@@ -5,7 +5,7 @@ import { faultInMove } from '../../../shared/host/room/authorize.ts';
 import { forPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import { LESSONS } from '../../support/built-in-lessons.ts';
 import { crossing } from '../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { settingsOf } from '../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { CONCEPTS } from '../../../shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
@@ -216,7 +216,7 @@ describe('the lesson of a room', () => {
 
   test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('the settings of %s are accepted', (_, lesson) => {
     for (const isOwn of [false, true])
-      expect(settle(settingsOf(protocolIn(PROTOCOLS, lesson), lesson, isOwn))).toBe(true);
+      expect(settle(lessonRoomSettings(protocolIn(PROTOCOLS, lesson), lesson, isOwn))).toBe(true);
   });
 
   test('is no larger than its file may be, in bytes', () => {

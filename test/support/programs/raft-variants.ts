@@ -1,6 +1,6 @@
 /** The correct and the faulty variants of raft-server.mjs, and a way to check them without starting processes. */
 import { Breakdown } from '../../../shared/learning/lab/breakdown.ts';
-import { check } from '../../../shared/learning/lab/check.ts';
+import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import { raftLab } from '../../../shared/protocols/raft/programs/lab.ts';
 import { beatsOf } from '../../../shared/protocols/raft/programs/story.ts';
 import { serverWith } from './raft-slips.ts';
@@ -158,4 +158,4 @@ export const movesIn = (trial) => beatsOf(trial, () => '').length;
 export const variant = (names) => subjectOf(() => serverWith(names.split(' ')));
 
 export const checkVariant = (names, options = {}) =>
-  check({ role: raft, seed: '1', subject: variant(names), ...options });
+  checkProgram({ role: raft, seed: '1', subject: variant(names), ...options });

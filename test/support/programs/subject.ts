@@ -1,6 +1,6 @@
 /** Runs a program in this process, through the same text as over a pipe. */
 import { Breakdown } from '../../../shared/learning/lab/breakdown.ts';
-import { check } from '../../../shared/learning/lab/check.ts';
+import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';
 import { readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
 import type { Subject, Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
@@ -40,5 +40,5 @@ export async function firstFailure(role: Role, subject: Subject, randomGames = 0
   const onGame = () => {
     if (hasFailed) throw new Error('One failure is enough.');
   };
-  return (await check({ role: roleNamed(role), seed: '1', randomGames, subject, onFailure, onGame })).failed;
+  return (await checkProgram({ role: roleNamed(role), seed: '1', randomGames, subject, onFailure, onGame })).failed;
 }

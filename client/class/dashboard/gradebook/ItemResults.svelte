@@ -1,6 +1,6 @@
 <script lang="ts">
   import { homeworkColumn, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
-  import { ITEMS } from '../../../../shared/learning/course/course.ts';
+  import { COURSE_ITEMS } from '../../../../shared/learning/course/course.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
@@ -35,7 +35,7 @@
 <Fault of={results.refusal} />
 {#if results.answer !== null}
   <ul class="readable">
-    {#each ITEMS.filter(({ id }) => items.includes(id)) as item (item)}
+    {#each COURSE_ITEMS.filter(({ id }) => items.includes(id)) as item (item)}
       <li class="spread ruled"><span>{itemTitle(item)}</span><b>{passedWords(item.id)}</b></li>
     {/each}
   </ul>

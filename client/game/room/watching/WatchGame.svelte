@@ -6,7 +6,7 @@
     type MessengerProgress,
   } from '../../../../shared/engine/diagram/messenger-progress.ts';
   import type { Seat } from '../../../../shared/engine/game/seats.ts';
-  import { stoppedBefore } from '../../../../shared/learning/lessons/goals.ts';
+  import { messengersStopped } from '../../../../shared/learning/lessons/goals.ts';
   import Board from '../../../ui/board/Board.svelte';
   import { sidesOf } from '../../../ui/board/layout.ts';
   import Note from '../../../ui/board/Note.svelte';
@@ -117,7 +117,7 @@
   {/if}
 {/snippet}
 {#snippet bar()}
-  <RedBar {model} {view} {goal} now={clock.now} stopped={(before: number) => stoppedBefore(events, before)}>
+  <RedBar {model} {view} {goal} now={clock.now} stopped={(before: number) => messengersStopped(events, before)}>
     <button class="button square" aria-label={m.red_more()} title={m.red_more()} onclick={() => (showsDetails = true)}>
       <Icon name="notes" />
     </button>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { clockOf, type Reached } from '../../../../shared/learning/lessons/goals.ts';
-  import type { Clock } from '../../../../shared/learning/lessons/part.ts';
+  import { gameTimesOf, type GoalResult } from '../../../../shared/learning/lessons/goals.ts';
+  import type { GameTimes } from '../../../../shared/learning/lessons/part.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import { scoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -39,8 +39,8 @@
   });
   const plain = $derived(lesson.letters === 'announcements');
 
-  const clock = $derived.by((): Clock | null => {
-    if (index) return clockOf(index.events);
+  const clock = $derived.by((): GameTimes | null => {
+    if (index) return gameTimesOf(index.events);
     const end = view.game?.now ?? 0;
     const stopped = (before: number): number | null => (model.red ? stopsBefore(model.red.march, before) : null);
     // Without the record, the end of the game settles the goal unless a time was chosen and the game outlasted it.
@@ -61,7 +61,7 @@
   );
   const score = $derived(delay === null || !index ? null : scoreOf(index, delay));
 
-  function headlineOf(goals: readonly Reached[], acted: boolean): Headline {
+  function headlineOf(goals: readonly GoalResult[], acted: boolean): Headline {
     if (role === null) return told.headline;
     if (role !== 'red') return goalsHeadline({ lesson, goals, acted }, told.headline.words);
     const held = delay === null ? told.headline.words : m.headline_red_held({ seconds: Math.round(delay / 1000) });

@@ -1,5 +1,5 @@
 /** Panel (c) of the Raft paper's Figure 8, with three generals who keep every rule, and the two ways in which it can end. */
-import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { moveId, termAt, type Challenge, type Position } from '../../../../shared/protocols/raft/position.ts';
 import { puzzles } from '../../../../shared/protocols/raft/puzzles.ts';
 import { played, UNLIMITED, type Played } from './played.ts';
@@ -37,7 +37,7 @@ export function wayTo(ending: Ending, from: Position): readonly string[] | null 
     // The puzzles' key ignores the generals' names, which matter here.
     keyOf: (_, position) => JSON.stringify([position.generals, endingOf(position)]),
   };
-  const found = finish(search(model, CHALLENGE, from));
+  const found = runSearch(searchForWin(model, CHALLENGE, from));
   return found.kind === 'win' ? found.moves.map(moveId) : null;
 }
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Reached } from '../../../../shared/learning/lessons/goals.ts';
+  import type { GoalResult } from '../../../../shared/learning/lessons/goals.ts';
   import type { Verdict } from '../../../../shared/protocols/two-phase-commit/judge.ts';
   import Debrief from '../../../learning/course/Debrief.svelte';
   import type { EndingProps } from '../../../game/room/protocol-parts.ts';
@@ -12,7 +12,7 @@
   /** A split matters more than which goal was missed. */
   const split = $derived(story.upset === 'broken' ? story.outcome : undefined);
 
-  const headlineOf = (goals: readonly Reached[], acted: boolean): Headline =>
+  const headlineOf = (goals: readonly GoalResult[], acted: boolean): Headline =>
     seat === null ? story.headline : goalsHeadline({ lesson, goals, acted }, story.outcome, split);
 </script>
 

@@ -9,7 +9,7 @@ import { isObject, type JsonObject } from '../../../../shared/engine/game/record
 import type { RecordEvent, SessionRecord } from '../../../../shared/engine/game/record.ts';
 import { acceptorsOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
 import type { SideLine } from '../../../../shared/engine/replay/side-line.ts';
-import { itemWith } from '../../../../shared/learning/course/course.ts';
+import { findItem } from '../../../../shared/learning/course/course.ts';
 
 interface GameWithLines {
   readonly played: SessionRecord;
@@ -144,7 +144,7 @@ function readinessIn(protocol: Protocol, header: BaseHeader): object {
 
 /** Whether the id names a part of the course rather than a session. It is kept, because it decides how the game is described. */
 const isBuiltIn = ({ outline }: Protocol, id: string): boolean =>
-  id === 'sandbox' || itemWith(id) !== null || (outline.puzzles ?? []).some((one) => id === `puzzle-${one}`);
+  id === 'sandbox' || findItem(id) !== null || (outline.puzzles ?? []).some((one) => id === `puzzle-${one}`);
 
 export function anonymise(protocol: Protocol, { played, lines }: GameWithLines): GameWithLines {
   const value = renamer((count, text) => (PLAIN_VALUE.test(text) ? text : `v-${count}`));

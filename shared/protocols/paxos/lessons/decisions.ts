@@ -1,7 +1,7 @@
 /** The moves of Paxos that a lesson or a class can leave to the player as decisions. */
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
-import type { Moved } from '../../../learning/lessons/part.ts';
+import type { RecordedMove } from '../../../learning/lessons/part.ts';
 import type { ProtocolEvent } from '../events.ts';
 import type { LetterKind } from '../letters.ts';
 import type { PlayerCommand } from '../play/commands.ts';
@@ -58,7 +58,7 @@ export function hasPlayed({ sent, received, claims, order, notebook }: PlayerVie
   return answered || sent.length + claims.length + notebook.promised > 0 || order !== undefined;
 }
 
-export function movesIn(events: readonly RecordEvent[]): readonly Moved[] {
+export function movesIn(events: readonly RecordEvent[]): readonly RecordedMove[] {
   const letters: Requests = new Map();
   return events.flatMap((event) => {
     const { by, act } = actOf(event, letters);

@@ -2,7 +2,7 @@
 import { inCourseOrder } from '../../../learning/course/course.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { ProtocolGoal } from '../../../learning/lessons/lesson.ts';
-import type { Clock, Lessons } from '../../../learning/lessons/part.ts';
+import type { GameTimes, Lessons } from '../../../learning/lessons/part.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import { hintsOn } from '../play/help.ts';
@@ -74,7 +74,7 @@ export const lessons: Lessons = {
   impliedSettings,
 };
 
-function reaches(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock: Clock | null): boolean | null {
+function reaches(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock: GameTimes | null): boolean | null {
   switch (goal.kind) {
     case 'victory':
       return verdict.battle.outcome === 'victory';
@@ -90,7 +90,7 @@ function reaches(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock
 type DelayGoal = Extract<ProtocolGoal, { kind: 'delay' }>;
 
 /** Whether no time was chosen for long enough, within the budget. A game that ended earlier does not count. */
-function isDelayed({ for: least, budget }: DelayGoal, { chosen: [first] }: Verdict, clock: Clock): boolean | null {
+function isDelayed({ for: least, budget }: DelayGoal, { chosen: [first] }: Verdict, clock: GameTimes): boolean | null {
   if ((first === undefined ? clock.end : clock.at(first.seq)) < least) return false;
   if (budget === undefined) return true;
   const stopped = clock.stopped(least);

@@ -4,7 +4,7 @@
  */
 import type { GameEvent } from '../play/events.ts';
 import { isProtocolEvent } from '../play/record.ts';
-import { stoppedBefore } from '../../../learning/lessons/goals.ts';
+import { messengersStopped } from '../../../learning/lessons/goals.ts';
 import { advance, newReferee, type Referee } from '../referee.ts';
 import type { RuleSettings } from '../settings.ts';
 import { bitCount } from '../tally.ts';
@@ -41,7 +41,7 @@ export function scoreOf({ header, events }: Played, least: number): Score | null
     if (isProtocolEvent(event)) advance(referee, event);
     if (referee.chosen.length > 0) return null;
   }
-  return { stopped: stoppedBefore(events, least), lack: lackIn(referee) };
+  return { stopped: messengersStopped(events, least), lack: lackIn(referee) };
 }
 
 function lackIn({ officers, votes, quorum }: Referee): Lack {

@@ -10,7 +10,7 @@ import {
   type Seat,
 } from '../../../engine/game/seats.ts';
 import { Dice } from '../../../engine/game/dice.ts';
-import { testing, type Game as LabGame } from '../../../learning/lab/role.ts';
+import { withTests, type Game as LabGame } from '../../../learning/lab/role.ts';
 import { insisting, probingMemory, punishingReuse, sentSince } from './adversary.ts';
 import {
   CRASH,
@@ -71,16 +71,16 @@ export function scenes(role: Role): readonly Game[] {
   const crashing = (setup: Setup, scene: Steps): Game => unhurried(setup, withCrashes(scene, setup.seat));
   const variants = [
     ...[...SIZES.map((armies) => setupOf(role, armies)), ...odd].map((setup) =>
-      testing(['rivals', 'network'], each(setup, unhurried)),
+      withTests(['rivals', 'network'], each(setup, unhurried)),
     ),
     // The round before the crash uses up one step, so the rivals' numbers are 99 and 100.
-    ...[three, five, oddSetupOf(role, 5, 89, reversed)].map((setup) => testing(['crashes'], each(setup, crashing))),
+    ...[three, five, oddSetupOf(role, 5, 89, reversed)].map((setup) => withTests(['crashes'], each(setup, crashing))),
   ];
   return [
     ...scenesFor(three).flatMap((_, scene) => variants.flatMap((games) => games[scene] ?? [])),
-    ...testing(['progress'], progressGames(role)),
-    ...[three, five].flatMap((setup) => testing(['crashes'], each(setup, withEachCrash))),
-    ...testing(
+    ...withTests(['progress'], progressGames(role)),
+    ...[three, five].flatMap((setup) => withTests(['crashes'], each(setup, withEachCrash))),
+    ...withTests(
       ['crashes'],
       restartScenesFor(three).map((scene) => gameOf({ ...three, restarts: true }, scene, true)),
     ),

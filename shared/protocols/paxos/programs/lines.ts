@@ -3,17 +3,17 @@ import type { ReplyDraft } from '../answer.ts';
 import type { Pair, Reply, Request } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import { acceptorsOf, isAcceptor, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
-import { COMMON_FIELDS, type Fields } from '../../../learning/lab/ignored-fields.ts';
+import { COMMON_FIELDS, type FieldPatterns } from '../../../learning/lab/ignored-fields.ts';
 import {
-  check,
+  expectField,
   integer,
-  isObject,
+  isAnswerObject,
   messagesIn,
-  oneOf,
+  expectOneOf,
   readAnswer,
   text,
-  Unexpected,
-  type Json,
+  MalformedAnswer,
+  type AnswerObject,
   type NumberAdvice,
 } from '../../../learning/lab/lines.ts';
 
@@ -89,7 +89,7 @@ export function readOutput(line: string, init: Init, input: Input): Output | str
   );
 }
 
-export const FIELDS: Fields = { ...COMMON_FIELDS, decide: /^(de[cs]i|dec[de]|chose|learn)/i };
+export const FIELDS: FieldPatterns = { ...COMMON_FIELDS, decide: /^(de[cs]i|dec[de]|chose|learn)/i };
 
 const COUNTING: NumberAdvice = {
   huge: 'Count first, first + step and so on from init, instead of using a clock or a random number.',
@@ -101,15 +101,15 @@ const promised = (value: unknown, path: string): number => integer(value, path, 
 
 function pairOrNull(value: unknown, path: string): Pair | null {
   if (value === null) return null;
-  const pair = check(value, path, 'null or {"n": …, "value": …}', isObject);
+  const pair = expectField(value, path, 'null or {"n": …, "value": …}', isAnswerObject);
   return { n: ballot(pair['n'], `${path}.n`), value: text(pair['value'], `${path}.value`) };
 }
 
-function acceptorOutput(answer: Json, input: Input): Output {
+function acceptorOutput(answer: AnswerObject, input: Input): Output {
   const [message, second] = messagesIn(answer);
   if (second !== undefined)
-    throw new Unexpected('Expected at most one message: an acceptor only replies to the sender.');
-  if ((answer['decide'] ?? null) !== null) throw new Unexpected('Expected no "decide": only a proposer decides.');
+    throw new MalformedAnswer('Expected at most one message: an acceptor only replies to the sender.');
+  if ((answer['decide'] ?? null) !== null) throw new MalformedAnswer('Expected no "decide": only a proposer decides.');
   // Go and Jackson write an unset field as null, and an acceptor has no reason to erase its storage.
   const store = answer['store'] ?? null;
   return {
@@ -121,33 +121,33 @@ function acceptorOutput(answer: Json, input: Input): Output {
 }
 
 function notebookIn(value: unknown): Notebook {
-  const store = check(value, 'store', '{"promised": …, "accepted": …}, or to be left out', isObject);
+  const store = expectField(value, 'store', '{"promised": …, "accepted": …}, or to be left out', isAnswerObject);
   return {
     promised: promised(store['promised'], 'store.promised'),
     accepted: pairOrNull(store['accepted'], 'store.accepted'),
   };
 }
 
-function replyIn(message: Json, input: Input): ReplyDraft {
+function replyIn(message: AnswerObject, input: Input): ReplyDraft {
   if (input.type !== 'prepare' && input.type !== 'accept') {
-    throw new Unexpected('Expected no message: an acceptor only replies to prepare and accept.');
+    throw new MalformedAnswer('Expected no message: an acceptor only replies to prepare and accept.');
   }
   const kinds = [input.type === 'prepare' ? 'promise' : 'accepted', 'reject'] as const;
-  const kind = oneOf(message['type'], 'send[0].type', kinds, `the replies to ${input.type}`);
-  oneOf(message['to'], 'send[0].to', [input.from], 'the sender');
-  oneOf(message['n'], 'send[0].n', [input.n], "a reply repeats the request's number");
+  const kind = expectOneOf(message['type'], 'send[0].type', kinds, `the replies to ${input.type}`);
+  expectOneOf(message['to'], 'send[0].to', [input.from], 'the sender');
+  expectOneOf(message['n'], 'send[0].n', [input.n], "a reply repeats the request's number");
   if (kind === 'reject') return { kind, promised: promised(message['promised'], 'send[0].promised') };
   if (input.type === 'prepare') {
     return { kind: 'promise', accepted: pairOrNull(message['accepted'], 'send[0].accepted') };
   }
-  oneOf(message['value'], 'send[0].value', [input.value], "accepted repeats the request's value");
+  expectOneOf(message['value'], 'send[0].value', [input.value], "accepted repeats the request's value");
   return { kind: 'accepted' };
 }
 
-function proposerOutput(answer: Json, { acceptors }: Init): Output {
+function proposerOutput(answer: AnswerObject, { acceptors }: Init): Output {
   const send = messagesIn(answer).map((message, i): Proposal => {
-    const type = oneOf(message['type'], `send[${i}].type`, ['prepare', 'accept']);
-    const to = oneOf(message['to'], `send[${i}].to`, acceptors, 'one message for each acceptor');
+    const type = expectOneOf(message['type'], `send[${i}].type`, ['prepare', 'accept']);
+    const to = expectOneOf(message['to'], `send[${i}].to`, acceptors, 'one message for each acceptor');
     const n = ballot(message['n'], `send[${i}].n`);
     return type === 'prepare' ? { to, type, n } : { to, type, n, value: text(message['value'], `send[${i}].value`) };
   });

@@ -26,12 +26,12 @@ import {
   type Proposer,
   type Seat,
 } from '../../../engine/game/seats.ts';
-import { Breakdown, InvalidAnswer, type Subject as LabSubject } from '../../../learning/lab/breakdown.ts';
+import { Breakdown, InvalidAnswer, type TestedProgram } from '../../../learning/lab/breakdown.ts';
 import { initFor, inputFor, type Input, type Output, type Proposal } from './lines.ts';
 import { json } from '../../../learning/lab/phrases.ts';
 import { variantOf, type Variant } from './variants.ts';
 
-export type Subject = LabSubject<Input, Output>;
+export type Subject = TestedProgram<Input, Output>;
 
 export type Remark = RuleId | Variant;
 

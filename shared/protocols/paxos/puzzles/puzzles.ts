@@ -2,7 +2,7 @@
  * The puzzles. The first six are cumulative: each plan is the previous one with its right repair, and the last
  * repair gives Paxos. A plan still has every later flaw, so its cast is limited until only its own flaw can be used.
  */
-import type { Flaw } from '../../../learning/puzzles/part.ts';
+import type { PlanFlaw } from '../../../learning/puzzles/part.ts';
 import { outline } from '../outline.ts';
 import type { Challenge, Goal } from './challenge.ts';
 import { planOf, TEXTBOOK } from './design.ts';
@@ -57,7 +57,7 @@ const REPAIRS = {
 export type RepairId = keyof typeof REPAIRS;
 
 export interface Puzzle extends Challenge {
-  readonly flaw: Flaw<LineId, RepairId> | null;
+  readonly flaw: PlanFlaw<LineId, RepairId> | null;
   readonly isImpossible?: boolean;
   readonly repeats?: PuzzleId;
 }

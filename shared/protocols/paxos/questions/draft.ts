@@ -1,11 +1,16 @@
 /** A question as a form drafts it: candidate options, each already judged. This file checks a draft and completes it. */
-import { offerOf, usable, verdicts, type Candidate as AnyCandidate } from '../../../learning/questions/candidates.ts';
+import {
+  buildOptions,
+  usable,
+  verdicts,
+  type Candidate as AnyCandidate,
+} from '../../../learning/questions/candidates.ts';
 import type { Pair } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Concept, Misconception } from './concepts.ts';
 import type { Conclusion } from './knowledge.ts';
 import type { Choice, Position, Prompt, Question, Reason, Witnesses } from './question.ts';
-import type { Verdict } from '../../../learning/questions/candidates.ts';
+import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 
 export type Candidate = AnyCandidate<Choice, Misconception>;
@@ -26,7 +31,7 @@ export function verdictDraft(
   prompt: Prompt,
   position: Position,
   { verdict: key, reason, witnesses }: Conclusion,
-  misconceptions: Readonly<Record<Verdict, Misconception>>,
+  misconceptions: Readonly<Record<YesNoUnknown, Misconception>>,
 ): Draft {
   return { prompt, position, candidates: verdicts(key, misconceptions), reason, witnesses };
 }
@@ -38,7 +43,7 @@ export function hasOneKey({ candidates }: Draft): boolean {
 
 export function questionOf(concept: Concept, draft: Draft, dice: Dice): Question {
   const { prompt, position, candidates, reason, witnesses = null } = draft;
-  const { options, key, misconceptions } = offerOf(candidates, idOf, dice);
+  const { options, key, misconceptions } = buildOptions(candidates, idOf, dice);
   return { concept, prompt, position, options, key, explanation: { reason, misconceptions, witnesses } };
 }
 

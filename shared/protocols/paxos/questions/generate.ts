@@ -1,5 +1,5 @@
 /** Generates questions. The same arguments always give the same question. */
-import type { Questions } from '../../../learning/questions/part.ts';
+import type { QuestionGenerator } from '../../../learning/questions/part.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { Concept, Topic } from './concepts.ts';
 import { judged } from '../../../learning/questions/candidates.ts';
@@ -69,7 +69,7 @@ export function questionAbout(topic: Exclude<Topic, keyof typeof OWN_POSITION>, 
   return questionOf('unreliable', HALVES[topic](dice), dice);
 }
 
-export const questions: Questions = {
+export const questions: QuestionGenerator = {
   generate(topic, seed, view) {
     if (view === undefined && isAboutOwnGame(topic)) throw new RangeError(`a question on ${topic} needs a game`);
     return questionOn(topic as Topic, seed, view as PlayerView);

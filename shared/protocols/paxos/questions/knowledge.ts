@@ -20,10 +20,10 @@ import {
   type Outline,
 } from './possible-games.ts';
 import { TIMES, type Position, type Reason, type Witness, type Witnesses } from './question.ts';
-import type { Verdict } from '../../../learning/questions/candidates.ts';
+import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 
 export interface Conclusion {
-  readonly verdict: Verdict;
+  readonly verdict: YesNoUnknown;
   readonly reason: Reason;
   /** Null unless the verdict is "unknown" and a rule-abiding game fits the position. */
   readonly witnesses: Witnesses | null;
@@ -143,7 +143,7 @@ export function hasAccepted(position: Position, army: number, pair: Pair): Concl
   return unknown({ code: 'vote-unseen', army, pair }, yes, no);
 }
 
-function certain(verdict: Verdict, reason: Reason): Conclusion {
+function certain(verdict: YesNoUnknown, reason: Reason): Conclusion {
   return { verdict, reason, witnesses: null };
 }
 

@@ -2,8 +2,8 @@
 import type { Letter, Pair, Reply } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
-import type { Verdict } from '../../../learning/questions/candidates.ts';
-import type { Posed, Solution } from '../../../learning/questions/part.ts';
+import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
+import type { QuestionFront, Solution } from '../../../learning/questions/part.ts';
 import type { Concept, Misconception } from './concepts.ts';
 
 /** What one seat sees. */
@@ -29,7 +29,7 @@ export type Prompt =
   | { readonly form: 'is-chosen' | 'is-open' | 'two-generals' };
 
 export type Choice =
-  | { readonly kind: 'verdict'; readonly verdict: Verdict }
+  | { readonly kind: 'verdict'; readonly verdict: YesNoUnknown }
   | { readonly kind: 'count'; readonly count: number }
   /** A prepare (`value` is null) or an accept. */
   | { readonly kind: 'request'; readonly n: number; readonly value: string | null }
@@ -43,7 +43,7 @@ export type Choice =
 /** The id is derived from what the option says, so it does not reveal the key. */
 export type Option = Choice & { readonly id: string };
 
-export type PosedQuestion = Posed<Concept, Prompt, Position, Option>;
+export type PosedQuestion = QuestionFront<Concept, Prompt, Position, Option>;
 export type Question = PosedQuestion & Solution<Misconception, Reason, Witness>;
 
 /** Why the key is right. `generals` are army numbers. */

@@ -4,7 +4,7 @@ import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
 import { hasAccepted, isChosen, isOpen, votesSeen } from './knowledge.ts';
 import type { Option, PosedQuestion, Position, Prompt } from './question.ts';
-import type { Verdict } from '../../../learning/questions/candidates.ts';
+import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 
 type Test = (option: Option) => boolean;
 
@@ -98,7 +98,7 @@ function count(wanted: number): Test {
   return (option) => option.kind === 'count' && option.count === Math.max(0, wanted);
 }
 
-function verdict(wanted: Verdict): Test {
+function verdict(wanted: YesNoUnknown): Test {
   return (option) => option.kind === 'verdict' && option.verdict === wanted;
 }
 

@@ -2,7 +2,7 @@
  * Finds out what each server holds after each move of a finished game. Storage has no fixed format, and a lost entry or vote
  * shows in messages only later. But programs are deterministic, so a server can be taken back to any move and questioned there.
  */
-import type { Subject } from '../../../learning/lab/breakdown.ts';
+import type { TestedProgram } from '../../../learning/lab/breakdown.ts';
 import { LOSSES } from './faults.ts';
 import { SERVERS, type Input, type Output, type Server } from './lines.ts';
 import { contains, logEndingAt } from './logs.ts';
@@ -15,7 +15,11 @@ const MOST_MOVES = 60;
 
 type Ask = (...inputs: readonly Input[]) => Promise<Output['send']>;
 
-export async function examine(trial: Trial, subject: Subject<Input, Output>, debug: readonly string[]): Promise<void> {
+export async function examine(
+  trial: Trial,
+  subject: TestedProgram<Input, Output>,
+  debug: readonly string[],
+): Promise<void> {
   const { servers, exchanges, setup, stalledAt } = trial;
   const observations = debug.slice(0, stalledAt ?? undefined).map((text): Observation => (text ? { debug: text } : {}));
   trial.observations = observations;

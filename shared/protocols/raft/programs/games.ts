@@ -1,6 +1,6 @@
 /** The games that `check raft` plays: scenes that are the same for every seed, and then random games. */
 import { Dice } from '../../../engine/game/dice.ts';
-import { testing, type Game as LabGame } from '../../../learning/lab/role.ts';
+import { withTests, type Game as LabGame } from '../../../learning/lab/role.ts';
 import type { Calm } from './calm.ts';
 import { command, crash, delivery, heartbeat, isRefusal, isUnderWay, timeout } from './cluster.ts';
 import { Director, type Moves, type Style } from './director.ts';
@@ -65,9 +65,9 @@ export function scriptedGames(): readonly Game[] {
       SIZES.map((size) => gameOf(size, {}, elect, calm('command'), calm('command'))),
       [gameOf(3, {}, slowReply), ...SIZES.map((size) => gameOf(size, {}, slowFollowers))],
     ),
-    ...testing(['network'], networkGames()),
-    ...testing(['progress'], progressGames()),
-    ...testing(['crashes'], crashGames()),
+    ...withTests(['network'], networkGames()),
+    ...withTests(['progress'], progressGames()),
+    ...withTests(['crashes'], crashGames()),
   ];
 }
 

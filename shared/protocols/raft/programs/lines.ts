@@ -1,14 +1,14 @@
 /** The line protocol between the checker and one Raft server (docs/reference/programs.md). */
-import { COMMON_FIELDS, type Fields } from '../../../learning/lab/ignored-fields.ts';
+import { COMMON_FIELDS, type FieldPatterns } from '../../../learning/lab/ignored-fields.ts';
 import {
-  check,
+  expectField,
   integer,
   messagesIn,
-  objectsIn,
-  oneOf,
+  expectObjects,
+  expectOneOf,
   readAnswer,
-  Unexpected,
-  type Json,
+  MalformedAnswer,
+  type AnswerObject,
 } from '../../../learning/lab/lines.ts';
 
 export const SERVERS = ['A', 'B', 'C', 'D', 'E'] as const;
@@ -64,7 +64,11 @@ export interface Output {
   readonly ignored?: readonly string[];
 }
 
-export const FIELDS: Fields = { ...COMMON_FIELDS, apply: /^(app?l|commit|exec)/i, resetTimer: /^(rese?t|timer)/i };
+export const FIELDS: FieldPatterns = {
+  ...COMMON_FIELDS,
+  apply: /^(app?l|commit|exec)/i,
+  resetTimer: /^(rese?t|timer)/i,
+};
 
 /** Limits on a program's answer, which no game comes near. */
 const [MOST_MESSAGES, HIGHEST_INDEX] = [1000, 10_000];
@@ -77,14 +81,14 @@ export function readOutput(line: string, init: Init, input: Input): Output | str
   return readAnswer(line, FIELDS, (answer): Output => {
     const messages = messagesIn(answer);
     if (messages.length > MOST_MESSAGES) {
-      throw new Unexpected(
+      throw new MalformedAnswer(
         `Expected at most ${MOST_MESSAGES} messages in one answer. Look for a loop that keeps sending, or a list that is never cleared.`,
       );
     }
     return {
       ...('store' in answer && { store: answer['store'] }),
       send: messages.map((message, i) => messageIn(message, `send[${i}]`, init, input)),
-      apply: objectsIn(answer['apply'], 'apply', 'a list of {"index": …, "command": …}').map((one, i) => ({
+      apply: expectObjects(answer['apply'], 'apply', 'a list of {"index": …, "command": …}').map((one, i) => ({
         index: index(one['index'], `apply[${i}].index`),
         command: commandIn(one, `apply[${i}]`),
       })),
@@ -93,20 +97,20 @@ export function readOutput(line: string, init: Init, input: Input): Output | str
   });
 }
 
-const flag = (value: unknown, path: string): boolean => oneOf(value, path, [true, false]);
+const flag = (value: unknown, path: string): boolean => expectOneOf(value, path, [true, false]);
 const term = (value: unknown, path: string): number => integer(value, path, 'an integer, 0 or more', 0);
 
 function index(value: unknown, path: string): number {
   const found = integer(value, path, 'an integer, 0 or more (the first entry has index 1, and 0 means none)', 0);
   if (found > HIGHEST_INDEX)
-    throw new Unexpected(
+    throw new MalformedAnswer(
       `Expected ${path} to be an index in the log, but it is ${found}. No game has that many entries.`,
     );
   return found;
 }
 
-function commandIn({ command }: Json, path: string): string | null {
-  return check(
+function commandIn({ command }: AnswerObject, path: string): string | null {
+  return expectField(
     command,
     `${path}.command`,
     'a string, or null for a no-op',
@@ -115,15 +119,15 @@ function commandIn({ command }: Json, path: string): string | null {
 }
 
 /** The program's own fields stay as they are. */
-function messageIn(message: Json, path: string, { id, servers }: Init, input: Input): Output['send'][number] {
+function messageIn(message: AnswerObject, path: string, { id, servers }: Init, input: Input): Output['send'][number] {
   const field = <T>(name: string, read: (value: unknown, path: string) => T): T =>
     read(message[name], `${path}.${name}`);
   const among = <const T>(name: string, options: readonly T[], reason?: string): T =>
-    oneOf(message[name], `${path}.${name}`, options, reason);
+    expectOneOf(message[name], `${path}.${name}`, options, reason);
   const type = among('type', ['requestVote', 'requestVoteReply', 'appendEntries', 'appendEntriesReply']);
   if (type === 'requestVoteReply' || type === 'appendEntriesReply') {
     if (type !== `${input.type}Reply` || !('from' in input)) {
-      throw new Unexpected(
+      throw new MalformedAnswer(
         `Expected no ${type} in answer to ${input.type}. A reply goes in the answer to its request.`,
       );
     }
@@ -145,7 +149,7 @@ function messageIn(message: Json, path: string, { id, servers }: Init, input: In
     type,
     prevLogIndex: field('prevLogIndex', index),
     prevLogTerm: field('prevLogTerm', term),
-    entries: objectsIn(message['entries'], `${path}.entries`, 'a list of {"term": …, "command": …}').map(
+    entries: expectObjects(message['entries'], `${path}.entries`, 'a list of {"term": …, "command": …}').map(
       (entry, i) => ({
         ...entry,
         term: term(entry['term'], `${path}.entries[${i}].term`),

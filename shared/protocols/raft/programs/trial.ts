@@ -2,7 +2,7 @@
  * One game of `check raft`: copies of the program, the network between them, and the referee. A message stays in the
  * network once it is sent. It is lost if no step delivers it, and repeated if several do.
  */
-import { Breakdown, type Subject } from '../../../learning/lab/breakdown.ts';
+import { Breakdown, type TestedProgram } from '../../../learning/lab/breakdown.ts';
 import { calmMoves, type Calm } from './calm.ts';
 import { Cluster, type Move } from './cluster.ts';
 import { isAboutElections, isAboutTimers, type Fault, type Loss } from './faults.ts';
@@ -46,12 +46,12 @@ export class Trial extends Cluster {
   readonly remarks = new Set<string>();
   /** By the index of the exchange. Only a game that is to be shown has them. */
   observations: readonly Observation[] = [];
-  readonly #subject: Subject<Input, Output>;
+  readonly #subject: TestedProgram<Input, Output>;
   readonly #stored = new Map<Server, unknown>();
   #lastId = 0;
   #keepsStoreUntil = Infinity;
 
-  private constructor(setup: Setup, subject: Subject<Input, Output>) {
+  private constructor(setup: Setup, subject: TestedProgram<Input, Output>) {
     super(setup.servers.toSorted(), setup.elections === true);
     this.setup = setup;
     this.#subject = subject;
@@ -60,7 +60,7 @@ export class Trial extends Cluster {
   /** Plays until the steps run out or the program fails. `steps` may read the game so far to choose the next one. */
   static async play(
     setup: Setup,
-    subject: Subject<Input, Output>,
+    subject: TestedProgram<Input, Output>,
     steps: (trial: Trial) => Iterable<Step>,
   ): Promise<Trial> {
     const trial = new Trial(setup, subject);

@@ -1,7 +1,7 @@
 /** Picks a reason, and plays random games of Raft until a position has a question for it. A seed always gives the same question. */
 import { Dice } from '../../../engine/game/dice.ts';
-import { judged, offerOf } from '../../../learning/questions/candidates.ts';
-import type { Questions } from '../../../learning/questions/part.ts';
+import { judged, buildOptions } from '../../../learning/questions/candidates.ts';
+import type { QuestionGenerator } from '../../../learning/questions/part.ts';
 import type { Concept } from '../concepts.ts';
 import { game } from '../moves.ts';
 import { GENERALS, moveId, type Id, type Move, type Position } from '../position.ts';
@@ -59,7 +59,7 @@ function questionAbout(concept: Concept, seed: string): Question {
     const { prompt, reason, answer } = draft;
     const moves = positions.slice(0, at + 1).flatMap(({ last }) => (last === null ? [] : moveId(last)));
     const candidates = judged(choicesIn(draft), (choice) => idOf(choice) === idOf(answer));
-    const { options, key, misconceptions } = offerOf(candidates, idOf, dice);
+    const { options, key, misconceptions } = buildOptions(candidates, idOf, dice);
     return {
       concept,
       prompt,
@@ -77,7 +77,7 @@ function solve({ concept, prompt, position }: PosedQuestion): string | undefined
   return draft && idOf(draft.answer);
 }
 
-export const questions: Questions = {
+export const questions: QuestionGenerator = {
   generate: (topic, seed) => questionAbout(topic as Concept, seed),
   solve: (question) => solve(question as PosedQuestion),
 };

@@ -1,5 +1,5 @@
 /** A question about Raft, as plain JSON data. */
-import type { Posed, Solution } from '../../../learning/questions/part.ts';
+import type { QuestionFront, Solution } from '../../../learning/questions/part.ts';
 import type { Concept, Misconception } from '../concepts.ts';
 import { RAFT } from '../design.ts';
 import { game } from '../moves.ts';
@@ -46,7 +46,7 @@ export const REASONS = {
 } as const satisfies Record<Concept, readonly string[]>;
 export type Reason = (typeof REASONS)[Concept][number];
 
-export interface PosedQuestion extends Posed<Concept> {
+export interface PosedQuestion extends QuestionFront<Concept> {
   readonly prompt: Prompt;
   /** The moves that lead to it. The answer follows from the terms, roles, votes and logs alone. */
   readonly position: { readonly moves: readonly string[] };

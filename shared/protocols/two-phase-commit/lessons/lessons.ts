@@ -1,7 +1,7 @@
 /** The lessons of two-phase commit, and what it takes to mark them. */
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import { isProposer, type Seat } from '../../../engine/game/seats.ts';
-import type { Act, Lessons, Moved } from '../../../learning/lessons/part.ts';
+import type { DecidableMove, Lessons, RecordedMove } from '../../../learning/lessons/part.ts';
 import type { Concept } from '../concepts.ts';
 import type { GameEvent, PlayerCommand } from '../events.ts';
 import { hintsOn } from '../help.ts';
@@ -24,12 +24,12 @@ export const lessons: Lessons = {
 };
 
 /** Any move that a seat makes unasked can be a decision, except for the officer's call for votes. */
-function actBy(seat: Seat, sends: LetterKind | null): Act | null {
+function actBy(seat: Seat, sends: LetterKind | null): DecidableMove | null {
   if (!isProposer(seat)) return { act: 'time-out' };
   return sends === 'prepare' ? null : { act: sends === null ? 'decide' : 'tell' };
 }
 
-function movesBehind(event: GameEvent): readonly Moved[] {
+function movesBehind(event: GameEvent): readonly RecordedMove[] {
   const { seq } = event;
   switch (event.type) {
     case 'sent':

@@ -1,11 +1,11 @@
 import type { Seat } from '../../../engine/game/seats.ts';
-import { outlineOf, type LessonId } from '../../../learning/course/lesson-outlines.ts';
+import { lessonOutlineOf, type LessonId } from '../../../learning/course/lesson-outlines.ts';
 import {
   card,
   LESSON_BASICS,
   text,
   type Lesson as CommonLesson,
-  type Written,
+  type LessonSource,
 } from '../../../learning/lessons/lesson.ts';
 import type { Concept } from '../concepts.ts';
 import type { Settings } from '../header.ts';
@@ -20,8 +20,8 @@ interface Lesson extends CommonLesson, Settings {
 
 const LESSON_DEFAULTS = { ...LESSON_BASICS, ready: [true, true, true] } as const;
 
-export function courseLesson(id: LessonId, written: Written<Lesson, typeof LESSON_DEFAULTS>): Lesson {
-  return { ...LESSON_DEFAULTS, ...outlineOf(id), ...written };
+export function courseLesson(id: LessonId, written: LessonSource<Lesson, typeof LESSON_DEFAULTS>): Lesson {
+  return { ...LESSON_DEFAULTS, ...lessonOutlineOf(id), ...written };
 }
 
 export const PREPARE = { do: 'prepare', by: OFFICER } as const satisfies Step;

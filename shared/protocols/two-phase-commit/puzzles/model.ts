@@ -1,7 +1,7 @@
 /** The two puzzles and their repairs. Either right repair gives two-phase commit. */
 import { PROTOCOL_RECORD_FORMAT } from '../../../engine/game/header.ts';
 import type { SessionRecord } from '../../../engine/game/record.ts';
-import type { Flaw, Model, Rematch } from '../../../learning/puzzles/part.ts';
+import type { PlanFlaw, Model, Rematch } from '../../../learning/puzzles/part.ts';
 import { outline } from '../outline.ts';
 import { campIn, GAME, isSplit, type Challenge, type Move, type Plan, type Position } from './position.ts';
 
@@ -32,7 +32,7 @@ interface Change {
   readonly powers?: Partial<Challenge['powers']>;
 }
 
-export const PUZZLES: Readonly<Record<PuzzleId, Challenge & { readonly flaw: Flaw<LineId, RepairId> }>> = {
+export const PUZZLES: Readonly<Record<PuzzleId, Challenge & { readonly flaw: PlanFlaw<LineId, RepairId> }>> = {
   'majority-commit': {
     plan: { commit: 'majority', doubt: 'wait' },
     ready: [true, true, false],

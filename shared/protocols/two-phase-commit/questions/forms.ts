@@ -4,7 +4,7 @@
  */
 import type { Dice } from '../../../engine/game/dice.ts';
 import { quorumOf, type Seat } from '../../../engine/game/seats.ts';
-import { judged, verdicts, type Candidate, type Verdict } from '../../../learning/questions/candidates.ts';
+import { judged, verdicts, type Candidate, type YesNoUnknown } from '../../../learning/questions/candidates.ts';
 import type { Misconception } from '../concepts.ts';
 import { STATE_OF, type Decision, type LetterKind, type NotebookState } from '../letters.ts';
 import { OFFICER } from '../outline.ts';
@@ -66,7 +66,7 @@ function whichMove(
 }
 
 /** Asks whether something is true of the other camps. */
-function canTell(prompt: Statement, scene: Scene, reason: Reason, beliefs: Record<Verdict, Misconception>): Draft {
+function canTell(prompt: Statement, scene: Scene, reason: Reason, beliefs: Record<YesNoUnknown, Misconception>): Draft {
   const position = scene.position();
   const { verdict, witnesses } = conclusionOn(prompt, position);
   return { prompt, position, candidates: verdicts(verdict, beliefs), reason, witnesses };

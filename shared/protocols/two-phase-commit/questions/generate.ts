@@ -1,7 +1,7 @@
 /** Generates questions. The same arguments always give the same question. */
 import { Dice } from '../../../engine/game/dice.ts';
-import { offerOf } from '../../../learning/questions/candidates.ts';
-import type { Questions } from '../../../learning/questions/part.ts';
+import { buildOptions } from '../../../learning/questions/candidates.ts';
+import type { QuestionGenerator } from '../../../learning/questions/part.ts';
 import type { Concept } from '../concepts.ts';
 import {
   allAgreed,
@@ -39,11 +39,11 @@ export function questionAbout(concept: Concept, seed: string): Question {
 
 export function questionOf(concept: Concept, draft: Draft, dice: Dice): Question {
   const { prompt, position, candidates, reason, witnesses = null } = draft;
-  const { options, key, misconceptions } = offerOf(candidates, idOf, dice);
+  const { options, key, misconceptions } = buildOptions(candidates, idOf, dice);
   return { concept, prompt, position, options, key, explanation: { reason, misconceptions, witnesses } };
 }
 
-export const questions: Questions = {
+export const questions: QuestionGenerator = {
   generate: (topic, seed) => questionAbout(topic as Concept, seed),
   solve: (question) => solve(question as PosedQuestion),
 };

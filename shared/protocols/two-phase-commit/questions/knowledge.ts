@@ -3,7 +3,7 @@
  * reach, and keeps those that fit the seat's letters. A letter only shows what was true when it was written.
  */
 import { acceptorsOf, type Seat } from '../../../engine/game/seats.ts';
-import type { Verdict } from '../../../learning/questions/candidates.ts';
+import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 import type { LetterKind } from '../letters.ts';
 import { OFFICER } from '../outline.ts';
 import type { Position, Statement, Witness, Witnesses } from './question.ts';
@@ -23,7 +23,7 @@ const GENERAL_CAMPS: readonly Camp[] = [
 export function conclusionOn(
   statement: Statement,
   position: Position,
-): { readonly verdict: Verdict; readonly witnesses: Witnesses | null } {
+): { readonly verdict: YesNoUnknown; readonly witnesses: Witnesses | null } {
   const games = gamesThatFit(position);
   const yes = games.find((game) => holds(statement, game));
   const no = games.find((game) => !holds(statement, game));

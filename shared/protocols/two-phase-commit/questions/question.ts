@@ -1,7 +1,7 @@
 /** A question about two-phase commit, as plain JSON data. */
 import type { Seat } from '../../../engine/game/seats.ts';
-import type { Verdict } from '../../../learning/questions/candidates.ts';
-import type { Posed, Solution } from '../../../learning/questions/part.ts';
+import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
+import type { QuestionFront, Solution } from '../../../learning/questions/part.ts';
 import type { Concept, Misconception } from '../concepts.ts';
 import type { Decision, LetterKind, NotebookState } from '../letters.ts';
 import type { Effect } from '../rules.ts';
@@ -34,7 +34,7 @@ export type Statement =
   | { readonly form: 'general-committed'; readonly general: Seat };
 
 export type Choice =
-  | { readonly kind: 'verdict'; readonly verdict: Verdict }
+  | { readonly kind: 'verdict'; readonly verdict: YesNoUnknown }
   /** Exactly these decisions are allowed. */
   | { readonly kind: 'decisions'; readonly decisions: readonly Decision[] }
   | ({ readonly kind: 'move' } & Effect)
@@ -62,5 +62,5 @@ export interface Reason {
 export type Witness = readonly { readonly seat: Seat; readonly state: NotebookState; readonly promised: boolean }[];
 export type Witnesses = readonly [yes: Witness, no: Witness];
 
-export type PosedQuestion = Posed<Concept, Prompt, Position, Option>;
+export type PosedQuestion = QuestionFront<Concept, Prompt, Position, Option>;
 export type Question = PosedQuestion & Solution<Misconception, Reason, Witness>;

@@ -7,7 +7,7 @@ import { nextArrival } from '../../../../shared/engine/game/delivery.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { hasEnded } from '../../../../shared/engine/game/state.ts';
-import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { gameHeader } from '../../../../shared/engine/room/settings.ts';
 import { act, newPlay, take, viewOf, direct, playPrologue } from '../../../support/play.ts';
@@ -18,7 +18,7 @@ import { STILL_MS } from '../../../../client/class/model/protocol-parts.ts';
 
 /** Yields the dashboard's summary whenever the students have dawdled for a minute. Then one of them moves. */
 function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
-  const settings = settingsOf(paxos, builtIn(id), false);
+  const settings = lessonRoomSettings(paxos, builtIn(id), false);
   const play = newPlay(gameHeader(paxos.outline, settings, id, `seed of ${id}`));
   const { state, events } = play;
   const apply = (event: GameEvent): void => take(play, event);

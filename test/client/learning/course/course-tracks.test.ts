@@ -11,7 +11,7 @@ import LessonsPage from '../../../../client/pages/LessonsPage.svelte';
 import QuietTerm from '../../../../client/protocols/raft/course/QuietTerm.svelte';
 import RaftAndPaxos from '../../../../client/protocols/raft/course/RaftAndPaxos.svelte';
 import { readMessages } from '../../../../messages/catalogue.ts';
-import { FIRST_TRACK, standingOf, trackWith } from '../../../../shared/learning/course/course.ts';
+import { FIRST_TRACK, trackProgressOf, trackWith } from '../../../../shared/learning/course/course.ts';
 import { RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
 
 beforeEach(() => {
@@ -97,7 +97,7 @@ test('the page on the paper goes through Figure 8 and compares Paxos, without re
   await press('Continue');
   expect(screen.getByRole('columnheader', { name: 'Paxos' })).toBeTruthy();
   expect(progress.isDone('raft-paper')).toBe(true);
-  expect(standingOf(trackWith('raft'), (id) => progress.isDone(id)).count).toBe(14);
+  expect(trackProgressOf(trackWith('raft'), (id) => progress.isDone(id)).count).toBe(14);
 });
 
 test('a Raft track that was finished before it ended in the workshop stays finished, and offers what is new', () => {

@@ -9,13 +9,13 @@ import { progress } from '../../../../client/learning/progress/progress.svelte.t
 import { drawExam, examQuestions, itemTeaching, TAUGHT } from '../../../../client/protocols/paxos/course/exam.ts';
 import { attemptIn } from '../../../../client/learning/course/exam.ts';
 import { explanationWords, questionWords } from '../../../../client/protocols/paxos/questions/words.ts';
-import { ITEMS } from '../../../../shared/learning/course/course.ts';
+import { COURSE_ITEMS } from '../../../../shared/learning/course/course.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Question } from '../../../../shared/protocols/paxos/questions/question.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
 const longExam = (seed: string) => drawExam(seed, false).map(({ question }) => question as Question);
-const IDS: readonly string[] = ITEMS.map(({ id }) => id);
+const IDS: readonly string[] = COURSE_ITEMS.map(({ id }) => id);
 
 describe('the questions', () => {
   const exams = seedsFrom(1, 1000).map((seed) => examQuestions(String(seed)));
@@ -39,7 +39,7 @@ describe('the questions', () => {
         'notebook-before-promise: memory-only',
       ]),
     );
-    const before = ITEMS.slice(0, IDS.indexOf('exam')).flatMap(({ id, core }) => (core ? [id] : []));
+    const before = COURSE_ITEMS.slice(0, IDS.indexOf('exam')).flatMap(({ id, core }) => (core ? [id] : []));
     for (const [form, { item, draw }] of Object.entries(TAUGHT)) {
       expect(withForm(form).length > 0, form).toBe(draw !== null);
       expect(draw === null ? [...IDS, null] : before, form).toContain(item);

@@ -8,7 +8,7 @@ import LabPage from '../../../../client/pages/LabPage.svelte';
 import RaftLabPage from '../../../../client/pages/RaftLabPage.svelte';
 import LessonsPage from '../../../../client/pages/LessonsPage.svelte';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { addressOf, FIRST_TRACK, STORY } from '../../../../shared/learning/course/course.ts';
+import { itemAddress, FIRST_TRACK, STORY } from '../../../../shared/learning/course/course.ts';
 import { DEFINITIONS } from '../../../../shared/learning/lessons/lesson.ts';
 import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
 
@@ -31,8 +31,8 @@ describe('the course page', () => {
     const { container } = render(LessonsPage);
     const links = (selector: string) => [...container.querySelectorAll(selector)].map((a) => a.getAttribute('href'));
     const onPath = ITEMS.filter((item) => item.core || STORY.includes(item));
-    expect(links('[aria-labelledby=path-heading] a')).toEqual(onPath.map(addressOf));
-    expect(links('details:not([open]) a')).toEqual(ITEMS.filter((item) => !onPath.includes(item)).map(addressOf));
+    expect(links('[aria-labelledby=path-heading] a')).toEqual(onPath.map(itemAddress));
+    expect(links('details:not([open]) a')).toEqual(ITEMS.filter((item) => !onPath.includes(item)).map(itemAddress));
     expect(container.querySelector('#crossing')?.textContent).toContain('The story, scene 2 of 2');
     expect(container.querySelector('.boss')?.id).toBe('workshop');
     expect(hrefOf('Start the course')).toBe('/course/replicas');

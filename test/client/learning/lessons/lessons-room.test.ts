@@ -2,7 +2,7 @@
 import { answers } from '../../../../client/compat/lessons/answers.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
 import { forPlayers } from '../../../../shared/learning/lessons/for-players.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
 import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
@@ -145,7 +145,7 @@ describe('a seat’s screen in a lesson', () => {
   });
 
   test('a host’s custom lesson shows its own title, tagged with its language', async () => {
-    const own = lessonWith(PROTOCOLS, 'one-officer');
+    const own = findBuiltInLesson(PROTOCOLS, 'one-officer');
     if (own === null) throw new Error('no lesson');
     const title = { zh: '我的课' };
     const lesson = { id: 'mine', own: { ...own, title }, played: null, saboteurs: [] };

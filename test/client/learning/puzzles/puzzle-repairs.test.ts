@@ -16,7 +16,7 @@ import {
   shortestSolution,
   type PuzzleId,
 } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { analyse, finish } from '../../../../shared/learning/puzzles/search.ts';
+import { analyse, runSearch } from '../../../../shared/learning/puzzles/search.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { randomWin } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -43,7 +43,7 @@ function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
   // There is no worker here.
   vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge) {
     const key = JSON.stringify([id, challenge]);
-    if (!analyses.has(key)) analyses.set(key, finish(analyse(kitOf(id).model, challenge, [])));
+    if (!analyses.has(key)) analyses.set(key, runSearch(analyse(kitOf(id).model, challenge, [])));
     this.result = analyses.get(key);
     return () => undefined;
   });

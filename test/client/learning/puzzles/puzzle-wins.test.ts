@@ -17,7 +17,7 @@ import { judgeText } from '../../../../shared/engine/judge/judge.ts';
 import { timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { PUZZLES } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { allPuzzles } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { analyse, search } from '../../../../shared/learning/puzzles/search.ts';
+import { analyse, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { finish, randomGameOf, randomWin, shortestWin } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -83,7 +83,7 @@ describe('at dawn', () => {
     const { model } = using;
     const puzzle = model.puzzle(id);
     const games = seedsFrom(1, 50).map((seed) => randomGameOf(model, puzzle, seed, 8 * (1 + (seed % 5))));
-    if (!puzzle.isImpossible) games.push(finish(search(model, puzzle)).moves);
+    if (!puzzle.isImpossible) games.push(finish(searchForWin(model, puzzle)).moves);
     if (using === kit && !puzzle.isImpossible) games.push(...seedsFrom(1, 20).map((seed) => randomWin(puzzle, seed)));
     for (const moves of games) {
       const attempt = new Attempt(using, puzzle, moves);

@@ -7,7 +7,7 @@ import { startOf } from '../../../../shared/protocols/paxos/puzzles/challenge.ts
 import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
 import { PUZZLES, repaired } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { puzzles as model } from '../../../../shared/protocols/paxos/puzzles/model.ts';
-import { analyse, search } from '../../../../shared/learning/puzzles/search.ts';
+import { analyse, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { PUZZLES as COMMIT_PUZZLES } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
 import { finish, movesIn, randomGameOf, randomMoves, shortestWin } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -108,7 +108,7 @@ describe('the rules of two-phase commit', () => {
 
       const reached = new Map([[game.keyOf(challenge, opening), opening]]);
       for (const position of reached.values()) {
-        const found = finish(search(game, challenge, position));
+        const found = finish(searchForWin(game, challenge, position));
         if (found.kind !== 'win' || found.moves.length === 0) continue;
         expect(offeredIn(position)).toContain(game.moveId(found.moves[0]));
         for (const id of offeredIn(position)) {

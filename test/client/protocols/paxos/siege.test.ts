@@ -6,7 +6,7 @@ import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
 import { tabMemory } from '../../../../client/platform/browser/storage.ts';
 import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { FIRST_TRACK, standingOf } from '../../../../shared/learning/course/course.ts';
+import { FIRST_TRACK, trackProgressOf } from '../../../../shared/learning/course/course.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
 // There is no worker here.
@@ -86,5 +86,5 @@ test.each(seedsFrom(1, 30))('whatever the red army does, the next proposal is 07
 });
 
 test('a student who finished the track before this page became a core item has nothing left to do', () => {
-  expect(standingOf(FIRST_TRACK, (id) => id !== 'paxos').minutesLeft).toBe(0);
+  expect(trackProgressOf(FIRST_TRACK, (id) => id !== 'paxos').minutesLeft).toBe(0);
 });

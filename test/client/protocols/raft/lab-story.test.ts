@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fireEvent } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import LabStory from '../../../../client/protocols/raft/lab/LabStory.svelte';
-import { shrink } from '../../../../shared/learning/lab/check.ts';
+import { shrinkFailure } from '../../../../shared/learning/lab/check.ts';
 import { recordedGame } from '../../../../shared/protocols/raft/programs/saved-game.ts';
 import { raft, variant } from '../../../support/programs/raft-variants.ts';
 import { cleanup, render, screen } from '../../support/render.ts';
@@ -50,7 +50,7 @@ test('a move shows what the program read, answered and had stored at that point'
 async function firstFailure(program) {
   for (const { setup, steps } of raft.scriptedGames()) {
     const trial = await raft.play(setup, variant(program), steps);
-    if (trial.hasFailed) return shrink(raft, trial, variant(program));
+    if (trial.hasFailed) return shrinkFailure(raft, trial, variant(program));
   }
 }
 

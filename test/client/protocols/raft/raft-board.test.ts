@@ -7,7 +7,7 @@ import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte
 import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
 import { readMessages } from '../../../../messages/catalogue.ts';
-import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { attackOn, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { outline } from '../../../../shared/protocols/raft/outline.ts';
@@ -53,7 +53,7 @@ test('searched and stored attacks on a sample of designs play on the board', asy
     unbiased: true,
   });
   const attacks = [...sample, { ...RAFT, commit: 'any' }].map(attackOn).flatMap((challenge) => {
-    const { moves } = finish(search(model, challenge, undefined, 20_000));
+    const { moves } = runSearch(searchForWin(model, challenge, undefined, 20_000));
     return [moves, storedAttack(challenge)].filter(Boolean).map((attack) => [challenge, attack]);
   });
   expect(attacks.length).toBeGreaterThan(sample.length);
@@ -63,7 +63,7 @@ test('searched and stored attacks on a sample of designs play on the board', asy
 test.each(outline.puzzles)('%s is won on the board, and each repair has its own line and a prediction', async (id) => {
   const run = new PuzzleRun(kit, id);
   const { puzzle } = run;
-  await expectToPart(puzzle, finish(search(model, puzzle)).moves);
+  await expectToPart(puzzle, runSearch(searchForWin(model, puzzle)).moves);
   const { line, repairs } = puzzle.flaw;
   const plans = [puzzle, ...repairs.map((repair) => model.repaired(puzzle, repair))];
   expect(new Set(plans.map((plan) => linesOf(plan).find((one) => one.id === line).text)).size).toBe(4);
@@ -73,7 +73,7 @@ test.each(outline.puzzles)('%s is won on the board, and each repair has its own 
 
 test.each(outline.puzzles.slice(0, 8))('the shortest win of %s needs no letter from a pile', (id) => {
   const attempt = new Attempt(kit, model.puzzle(id));
-  for (const move of finish(search(model, attempt.challenge)).moves) {
+  for (const move of runSearch(searchForWin(model, attempt.challenge)).moves) {
     cleanup();
     render(SceneBoard, { scene: kit.sceneOf(attempt.challenge, attempt.positions), onmove: () => {} });
     expect(control(model.moveId(move)), model.moveId(move)).not.toBeNull();

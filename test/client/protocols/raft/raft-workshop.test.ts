@@ -9,8 +9,8 @@ import { Bench } from '../../../../client/learning/workshop/bench.svelte.ts';
 import { faultWords } from '../../../../client/learning/workshop/kit.ts';
 import { blankWork } from '../../../../client/learning/workshop/stored-work.ts';
 import { trackWith } from '../../../../shared/learning/course/course.ts';
-import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
-import { passes, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
+import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
+import { designPasses, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { isLong, seedsFrom } from '../../../support/seeds.ts';
@@ -32,17 +32,17 @@ test('any design but an answer loses, for a stated reason, and the server refuse
     const design = { ...RAFT, ...designOf((all) => random.pickFrom([all[0], all[0], ...all])) };
     const [text, attack] = [writeDesign(kit, design), kit.attackOn(design)];
     const outage = kit.outageOf(attack, 1);
-    expect(finish(search(kit.model, outage)).kind, text).toBe(text.includes('=3') ? 'win' : 'none');
+    expect(runSearch(searchForWin(kit.model, outage)).kind, text).toBe(text.includes('=3') ? 'win' : 'none');
     if (ANSWERS.includes(text)) continue;
     const win = kit.storedAttack(attack);
     const line = kit.lineAtFault(design, win ? attack : outage, win ?? []);
     expect(faultWords(kit, design, { line, goal: win ? 'split' : 'outage' }), text).toMatch(/\.$/);
-    expect(passes(kit, 'raft-workshop', text), text).toBe(false);
+    expect(designPasses(kit, 'raft-workshop', text), text).toBe(false);
   }
 });
 
 test.each(isLong ? ANSWERS : ['commit=or-all'])('the answer "%s" passes within the page’s limit', (text) => {
-  expect(passes(kit, 'raft-workshop', text)).toBe(true);
+  expect(designPasses(kit, 'raft-workshop', text)).toBe(true);
 });
 
 test.each(task.answers)('the winning design %j is told why each of its own lines is safe', async (changes) => {
@@ -98,7 +98,7 @@ test.each([
   'a capped search with need=%s is undecided, and offers the next test only if that defeats the design',
   async (need, leadsOn) => {
     vi.spyOn(Search.prototype, 'start').mockImplementation(function (challenge) {
-      this.result = { found: finish(search(kit.model, challenge, undefined, 50)), undo: null };
+      this.result = { found: runSearch(searchForWin(kit.model, challenge, undefined, 50)), undo: null };
     });
     const draft = { ...designOf(([first]) => first), need };
     localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft }));

@@ -14,8 +14,8 @@ import { kit as workshopKit, task } from '../../../../client/protocols/raft/work
 import { readMessages } from '../../../../messages/catalogue.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { trackWith } from '../../../../shared/learning/course/course.ts';
-import { solves } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { solvesPuzzle } from '../../../../shared/learning/puzzles/puzzles.ts';
+import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { raft } from '../../../../shared/protocols/raft/index.ts';
 import { isLong } from '../../../support/seeds.ts';
@@ -81,7 +81,7 @@ describe('predictions', () => {
     for (let seed = 0; seed < (isLong ? 40 : 4); seed += 1) {
       const [run, dice] = [new PuzzleRun(kit, id), new Dice(`${id} ${seed}`)];
       const { attempt, puzzle } = run;
-      const win = () => finish(search(model, puzzle, attempt.position)).moves;
+      const win = () => runSearch(searchForWin(model, puzzle, attempt.position)).moves;
       for (let detours = 0; detours < 8; detours += 1) {
         attempt.play(dice.shuffled(model.legalMoves(puzzle, attempt.position))[0]);
         if (win() === undefined) attempt.undo();
@@ -212,7 +212,7 @@ describe('a delivered letter', () => {
   });
 
   test('may still arrive twice in a stored solution', () => {
-    expect(solves([raft], 'old-leader', 'oA aAB1-1 aAB1-1 oC aCB2-1'.split(' '))).toBe(true);
+    expect(solvesPuzzle([raft], 'old-leader', 'oA aAB1-1 aAB1-1 oC aCB2-1'.split(' '))).toBe(true);
   });
 });
 

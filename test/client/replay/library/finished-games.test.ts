@@ -17,7 +17,7 @@ import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/wa
 import { protocolField, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
-import { clockOf, isRoomGoalMet } from '../../../../shared/learning/lessons/goals.ts';
+import { gameTimesOf, isRoomGoalMet } from '../../../../shared/learning/lessons/goals.ts';
 import { mistakesIn } from '../../../../shared/protocols/paxos/replay/retry.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
@@ -229,7 +229,7 @@ describe('a room’s goal', () => {
     ['two-phase-commit/blocked', [{ kind: 'blocked' }, { kind: 'unbroken' }], true],
   ])('in %s, whether the goals %j are met is %s', (name, goals, isMet) => {
     const { protocol, verdict, record } = finished(name);
-    expect(isRoomGoalMet(protocol, goals, verdict, clockOf(record.events))).toBe(isMet);
+    expect(isRoomGoalMet(protocol, goals, verdict, gameTimesOf(record.events))).toBe(isMet);
   });
 
   const lesson = { id: 'duel', own: null, played: 'duel', saboteurs: [] };

@@ -6,7 +6,7 @@ import type { PlayerLog } from '../../../../shared/engine/replay/perspective.ts'
 import { keepOwn, keepRecord, OWN_LIMIT, ownOf } from '../../../../client/replay/library/store-session.ts';
 import { browserLibrary } from '../../../../client/replay/library/library.ts';
 import { withLesson } from '../../../../client/replay/library/lesson-title.ts';
-import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
 import { titleOf } from '../../../../client/replay/library/words.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
@@ -59,7 +59,7 @@ describe('storing games', () => {
     await keepText(shelf, record({ id: 's2' }, ASKED), room);
     await keepText(shelf, record({ id: 's3', lesson: 'duel' }, ASKED));
     for (const card of await shelf.list()) await withLesson(OFFERED, shelf, card);
-    const title = lessonWith(PROTOCOLS, 'duel')?.title.en;
+    const title = findBuiltInLesson(PROTOCOLS, 'duel')?.title.en;
     expect(Object.fromEntries((await shelf.list()).map((card) => [card.id, titleOf(OFFERED, card)]))).toEqual({
       s1: title,
       's1.P1': `${title}, as officer 1`,

@@ -10,7 +10,7 @@ import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { startIn } from '../../../../shared/learning/puzzles/part.ts';
-import { search } from '../../../../shared/learning/puzzles/search.ts';
+import { searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { finish } from '../../../support/puzzles.ts';
 import { fakeJudge, fakeWays } from '../../support/stand-ins.ts';
 
@@ -24,7 +24,7 @@ afterEach(() => {
 /** Stores the shortest win of a puzzle under a record's id. */
 function store(using: Kit, puzzle: string, id = `puzzle-${puzzle}`) {
   const challenge = using.model.puzzle(puzzle);
-  const { moves } = finish(search(using.model, challenge, startIn(using.model, challenge))) as never;
+  const { moves } = finish(searchForWin(using.model, challenge, startIn(using.model, challenge))) as never;
   const { allMoves } = new Attempt(using, challenge, moves);
   const positions = using.model.positionsOf(challenge, allMoves);
   const record = using.model.recordOf(challenge, positions, id);

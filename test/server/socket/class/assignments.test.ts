@@ -6,7 +6,7 @@ import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import { questionAt } from '../../../../shared/learning/lessons/scene-questions.ts';
+import { cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
 import type { AttemptView } from '../../../../shared/wire/class-view.ts';
 import type { Requests } from '../../../../shared/wire/schemas.ts';
 import type { Answer } from '../../../../shared/wire/wire.ts';
@@ -278,7 +278,7 @@ describe('an attempt’s result', () => {
   test('a scene’s question is marked by the first answer, and one that dawn cuts off earns nothing', async () => {
     const [wrong, early] = [await playing('Li'), await playing('Wang')];
     for (const player of [wrong, early]) await follow(player, () => player.view.cue?.task === 'ask');
-    const { key, options } = questionAt(paxos, wrong.view) ?? expect.fail('no question');
+    const { key, options } = cuedQuestion(paxos, wrong.view) ?? expect.fail('no question');
     const choice = { type: 'choose', step: wrong.view.cue?.step ?? 0 } as const;
     await wrong.do({ ...choice, option: options.find(({ id }) => id !== key)?.id ?? '' });
     expect(await wrong.act({ ...choice, option: key })).toMatchObject({ code: 'after-end' });

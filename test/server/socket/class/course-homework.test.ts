@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DesignChecks } from '../../../../server/judge/design-checks.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import { assignableItems, courseTask } from '../../../../shared/class/course-work.ts';
-import { ITEMS, trackWith } from '../../../../shared/learning/course/course.ts';
+import { COURSE_ITEMS, trackWith } from '../../../../shared/learning/course/course.ts';
 import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { instructorAt, LiveStudent } from '../../../support/live-class.ts';
@@ -145,7 +145,7 @@ test('the server judges a design of Raft', async () => {
 
 test('everything that the server can judge can be assigned, and nothing else', async () => {
   const all = assignableItems(ALL_PROTOCOLS);
-  const rest = ITEMS.filter(({ id }) => !all.includes(id));
+  const rest = COURSE_ITEMS.filter(({ id }) => !all.includes(id));
   expect(rest.filter(({ kind }) => kind !== 'page').map(({ id }) => id)).toEqual(['paxos', 'sandbox']);
   await instructor.rule(assigning(courseTask(ALL_PROTOCOLS, all)));
   for (const task of [

@@ -4,7 +4,7 @@ import { MOST_LESSONS } from '../../../../shared/class/model/homework.ts';
 import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import type { RoomSettings } from '../../../../shared/engine/room/settings.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
@@ -67,7 +67,10 @@ test('refuses a lesson over the limit, and an invalid lesson', async () => {
 
 test('rooms play a class’s own lesson, players get its texts, and the game is recorded under its id', async () => {
   const [student] = await studentsAt(server, code, 1);
-  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(paxos, own, true) } });
+  await instructor.rule({
+    type: 'settle',
+    settings: { leftovers: 'bots', room: lessonRoomSettings(paxos, own, true) },
+  });
   await instructor.rule({ type: 'seat', all: false });
   await student?.enterRoom();
   expect(student?.room?.lesson).toMatchObject({ id: own.id, own: { title: own.title, minutes: own.minutes } });
@@ -78,7 +81,10 @@ test('rooms play a class’s own lesson, players get its texts, and the game is 
 });
 test('a game is recorded under its own lesson, even if the class records it after changing lessons', async () => {
   await studentsAt(server, code, 1);
-  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(paxos, own, true) } });
+  await instructor.rule({
+    type: 'settle',
+    settings: { leftovers: 'bots', room: lessonRoomSettings(paxos, own, true) },
+  });
   await instructor.rule({ type: 'seat', all: false });
   const [room = ''] = instructor.desk.rooms;
   await instructor.begin(room);
@@ -87,7 +93,10 @@ test('a game is recorded under its own lesson, even if the class records it afte
     ok: true,
   });
   await instructor.until(() => instructor.room?.phase === 'over', 'the end');
-  await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room: settingsOf(paxos, crossing, false) } });
+  await instructor.rule({
+    type: 'settle',
+    settings: { leftovers: 'bots', room: lessonRoomSettings(paxos, crossing, false) },
+  });
   await instructor.until(() => instructor.room?.lesson?.id === crossing.id, 'the next lesson');
   await server.close();
   // As if the server had stopped before the class was told.
@@ -106,7 +115,7 @@ test('a game is recorded under its own lesson, even if the class records it afte
 
 test('a saboteur’s partner is not told the secret before the game is over', async () => {
   const [first, second] = await studentsAt(server, code, 2);
-  const room: RoomSettings = { ...settingsOf(paxos, crossing, false), stage: { P1: { breaks: 'O4' } } };
+  const room: RoomSettings = { ...lessonRoomSettings(paxos, crossing, false), stage: { P1: { breaks: 'O4' } } };
   await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room } });
   await instructor.rule({ type: 'seat', all: false });
   // Who came first sits there already.

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
-import { questionAt } from '../../../../shared/learning/lessons/scene-questions.ts';
+import { cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
 import { shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
@@ -41,7 +41,7 @@ async function play(begun, isRight = true) {
     if (move === null) await player.until(() => isAsked() || promptOf(view()) !== null, 'a prompt');
     else await player.do(move);
   }
-  const { key, options } = questionAt(twoPhaseCommit, view());
+  const { key, options } = cuedQuestion(twoPhaseCommit, view());
   await player.do({
     type: 'choose',
     step: view().cue?.step ?? 0,

@@ -8,7 +8,7 @@ import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { lostNotebook } from '../../../../shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
 import { accept, announce, ask, claim, prepare } from '../../../../shared/protocols/paxos/lessons/ladder/notation.ts';
-import { markScene, questionAt } from '../../../../shared/learning/lessons/scene-questions.ts';
+import { markScene, cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
 import { EMPTY_NOTEBOOK } from '../../../../shared/protocols/paxos/notebook.ts';
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
@@ -125,7 +125,7 @@ describe('a question', () => {
 
   test('only the cued seat answers, for the step that asks, and only once', () => {
     const table = asked();
-    const right = { type: 'choose', step: 1, option: questionAt(paxos, table.view)?.key ?? '' } as const;
+    const right = { type: 'choose', step: 1, option: cuedQuestion(paxos, table.view)?.key ?? '' } as const;
     expect(table.do(right, { role: 'player', seat: 'A1' })).toBe('not-your-act');
     expect(table.do(right, { role: 'host' })).toBe('not-your-act');
     expect(table.do({ ...right, step: 3 })).toBe('not-your-act');

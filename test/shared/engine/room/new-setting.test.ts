@@ -13,7 +13,7 @@ test.each([
   (await table()).moon = { is: ['full', 'new'], fallback: 'full', label: 'lobby_moon' };
   const { paxos } = await import('../../../../shared/protocols/paxos/index.ts');
   const { defaultSettings, gameHeader } = await import('../../../../shared/engine/room/settings.ts');
-  const { settingsOf } = await import('../../../../shared/learning/lessons/settings-of.ts');
+  const { lessonRoomSettings: settingsOf } = await import('../../../../shared/learning/lessons/settings-of.ts');
 
   const defaults = defaultSettings(paxos.outline);
   const accepts = (part) => v.is(paxos.settingsSchema, { ...defaults, ...part });

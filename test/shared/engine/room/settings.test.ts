@@ -4,7 +4,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { playerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
 import { NEWER_SETTINGS } from '../../../../shared/engine/room/battle-seating.ts';
 import { gameHeader, settingTableOf } from '../../../../shared/engine/room/settings.ts';
@@ -52,7 +52,9 @@ test.each(names.filter((name) => !WITHOUT_CHOICE.includes(name)))('the host can 
 });
 
 test('a lesson passes on every setting that a room has by default', () => {
-  expect(Object.keys(settingsOf(paxos, oneOfficer, false))).toEqual(expect.arrayContaining(Object.keys(ROOM_DEFAULTS)));
+  expect(Object.keys(lessonRoomSettings(paxos, oneOfficer, false))).toEqual(
+    expect.arrayContaining(Object.keys(ROOM_DEFAULTS)),
+  );
 });
 
 test('a player is given every field of PlayerHeader, the optional ones included', () => {

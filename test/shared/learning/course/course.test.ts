@@ -5,8 +5,8 @@ import { minutesFor } from '../../../../shared/learning/course/duration.ts';
 import {
   chapterOfLesson,
   FIRST_TRACK,
-  ITEMS,
-  standingOf,
+  COURSE_ITEMS,
+  trackProgressOf,
   TRACKS,
   type Item,
 } from '../../../../shared/learning/course/course.ts';
@@ -20,9 +20,13 @@ const CORE = FIRST_TRACK.items.filter(({ core }) => core);
 
 describe('the course', () => {
   test('has every puzzle and lesson, each under an id of its own', () => {
-    expect(new Set(idsOf(ITEMS)).size).toBe(ITEMS.length);
-    expect(new Set(idsOf(ITEMS.filter(({ kind }) => kind === 'puzzle')))).toEqual(new Set(allPuzzles(ALL_PROTOCOLS)));
-    expect(ALL_LESSONS.map(({ id }) => id).slice(0, -2)).toEqual(idsOf(ITEMS.filter(({ kind }) => kind === 'lesson')));
+    expect(new Set(idsOf(COURSE_ITEMS)).size).toBe(COURSE_ITEMS.length);
+    expect(new Set(idsOf(COURSE_ITEMS.filter(({ kind }) => kind === 'puzzle')))).toEqual(
+      new Set(allPuzzles(ALL_PROTOCOLS)),
+    );
+    expect(ALL_LESSONS.map(({ id }) => id).slice(0, -2)).toEqual(
+      idsOf(COURSE_ITEMS.filter(({ kind }) => kind === 'lesson')),
+    );
   });
 
   test('names the first role of each lesson without loading it', () => {
@@ -30,7 +34,7 @@ describe('the course', () => {
   });
 
   test('keeps each core path short', () => {
-    for (const track of TRACKS) expect(standingOf(track, () => false).minutesLeft).toBeLessThanOrEqual(45);
+    for (const track of TRACKS) expect(trackProgressOf(track, () => false).minutesLeft).toBeLessThanOrEqual(45);
   });
 
   test('gives only lessons a chapter title', () => {
@@ -45,7 +49,7 @@ describe('the course', () => {
 describe('the estimated minutes', () => {
   test('of every core item of Paxos and Raft match the estimate from its content', () => {
     const computed = Object.entries(CORE_COUNTS).map(([id, counts]) => [id, counts && minutesFor(counts)]);
-    const walked = ITEMS.filter((item) => item.core && !TRACKS.at(-1).items.includes(item));
+    const walked = COURSE_ITEMS.filter((item) => item.core && !TRACKS.at(-1).items.includes(item));
     expect(walked.map(({ id, minutes }) => [id, minutes])).toEqual(computed);
   });
 
@@ -55,13 +59,13 @@ describe('the estimated minutes', () => {
   });
 
   test('are the same in the docs', () => {
-    const { minutesLeft } = standingOf(FIRST_TRACK, () => false);
+    const { minutesLeft } = trackProgressOf(FIRST_TRACK, () => false);
     for (const [file, words] of [
       ['README.md', `core path of about ${minutesLeft} minutes`],
       ['README.zh.md', `主线约 ${minutesLeft} 分钟`],
       ...TRACKS.map((track) => [
         'docs/players/course.md',
-        `track=${track.id}\` | ${standingOf(track, () => false).minutesLeft} |`,
+        `track=${track.id}\` | ${trackProgressOf(track, () => false).minutesLeft} |`,
       ]),
     ] as const) {
       expect(readFileSync(file, 'utf8').includes(words), `${file} says "${words}"`).toBe(true);
@@ -70,17 +74,21 @@ describe('the estimated minutes', () => {
 });
 
 test('Continue leads to the first gap in the core path, then to optional items, then nowhere', () => {
-  expect(standingOf(FIRST_TRACK, () => false)).toMatchObject({ next: { id: 'replicas' }, started: false, done: 0 });
-  expect(standingOf(FIRST_TRACK, (id) => id === 'duel')).toMatchObject({
+  expect(trackProgressOf(FIRST_TRACK, () => false)).toMatchObject({
+    next: { id: 'replicas' },
+    started: false,
+    done: 0,
+  });
+  expect(trackProgressOf(FIRST_TRACK, (id) => id === 'duel')).toMatchObject({
     next: { id: 'replicas' },
     started: true,
     done: 0,
   });
-  expect(standingOf(FIRST_TRACK, (id) => id !== 'two-armies' && id !== 'workshop').next?.id).toBe('workshop');
-  expect(standingOf(FIRST_TRACK, (id) => id !== 'duel')).toMatchObject({
+  expect(trackProgressOf(FIRST_TRACK, (id) => id !== 'two-armies' && id !== 'workshop').next?.id).toBe('workshop');
+  expect(trackProgressOf(FIRST_TRACK, (id) => id !== 'duel')).toMatchObject({
     next: { id: 'duel' },
     done: CORE.length,
     minutesLeft: 0,
   });
-  expect(standingOf(FIRST_TRACK, () => true).next).toBeNull();
+  expect(trackProgressOf(FIRST_TRACK, () => true).next).toBeNull();
 });

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { ITEMS, itemWith, TRACKS, type Item } from '../../../../shared/learning/course/course.ts';
-import { after, placeOf } from '../../../../shared/learning/course/paths.ts';
+import { COURSE_ITEMS, findItem, TRACKS, type Item } from '../../../../shared/learning/course/course.ts';
+import { nextInCourse, placeOnPath } from '../../../../shared/learning/course/paths.ts';
 
 const idsOf = (items: readonly Item[]): string[] => items.map(({ id }) => id);
 const doneOf =
   (...done: readonly string[]) =>
   (id: string) =>
     done.includes(id);
-const pathOf = (id: string) => idsOf(placeOf(itemWith(id)).path.items);
-const PLACES = TRACKS.flatMap((track) => track.items.map((item) => placeOf(item)));
+const pathOf = (id: string) => idsOf(placeOnPath(findItem(id)).path.items);
+const PLACES = TRACKS.flatMap((track) => track.items.map((item) => placeOnPath(item)));
 const PATHS = PLACES.filter(({ number }) => number === 1).map(({ path }) => path);
 const CORE = pathOf('replicas');
 const COMMIT = pathOf('all-or-none');
@@ -16,10 +16,10 @@ const coreBefore = (id: string) => CORE.slice(0, CORE.indexOf(id));
 const NAMED = PATHS.map((path) => [path.items[0].id, path] as const);
 
 test('every item has one place on its track', () => {
-  expect(PATHS.flatMap(({ items }) => idsOf(items)).sort()).toEqual(idsOf(ITEMS).sort());
+  expect(PATHS.flatMap(({ items }) => idsOf(items)).sort()).toEqual(idsOf(COURSE_ITEMS).sort());
   for (const path of PATHS) {
     const count = path.items.length;
-    expect(path.items.map((item) => placeOf(item))).toEqual(
+    expect(path.items.map((item) => placeOnPath(item))).toEqual(
       path.items.map((_, at) => ({ path, number: at + 1, count })),
     );
   }
@@ -30,12 +30,12 @@ describe('Next', () => {
     const ids = idsOf(path.items);
     for (const [at, start] of ids.entries()) {
       const visited = [start];
-      let onward = after(start, doneOf(start));
+      let onward = nextInCourse(start, doneOf(start));
       while (['ahead', 'back'].includes(onward.way)) {
         expect(onward.finished).not.toEqual(path);
         expect(onward.way).toBe(onward.next.id === ids[0] ? 'back' : 'ahead');
         visited.push(onward.next.id);
-        onward = after(onward.next.id, doneOf(...visited));
+        onward = nextInCourse(onward.next.id, doneOf(...visited));
       }
       expect(visited).toEqual([...ids.slice(at), ...ids.slice(0, at)]);
       expect(onward.finished).toEqual(path);
@@ -44,15 +44,15 @@ describe('Next', () => {
 
   test('closes two-phase commit, and then offers Paxos where the student left it', () => {
     const closed = { finished: { kind: 'core', track: { id: 'two-phase-commit' } }, again: null };
-    expect(after('side-by-side', doneOf(...COMMIT))).toMatchObject({ ...closed, next: { id: 'replicas' } });
-    expect(after('side-by-side', doneOf(...COMMIT, ...coreBefore('workshop'))).next.id).toBe('workshop');
-    expect(after('side-by-side', doneOf(...COMMIT, ...CORE, 'last-seat')).next.id).toBe('quiet-term');
-    expect(after('side-by-side', (id) => itemWith(id).core).next.id).toBe('replicated-log');
-    expect(after('side-by-side', () => true)).toMatchObject({ ...closed, next: null });
+    expect(nextInCourse('side-by-side', doneOf(...COMMIT))).toMatchObject({ ...closed, next: { id: 'replicas' } });
+    expect(nextInCourse('side-by-side', doneOf(...COMMIT, ...coreBefore('workshop'))).next.id).toBe('workshop');
+    expect(nextInCourse('side-by-side', doneOf(...COMMIT, ...CORE, 'last-seat')).next.id).toBe('quiet-term');
+    expect(nextInCourse('side-by-side', (id) => findItem(id).core).next.id).toBe('replicated-log');
+    expect(nextInCourse('side-by-side', () => true)).toMatchObject({ ...closed, next: null });
   });
 
   test('offers Raft’s extras at its end, although Paxos is unfinished', () => {
-    expect(after('raft-workshop', doneOf(...pathOf('figure-8')))).toMatchObject({
+    expect(nextInCourse('raft-workshop', doneOf(...pathOf('figure-8')))).toMatchObject({
       finished: { kind: 'core' },
       track: { id: 'raft' },
       next: { core: false },
@@ -60,7 +60,7 @@ describe('Next', () => {
   });
 
   test('closes each chapter of the core path, and offers each scene of the story once', () => {
-    const steps = CORE.map((id) => ({ id, ...after(id, doneOf(...coreBefore(id), id)) }));
+    const steps = CORE.map((id) => ({ id, ...nextInCourse(id, doneOf(...coreBefore(id), id)) }));
     expect(steps.flatMap(({ id, finished }) => (finished ? [[id, finished.chapter?.id ?? 'all']] : []))).toEqual([
       ['one-reply', 'choosing'],
       ['first-report', 'promises'],
@@ -77,32 +77,39 @@ describe('Next', () => {
 
   test('doesn’t call a chapter finished while its last lesson is failed', () => {
     const done = doneOf(...COMMIT.filter((id) => id !== 'same-raid'));
-    expect(after('same-raid', done).finished).toBeNull();
-    expect(after('side-by-side', done)).toMatchObject({ next: { id: 'same-raid' }, way: 'back', finished: null });
+    expect(nextInCourse('same-raid', done).finished).toBeNull();
+    expect(nextInCourse('side-by-side', done)).toMatchObject({
+      next: { id: 'same-raid' },
+      way: 'back',
+      finished: null,
+    });
   });
 
   test('never leads to a finished item, or to the one just left', () => {
-    for (const { id } of ITEMS) {
-      for (const gap of ITEMS) {
-        const { next } = after(id, (other) => other !== gap.id && other !== id);
+    for (const { id } of COURSE_ITEMS) {
+      for (const gap of COURSE_ITEMS) {
+        const { next } = nextInCourse(id, (other) => other !== gap.id && other !== id);
         expect(next, `${id}, ${gap.id}`).toBe(gap.id === id ? null : gap);
       }
     }
   });
 
   test('lets a student go through a finished chapter again, in order', () => {
-    const agains = COMMIT.map((id) => after(id, doneOf(...COMMIT)).again?.id);
+    const agains = COMMIT.map((id) => nextInCourse(id, doneOf(...COMMIT)).again?.id);
     expect(agains).toEqual([...COMMIT.slice(1), undefined]);
-    expect(after('all-or-none', doneOf(...COMMIT.slice(0, 3)))).toMatchObject({ next: { id: COMMIT[3] }, again: null });
+    expect(nextInCourse('all-or-none', doneOf(...COMMIT.slice(0, 3)))).toMatchObject({
+      next: { id: COMMIT[3] },
+      again: null,
+    });
   });
 
   test('leads from a scene back to the core path that offered it, and otherwise to the other scene', () => {
-    expect(after('one-after-another', doneOf(...coreBefore('first-report'))).next.id).toBe('first-report');
-    expect(after('crossing', doneOf(...coreBefore('same-number'))).next.id).toBe('same-number');
-    expect(after('one-after-another', doneOf('replicas')).next.id).toBe('crossing');
+    expect(nextInCourse('one-after-another', doneOf(...coreBefore('first-report'))).next.id).toBe('first-report');
+    expect(nextInCourse('crossing', doneOf(...coreBefore('same-number'))).next.id).toBe('same-number');
+    expect(nextInCourse('one-after-another', doneOf('replicas')).next.id).toBe('crossing');
   });
 
   test('leads nowhere from outside the course', () => {
-    expect(after('saboteur', doneOf())).toMatchObject({ next: null, finished: null, scene: null, again: null });
+    expect(nextInCourse('saboteur', doneOf())).toMatchObject({ next: null, finished: null, scene: null, again: null });
   });
 });

@@ -12,8 +12,8 @@ import { startOfPlay } from '../../../../shared/learning/lessons/decisions.ts';
 import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
 import { ALL_LESSONS, LADDER } from '../../../support/built-in-lessons.ts';
 import { examOf, type Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import { resultOf } from '../../../../shared/learning/lessons/result.ts';
-import { markScene, questionAt } from '../../../../shared/learning/lessons/scene-questions.ts';
+import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
+import { markScene, cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
 import type { Letter, Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
@@ -89,7 +89,7 @@ function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Sty
         const { seat } = student;
         const view = viewOf(play, seat);
         if (moves > MOST_MOVES || view.down) return false;
-        const question = questionAt(protocolOf(lesson), view);
+        const question = cuedQuestion(protocolOf(lesson), view);
         const prompt = player.promptOf(view, parts.get(seat), now);
         const asked = JSON.stringify([prompt, view.received.size]);
         if (prompt !== null && (isSatisfied(view, prompt) || asked === student.obeyed)) repeats.push(asked);
@@ -248,7 +248,7 @@ const IDEAS: Readonly<Record<string, (game: Played) => boolean>> = {
 function faultsIn(lesson: Lesson, game: Played): readonly string[] {
   const { play, verdict, seat, repeats } = game;
   const answers = 'scene' in lesson ? markScene(protocolOf(lesson), play, seat) : [];
-  const { goals } = resultOf(protocolOf(lesson), lesson, seat, verdict, play, answers);
+  const { goals } = lessonResultOf(protocolOf(lesson), lesson, seat, verdict, play, answers);
   const { orders: ordered = new Map() } = play.state.referee as { orders?: Map<number, { value: unknown }> };
   const held = [...ordered.values()].some(({ value }) => value === null);
   const wins = verdict.outcome !== 'consensus' || held || verdict.battle.outcome === 'victory';
@@ -361,7 +361,8 @@ describe('two-phase commit', () => {
       expect(verdict).toMatchObject({ outcome: 'broken', violations: [{ by: seat, rule }] });
       for (const [general, value] of Object.entries(armies)) expect(verdict.decided[general]).toMatchObject({ value });
       expect(
-        resultOf(protocolOf(lesson), lesson, seat, verdict, play, markScene(protocolOf(lesson), play, seat)).goals,
+        lessonResultOf(protocolOf(lesson), lesson, seat, verdict, play, markScene(protocolOf(lesson), play, seat))
+          .goals,
       ).toEqual([false, false, false, true]);
     }
   });
@@ -372,10 +373,14 @@ describe('two-phase commit', () => {
     const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
     expect(verdict.violations).toMatchObject([{ by: 'A2', rule: 'T2' }]);
     expect(
-      resultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals.slice(
-        1,
-        3,
-      ),
+      lessonResultOf(
+        protocolOf(lesson),
+        lesson,
+        'A2',
+        verdict,
+        play,
+        markScene(protocolOf(lesson), play, 'A2'),
+      ).goals.slice(1, 3),
     ).toEqual([false, false]);
   });
 
@@ -390,7 +395,7 @@ describe('two-phase commit', () => {
       isAsExpected(protocolOf(lesson), lesson.expect, verdict),
     ]).toEqual([true, [], false]);
     expect(
-      resultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals,
+      lessonResultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals,
     ).toEqual([false, true, false, true]);
   });
 });
@@ -410,7 +415,7 @@ test('lost-notebook: agreement breaks at no cost to a student who reports the lo
   expect(verdict.violations.filter(({ by }) => by === 'A2')).toMatchObject([{ rule: 'G10', world: true }]);
   expect(isAsExpected(protocolOf(lesson), lesson.expect, verdict)).toBe(true);
   expect(
-    resultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals,
+    lessonResultOf(protocolOf(lesson), lesson, 'A2', verdict, play, markScene(protocolOf(lesson), play, 'A2')).goals,
   ).toEqual([true, true, true]);
 });
 

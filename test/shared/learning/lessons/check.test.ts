@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
 import { LARGEST_LESSON } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import type { LessonFault } from '../../../../shared/learning/lessons/fault.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
@@ -12,7 +12,7 @@ import { twoArmies } from '../../../../shared/protocols/paxos/lessons/ladder/two
 import { isSoundInRoom } from '../../../../shared/protocols/paxos/room/settings-schema.ts';
 import { LESSON_FORMAT, type Lesson } from '../../../../shared/learning/lessons/lesson.ts';
 import { SCRIPT_FORMAT } from '../../../../shared/compat/lessons/format.ts';
-import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { checkLesson, parseLesson } from '../../../../shared/compat/lessons/files.ts';
@@ -432,13 +432,13 @@ describe('a scene', () => {
     expect(placed({ ...base, level: 'coached', ...change })).toEqual(faults);
   });
 
-  const roomOf = (change: Loose) => settingsOf(paxos, { ...base, ...change } as unknown as Lesson, false);
+  const roomOf = (change: Loose) => lessonRoomSettings(paxos, { ...base, ...change } as unknown as Lesson, false);
   test.each(unplayable)('a room refuses %s', (_, change) => {
     expect(isSoundInRoom(roomOf(change))).toBe(false);
   });
 
   test('a room takes every built-in lesson with its texts, but no scene that is too big', () => {
-    expect(LESSONS.filter((lesson) => !isSoundInRoom(settingsOf(paxos, lesson, true)))).toEqual([]);
+    expect(LESSONS.filter((lesson) => !isSoundInRoom(lessonRoomSettings(paxos, lesson, true)))).toEqual([]);
     const talkative = { ...prepare, say: { P1: { zh: '字'.repeat(200) } } };
     const sizes = [2, 24].map((length) => roomOf(steps(...Array.from({ length }, () => talkative))));
     expect(sizes.map(isSoundInRoom)).toEqual([true, false]);
@@ -549,7 +549,7 @@ function leavesOf(value: Loose): readonly Leaf[] {
 }
 
 test('the size limit counts a lesson’s content, not its spaces or escapes', () => {
-  const lesson = lessonWith(PROTOCOLS, 'crossing');
+  const lesson = findBuiltInLesson(PROTOCOLS, 'crossing');
   const text = JSON.stringify(lesson, null, '\t');
   const escaped = text.replaceAll(/[^\t-~]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
   for (const padded of [text.padEnd(1_000_000), text.replaceAll('\t', ' '.repeat(500)), escaped])

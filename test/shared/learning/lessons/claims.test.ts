@@ -17,7 +17,7 @@ import { stubbornOfficer } from '../../../../shared/protocols/paxos/lessons/ladd
 import { fiveArmies } from '../../../../shared/protocols/paxos/lessons/ladder/five-armies.ts';
 import { redArmy } from '../../../../shared/protocols/paxos/lessons/ladder/red-army.ts';
 import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
-import { resultOf } from '../../../../shared/learning/lessons/result.ts';
+import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
 import type { Letter, Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { acceptorsOf, type Proposer, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { letterOf } from '../../../../shared/engine/game/message-log.ts';
@@ -220,7 +220,7 @@ describe('you are the red army', () => {
           return now >= at && act(game, { type: 'capture', letter, copy }, { role: 'red' }, now) === null;
         }),
     });
-    return [verdict.outcome, ...resultOf(paxos, redArmy, 'red', verdict, play, []).goals];
+    return [verdict.outcome, ...lessonResultOf(paxos, redArmy, 'red', verdict, play, []).goals];
   }
 
   test.each([1000, 3900])(

@@ -1,7 +1,7 @@
 /** Whether a player decided rightly, by the record: the first choice counts. */
 import { describe, expect, test } from 'vitest';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { decisionAt, hasActed, hasDecided } from '../../../../shared/learning/lessons/decisions.ts';
+import { decisionAt, hasActed, hasDecidedRight } from '../../../../shared/learning/lessons/decisions.ts';
 import { actIn, isSound } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
@@ -15,15 +15,15 @@ const THIRD: readonly Decision[] = [{ by: 'P1', act: 'accept', n: 3 }];
 describe('hasDecided', () => {
   test('is false for the stubborn officer, who breaks O4, and true for the crossing’s officer', () => {
     const stubborn = playLesson(stubbornOfficer, 1);
-    expect(hasDecided(paxos, THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);
+    expect(hasDecidedRight(paxos, THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);
     const honest = playLesson(crossing, 1);
-    expect(hasDecided(paxos, THIRD, 'P1', honest.verdict, honest.play)).toBe(true);
+    expect(hasDecidedRight(paxos, THIRD, 'P1', honest.verdict, honest.play)).toBe(true);
   });
 
   test('is false for a seat that had no decision to make, or never made it', () => {
     const { play, verdict } = playLesson(crossing, 1);
-    expect(hasDecided(paxos, THIRD, 'P2', verdict, play)).toBe(false);
-    expect(hasDecided(paxos, [{ by: 'P1', act: 'accept', n: 9 }], 'P1', verdict, play)).toBe(false);
+    expect(hasDecidedRight(paxos, THIRD, 'P2', verdict, play)).toBe(false);
+    expect(hasDecidedRight(paxos, [{ by: 'P1', act: 'accept', n: 9 }], 'P1', verdict, play)).toBe(false);
     expect([hasActed(paxos, 'P1', play), hasActed(paxos, 'P3', { ...play, events: play.events.slice(0, 3) })]).toEqual([
       true,
       false,

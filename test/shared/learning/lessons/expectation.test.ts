@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
 import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
-import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
@@ -15,7 +15,7 @@ test.each([
   ['duel', 'duel', true],
   ['duel', 'story-crossing', false],
 ])('the expected outcome of the lesson %s matches the game %s: %s', (id, name, told) => {
-  const lesson = lessonWith(PROTOCOLS, id);
+  const lesson = findBuiltInLesson(PROTOCOLS, id);
   const judged = judge(PROTOCOLS, readRecord(exampleText(name)));
   if (lesson === null || !judged.ok) throw new Error('nothing to compare');
   expect(isAsExpected(paxos, lesson.expect, judged.verdict)).toBe(told);

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import {
-  clockOf,
+  gameTimesOf,
   goalsReached,
   ownViolations,
-  type OwnPart,
+  type OwnContribution,
   type Role,
 } from '../../../../shared/learning/lessons/goals.ts';
 import type { Goal } from '../../../../shared/learning/lessons/lesson.ts';
@@ -16,10 +16,10 @@ import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 function game(name: string) {
   const read = readRecord(exampleText(name));
   if (!read.ok) throw new Error(`${name} is no record`);
-  return { verdict: judgeRecord(read.record), clock: clockOf(read.record.events) };
+  return { verdict: judgeRecord(read.record), clock: gameTimesOf(read.record.events) };
 }
 
-const ACTED: OwnPart = { acted: true, decided: false, answered: null };
+const ACTED: OwnContribution = { acted: true, decided: false, answered: null };
 
 function reached(name: string, goal: Goal, role: Role = 'P1', own = ACTED): boolean | null {
   const { verdict, clock } = game(name);

@@ -8,7 +8,7 @@ import { ASKS } from '../../../../shared/compat/lessons/format.ts';
 import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
 import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
 import { rehearse } from '../../../../shared/protocols/paxos/lessons/files/rehearsal.ts';
-import { resultOf } from '../../../../shared/learning/lessons/result.ts';
+import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
 import { markScene } from '../../../../shared/learning/lessons/scene-questions.ts';
 import { TOPICS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
 import { TURNS } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
@@ -35,7 +35,7 @@ test('the example has no warnings, and a student reaches every goal from each se
     for (let seed = 1; seed <= 5; seed += 1) {
       const { play, verdict } = playLesson(lesson, seed, { person });
       expect(isAsExpected(paxos, lesson.expect, verdict)).toBe(true);
-      expect(resultOf(paxos, lesson, person, verdict, play, markScene(paxos, play, person)).goals).toEqual([
+      expect(lessonResultOf(paxos, lesson, person, verdict, play, markScene(paxos, play, person)).goals).toEqual([
         true,
         true,
         true,

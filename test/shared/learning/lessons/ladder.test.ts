@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import type { Citation } from '../../../../shared/learning/lessons/lesson.ts';
 import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
@@ -13,8 +13,11 @@ const BY_ID = LESSONS.map((lesson) => [lesson.id, lesson] as const);
 const sorted = (list: Iterable<string>): readonly string[] => [...new Set(list)].sort();
 
 test('every lesson is found by its id, and no other', () => {
-  expect(LESSONS.map(({ id }) => lessonWith(PROTOCOLS, id))).toEqual(LESSONS);
-  expect([new Set(LESSONS.map(({ id }) => id)).size, lessonWith(PROTOCOLS, 'crossed')]).toEqual([LESSONS.length, null]);
+  expect(LESSONS.map(({ id }) => findBuiltInLesson(PROTOCOLS, id))).toEqual(LESSONS);
+  expect([new Set(LESSONS.map(({ id }) => id)).size, findBuiltInLesson(PROTOCOLS, 'crossed')]).toEqual([
+    LESSONS.length,
+    null,
+  ]);
 });
 
 describe('with bots in all seats each lesson ends as it says', () => {

@@ -8,7 +8,7 @@ import { accept, announce, claim, prepare } from '../../../../shared/protocols/p
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
 import { rehearse } from '../../../../shared/protocols/paxos/lessons/files/rehearsal.ts';
-import { settingsOf } from '../../../../shared/learning/lessons/settings-of.ts';
+import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
 import { gameHeader } from '../../../../shared/engine/room/settings.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
@@ -82,7 +82,12 @@ test('the longest prologue is cut short, even if every letter is copied sixty ti
   const scene = { officers: ['P1'], prologue: Array.from({ length: 24 }, () => hopeless), steps: [hopeless] } as const;
   for (const valley of [oneOfficer.valley, { ...oneOfficer.valley, script }]) {
     const state = newGame(
-      gameHeader(paxos.outline, settingsOf(paxos, lessonOf([], { ...NINE, valley, scene }), false), 'long', 'long'),
+      gameHeader(
+        paxos.outline,
+        lessonRoomSettings(paxos, lessonOf([], { ...NINE, valley, scene }), false),
+        'long',
+        'long',
+      ),
     );
     playPrologue(state, (event: GameEvent) => void evolve(state, event));
     expect(state.scene?.index).toBe(23);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { lessonWith } from '../../../../shared/learning/lessons/built-in.ts';
+import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
 import { scoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
 import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../support/example-text.ts';
@@ -81,7 +81,7 @@ describe('scoreOf', () => {
   });
 
   test('is null in the red-army lesson if the red army does nothing', () => {
-    const lesson = lessonWith(PROTOCOLS, 'red-army');
+    const lesson = findBuiltInLesson(PROTOCOLS, 'red-army');
     if (lesson === null) throw new Error('no lesson');
     const { play } = playLesson(lesson, 1);
     expect(scoreOf({ header: lesson, events: play.events }, 60_000)).toBeNull();

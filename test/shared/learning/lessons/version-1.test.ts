@@ -4,7 +4,7 @@ import { newParts, followEvent } from '../../../../shared/compat/lessons/script-
 import { officerBot } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
 import { hasCome, witnessOf } from '../../../../shared/compat/lessons/questions.ts';
-import { resultOf } from '../../../../shared/learning/lessons/result.ts';
+import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
 import { examOf, type Lesson } from '../../../../shared/learning/lessons/lesson.ts';
 import { acceptorsOf, seatsOf, type Proposer } from '../../../../shared/engine/game/seats.ts';
 import { letterOf } from '../../../../shared/engine/game/message-log.ts';
@@ -71,7 +71,7 @@ describe.each([oneAfterAnother, scriptLesson('lost-notebook')])('$id', (lesson) 
 
   test.each(lesson.seats.filter((seat) => seat !== 'red'))('following the script at %s reaches every goal', (seat) => {
     const { play, verdict } = playLesson(lesson, 1, { person: seat });
-    expect(resultOf(paxos, lesson, seat, verdict, play, []).goals).not.toContain(false);
+    expect(lessonResultOf(paxos, lesson, seat, verdict, play, []).goals).not.toContain(false);
   });
 });
 

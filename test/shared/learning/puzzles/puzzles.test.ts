@@ -12,7 +12,7 @@ import { timesChosen } from '../../../../shared/protocols/paxos/puzzles/position
 import { PUZZLE_IDS, PUZZLES, repaired, type PuzzleId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { rematch } from '../../../../shared/protocols/paxos/puzzles/rematch.ts';
 import { puzzles as model } from '../../../../shared/protocols/paxos/puzzles/model.ts';
-import { analyse, search } from '../../../../shared/learning/puzzles/search.ts';
+import { analyse, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import {
   endOf,
   finish,
@@ -183,7 +183,7 @@ describe('Paxos', () => {
 });
 
 test('a search reports its progress, and stops at its limit', () => {
-  const steps = search(model, PUZZLES.paxos, startOf(PUZZLES.paxos), 1200);
+  const steps = searchForWin(model, PUZZLES.paxos, startOf(PUZZLES.paxos), 1200);
   expect(steps.next().value).toMatchObject({ searched: 1000 });
   expect(steps.next().value).toEqual({ kind: 'limit', searched: 1200 });
 });

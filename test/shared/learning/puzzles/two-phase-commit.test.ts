@@ -7,10 +7,10 @@ import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import {
   shortestSolution,
   classPuzzlesOf,
-  solves,
+  solvesPuzzle,
   allClassPuzzles,
 } from '../../../../shared/learning/puzzles/puzzles.ts';
-import { search } from '../../../../shared/learning/puzzles/search.ts';
+import { searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
 import { puzzles as model, PUZZLES } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
@@ -30,7 +30,7 @@ const endOf = (challenge: Challenge, moves: readonly Move[]) =>
   model.positionsOf(challenge, moves).at(-1) ?? model.opening(challenge);
 
 function winAfter(challenge: Challenge, opening: readonly Move[] = []): readonly Move[] | null {
-  const found = finish(search(model, challenge, endOf(challenge, opening)));
+  const found = finish(searchForWin(model, challenge, endOf(challenge, opening)));
   expect(found.kind).not.toBe('limit');
   return found.kind === 'win' ? [...opening, ...found.moves] : null;
 }
@@ -94,7 +94,7 @@ describe('through the registry', () => {
   test.each(allClassPuzzles(PROTOCOLS))('%s takes its solution, and nothing shorter, longer or made up', (id) => {
     const moves = shortestSolution(PROTOCOLS, id);
     const tries = [moves, moves.slice(0, -1), [...moves, 'nonsense'], ['__proto__'], []];
-    expect(tries.map((one) => solves(PROTOCOLS, id, one))).toEqual([true, false, false, false, false]);
+    expect(tries.map((one) => solvesPuzzle(PROTOCOLS, id, one))).toEqual([true, false, false, false, false]);
   });
 
   test('classes keep the puzzles that were released, in the order of their warm-ups', () => {

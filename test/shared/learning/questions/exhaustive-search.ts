@@ -7,7 +7,7 @@ import { choosable } from '../../../../shared/protocols/paxos/choosable.ts';
 import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Position } from '../../../../shared/protocols/paxos/questions/question.ts';
-import type { Verdict } from '../../../../shared/learning/questions/candidates.ts';
+import type { YesNoUnknown } from '../../../../shared/learning/questions/candidates.ts';
 
 const ARMIES = [1, 2, 3];
 const QUORUMS = [
@@ -187,7 +187,7 @@ export function searchVerdict(
   position: Position,
   holds: Statement,
   { extraNumber = true, extraValue = true } = {},
-): Verdict | 'no-game' {
+): YesNoUnknown | 'no-game' {
   const { numbers, values } = labelsIn(position);
   const unused = [0, ...numbers].map((n) => n + 1).filter((n) => !numbers.includes(n));
   const outcomes = new Set<boolean>();

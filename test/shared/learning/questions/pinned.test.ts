@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { evolve, newGame, newRedactor } from '../../../../shared/engine/game/evolve.ts';
-import { questionAt } from '../../../../shared/learning/lessons/scene-questions.ts';
+import { cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
 import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
 import { ALL_PROTOCOLS as PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { AnyGame, headerOf, player } from '../../../support/any-game.ts';
@@ -39,7 +39,7 @@ function askedIn(protocol, topic: string, batch: number) {
         if (seen === null) return [];
         protocol.viewEvent(view, seen);
         if ((view.count + batch) % 3 > 0) return [];
-        return [structuredClone(questionAt(protocol, { ...view, cue: { topic, step: step + batch } }))];
+        return [structuredClone(cuedQuestion(protocol, { ...view, cue: { topic, step: step + batch } }))];
       });
       evolve(protocol, state, event);
       return asked;

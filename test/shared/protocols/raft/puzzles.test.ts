@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { startIn } from '../../../../shared/learning/puzzles/part.ts';
-import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { puzzles as model, RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
 
@@ -19,7 +19,7 @@ const FEWEST = {
   'unsaved-log': 5,
   'blind-march': 3,
 };
-const solve = (challenge) => finish(search(model, challenge));
+const solve = (challenge) => runSearch(searchForWin(model, challenge));
 
 describe.each(Object.entries(FEWEST))('%s', (id, fewest) => {
   const puzzle = model.puzzle(id);

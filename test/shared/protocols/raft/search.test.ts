@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { finish, search } from '../../../../shared/learning/puzzles/search.ts';
+import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { attackOn, BOUND, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { keyOf } from '../../../../shared/protocols/raft/key.ts';
@@ -28,7 +28,7 @@ test.each([
   [{ votes: 'newer', store: 'lose-vote' }, null],
   [{ need: '3', quorum: '1' }, null],
 ])('the shortest attack on Raft with %j has %s moves', (lines, moves) => {
-  expect(lengthOf(finish(search(model, attackOn({ ...RAFT, ...lines }))))).toBe(moves);
+  expect(lengthOf(runSearch(searchForWin(model, attackOn({ ...RAFT, ...lines }))))).toBe(moves);
 });
 
 test('the plain model agrees on every move of random games', () => {
@@ -61,7 +61,7 @@ test.each([
     const ids = [];
     for (const id of script.split(' ')) if (plain.movesIn(plainly(design, ids), bound).includes(id)) ids.push(id);
     const start = game.positionsOf(challenge, game.movesNamed(challenge, ids)).at(-1);
-    const length = lengthOf(finish(search(model, challenge, start)));
+    const length = lengthOf(runSearch(searchForWin(model, challenge, start)));
     expect(length, JSON.stringify(design)).toBe(plain.fewestMoves(design, bound, plainly(design, ids)));
     return length;
   });

@@ -13,7 +13,7 @@ import type { Verdict } from '../../judge/verdict.ts';
 import { isAsExpected } from '../../../../learning/lessons/expectation.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 import type { SceneLesson } from '../lesson.ts';
-import { resultOf } from '../../../../learning/lessons/result.ts';
+import { lessonResultOf } from '../../../../learning/lessons/result.ts';
 import { stepsIn } from './scene-faults.ts';
 import { protocol } from '../../protocol.ts';
 import { lessons } from '../lessons.ts';
@@ -70,7 +70,7 @@ function expectationFaults({ expect }: SceneLesson, verdict: Verdict): readonly 
 /** Bots are asked no questions, and they play faster than people, so the goals `answer` and `delay` are left out. */
 function missedGoals(lesson: SceneLesson, verdict: Verdict, record: SessionRecord): readonly LessonFault[] {
   const seats = lesson.seats.filter((seat) => seat !== 'red');
-  const results = seats.map((seat) => resultOf(paxos, lesson, seat, verdict, record, []));
+  const results = seats.map((seat) => lessonResultOf(paxos, lesson, seat, verdict, record, []));
   return lesson.goals.flatMap(({ kind }, i): readonly LessonFault[] => {
     const seat = seats.find((_, at) => results[at]?.goals[i] === false);
     if (seat === undefined || kind === 'answer' || kind === 'delay') return [];

@@ -2,8 +2,8 @@
 import type { Step, Turn } from '../../play/scene/scene.ts';
 import type { Acceptor, Proposer } from '../../../../engine/game/seats.ts';
 import type { Topic } from '../../questions/concepts.ts';
-import { outlineOf, type LessonId } from '../../../../learning/course/lesson-outlines.ts';
-import { card, LESSON_BASICS, text, type Written } from '../../../../learning/lessons/lesson.ts';
+import { lessonOutlineOf, type LessonId } from '../../../../learning/course/lesson-outlines.ts';
+import { card, LESSON_BASICS, text, type LessonSource } from '../../../../learning/lessons/lesson.ts';
 import type { SceneLesson } from '../lesson.ts';
 
 export { card, text };
@@ -15,8 +15,8 @@ export const LESSON_DEFAULTS = {
   wishes: ['06:00', '07:00', '08:00'],
 } as const satisfies Partial<SceneLesson>;
 
-export function courseLesson(id: LessonId, written: Written<SceneLesson, typeof LESSON_DEFAULTS>): SceneLesson {
-  return { ...LESSON_DEFAULTS, ...outlineOf(id), ...written };
+export function courseLesson(id: LessonId, written: LessonSource<SceneLesson, typeof LESSON_DEFAULTS>): SceneLesson {
+  return { ...LESSON_DEFAULTS, ...lessonOutlineOf(id), ...written };
 }
 
 const turn =

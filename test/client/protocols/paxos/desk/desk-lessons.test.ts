@@ -5,7 +5,7 @@ import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
 import { actOf } from '../../../../../client/compat/lessons/script.ts';
 import type { Lesson } from '../../../../../shared/learning/lessons/lesson.ts';
-import { questionAt } from '../../../../../shared/learning/lessons/scene-questions.ts';
+import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
 import { generalBot } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { moveAsked } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { nextMove, unanswered } from '../../../../../shared/protocols/two-phase-commit/help.ts';
@@ -78,7 +78,7 @@ function moveDue(lesson: Lesson, game: SoloLesson) {
 
 /** Answers a question if one is on screen: a scene's correctly, and a version-1 lesson's with "no". */
 async function answered(game: SoloLesson): Promise<boolean> {
-  const key = questionAt(protocolIn(PROTOCOLS, game.view().header), game.view())?.key;
+  const key = cuedQuestion(protocolIn(PROTOCOLS, game.view().header), game.view())?.key;
   if (key !== undefined) await expect.poll(() => document.querySelector('[data-option]')).not.toBeNull();
   const option = document.querySelector<HTMLElement>(`[data-option="${key}"]`) ?? (canTap('no') ? 'no' : null);
   if (option === null) return false;

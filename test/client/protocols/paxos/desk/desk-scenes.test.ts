@@ -7,7 +7,7 @@ import { language } from '../../../../../client/platform/i18n/language.svelte.ts
 import { slipsIn } from '../../../../../client/learning/lessons/choices.ts';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
 import { moveAsked } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
-import { questionAt } from '../../../../../shared/learning/lessons/scene-questions.ts';
+import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
 import {
   canTap,
   fill,
@@ -43,7 +43,7 @@ async function send(game: SoloLesson, ...taps: Parameters<typeof tap>): Promise<
 /** Makes the right moves and gives the right answers, without the page, until the scene cues this task. */
 async function skipTo(game: SoloLesson, task: string): Promise<void> {
   for (let view = game.view(); view.cue?.task !== task; view = game.view()) {
-    const option = questionAt(protocolIn(PROTOCOLS, view.header), view)?.key;
+    const option = cuedQuestion(protocolIn(PROTOCOLS, view.header), view)?.key;
     const command =
       option === undefined ? moveAsked(view) : ({ type: 'choose', step: view.cue?.step ?? 0, option } as const);
     if (command === null) throw new Error(`the scene never asked for ${task}`);
@@ -53,7 +53,7 @@ async function skipTo(game: SoloLesson, task: string): Promise<void> {
 }
 
 async function answer(game: SoloLesson, right: boolean): Promise<void> {
-  const { key } = questionAt(protocolIn(PROTOCOLS, game.view().header), game.view());
+  const { key } = cuedQuestion(protocolIn(PROTOCOLS, game.view().header), game.view());
   await send(
     game,
     options().find(({ dataset }) => (dataset['option'] === key) === right),
