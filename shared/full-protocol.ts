@@ -3,7 +3,7 @@
  * uses a part defines its interface. docs/contributors/adding-a-protocol.md is the guide.
  */
 import * as v from 'valibot';
-import type { Teaching } from './class/part.ts';
+import type { TeachingPart } from './class/part.ts';
 import { CALM_VALLEY } from './engine/game/network.ts';
 import type { Outline } from './engine/game/outline.ts';
 import type { Protocol } from './engine/game/protocol.ts';
@@ -34,7 +34,7 @@ export interface FullProtocol extends Protocol, BaseProtocol {
   readonly lessons?: Lessons;
   readonly lessonFiles?: LessonFiles;
   /** Without it, a class can't play this protocol. */
-  readonly teaching?: Teaching;
+  readonly teaching?: TeachingPart;
 }
 
 /** The protocols that rooms can play. */

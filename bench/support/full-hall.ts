@@ -2,7 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import { newToken } from '../../server/system/random-ids.ts';
-import type { Step } from '../../shared/class/model/plan.ts';
+import type { MeetingStep } from '../../shared/class/model/plan.ts';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
@@ -97,14 +97,14 @@ export class FullHall {
   readonly #pages: Page[] = [];
   readonly #students: { isPlaying: boolean; isAsked: boolean }[] = [];
   readonly #timers: NodeJS.Timeout[] = [];
-  readonly #plan: readonly Step[];
+  readonly #plan: readonly MeetingStep[];
   #code = '';
   #desk!: { readonly page: Page; readonly dashboard: SimulatedDashboard };
   /** The students' time, which stands still while the class changes its step, so that those figures include no moves. */
   #thought = { ms: 0, since: null as number | null };
 
   /** `version` and `plan` are those that the server's own pages send. */
-  constructor(server: ServerProcess, version: number, plan: readonly Step[]) {
+  constructor(server: ServerProcess, version: number, plan: readonly MeetingStep[]) {
     this.#plan = plan;
     this.server = server;
     this.version = version;

@@ -1,6 +1,6 @@
 /** One student at homework that goes on until it is mastered. The class decides as on a server, in simulated time. */
-import { afterEvents, decideClass, decideClassInternal, NO_CLASS } from '../../shared/class/class.ts';
-import { marksFor } from '../../shared/class/marks/scope-marks.ts';
+import { applyClassEvents, decideClass, decideClassInternal, NO_CLASS } from '../../shared/class/class.ts';
+import { studentMarksIn } from '../../shared/class/marks/scope-marks.ts';
 import type { ClassState } from '../../shared/class/model/class.ts';
 import { eventsOf, type ClassDecision } from '../../shared/class/model/decision.ts';
 import type { PosedClassQuestion, QuizCommand } from '../../shared/class/model/questions.ts';
@@ -31,7 +31,8 @@ export function practise(way: 'guesses' | 'learns', concepts: readonly Concept[]
   let state: ClassState = { ...NO_CLASS, link: seed };
   let [now, waitMs] = [0, 0];
 
-  const apply = (decision: ClassDecision): void => void (state = afterEvents(protocols, state, eventsOf(decision)));
+  const apply = (decision: ClassDecision): void =>
+    void (state = applyClassEvents(protocols, state, eventsOf(decision)));
   const send = (command: QuizCommand): void =>
     apply(decideWorksheet(protocols, state, sheet, command, { student: null, now }));
   const quiz = () => worksheetView(protocols, state, task, sheet, false, now).quiz;
@@ -53,5 +54,5 @@ export function practise(way: 'guesses' | 'learns', concepts: readonly Concept[]
     const wait = quiz()?.mastery?.waitMs ?? 0;
     [now, waitMs] = [now + wait, Math.max(waitMs, wait)];
   }
-  return { mark: marksFor(protocols, state, { assignment: 1 }, 'p1').understanding, waitSeconds: waitMs / 1000 };
+  return { mark: studentMarksIn(protocols, state, { assignment: 1 }, 'p1').understanding, waitSeconds: waitMs / 1000 };
 }

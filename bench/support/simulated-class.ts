@@ -1,5 +1,5 @@
 /** Teaches one class of simulated students on the real server, over loopback sockets and in simulated time. */
-import { byNeed } from '../../shared/class/marks/diagnosis.ts';
+import { compareStruggles } from '../../shared/class/marks/diagnosis.ts';
 import { createHash } from 'node:crypto';
 import type { AddressInfo } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -11,8 +11,8 @@ import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { SCHEME } from '../../shared/class/model/marks.ts';
-import { BATTLE_PLANS, type StepKind } from '../../shared/class/model/plan.ts';
+import { MARKING_SCHEME } from '../../shared/class/model/marks.ts';
+import { BATTLE_AGENDAS, type StepKind } from '../../shared/class/model/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { conceptOfRule, conceptsOf, type Concept } from '../../shared/learning/questions/concepts.ts';
@@ -163,7 +163,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   const teach = (command: Requests['teach']['command']) => ask('teach', { id: `command-${(commands += 1)}`, command });
 
   const token = tokenOf('instructor');
-  const { code } = await ask('openClass', { token, plan: [...BATTLE_PLANS[minutes]] });
+  const { code } = await ask('openClass', { token, plan: [...BATTLE_AGENDAS[minutes]] });
   const view = async (): Promise<DeskView> => (await ask('enterClass', { code, token })).class as DeskView;
   await view();
   const students = new Dice(seed).shuffled(all).map((habit, i) => {
@@ -229,7 +229,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   /** Takes every step of the meeting's plan, and spends its minutes there. */
   async function followPlan(afterStep?: (kind: StepKind) => Promise<void>): Promise<void> {
     for (const [index, { kind, minutes: length }] of (await view()).agenda.steps.entries()) {
-      if (index > 0) await teach({ type: 'go', from: index - 1, to: index, scheme: SCHEME, tracksRules: true });
+      if (index > 0) await teach({ type: 'go', from: index - 1, to: index, scheme: MARKING_SCHEME, tracksRules: true });
       const seconds = 60 * (length ?? 0);
       await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'battles'));
       await afterStep?.(kind);
@@ -266,7 +266,7 @@ export async function teachClass(
     const weak = (await view()).students.flatMap(({ name, struggle }) => (struggle ? [{ name, ...struggle }] : []));
     helpLists.set(
       kind,
-      weak.sort(byNeed).map(({ name }) => name),
+      weak.sort(compareStruggles).map(({ name }) => name),
     );
   });
   const meeting = await ask('marks', { scope: { meeting: 1 } });
@@ -276,7 +276,7 @@ export async function teachClass(
   );
 
   const task = masterySet(conceptsOf(paxos.outline));
-  await teach({ type: 'assign', task, title: null, until: null, scheme: SCHEME });
+  await teach({ type: 'assign', task, title: null, until: null, scheme: MARKING_SCHEME });
   await pass(60);
   while (students.some(({ student, habit }) => habit !== 'leaves' && student.doing !== null)) await pass(60);
   const homework = await ask('marks', { scope: { assignment: 1 } });

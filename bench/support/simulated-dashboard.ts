@@ -1,5 +1,5 @@
 /** Makes the requests of an instructor's dashboard that stays on its Now tab: it enters the class and every room. */
-import { roundOf } from '../../shared/class/state/discussion.ts';
+import { votingRoundOf } from '../../shared/class/state/discussion.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
@@ -65,7 +65,7 @@ export class SimulatedDashboard {
     const { discussion, agenda, marking, meeting, students } = this.view;
     if (discussion !== null) {
       const { number, stage, voted } = discussion;
-      const quiet = roundOf(stage) === null ? 0 : Math.floor(now / NOTES_MS.quiet);
+      const quiet = votingRoundOf(stage) === null ? 0 : Math.floor(now / NOTES_MS.quiet);
       if (this.#isDue('other votes', number, now, 0)) await this.ask('discussion', { others: true });
       if (this.#isDue('notes', [number, stage, voted, quiet], now, NOTES_MS.busy)) await this.ask('discussion', {});
     }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { masterySet } from '../../shared/class/state/assignments.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { BATTLE_PLANS, type Step } from '../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '../../shared/class/model/plan.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
@@ -88,7 +88,7 @@ export class SimulatedTerm {
   async open(): Promise<void> {
     const opened = await this.server
       .connect()
-      .ask('openClass', { token: this.#place.token, plan: [...BATTLE_PLANS[50]] });
+      .ask('openClass', { token: this.#place.token, plan: [...BATTLE_AGENDAS[50]] });
     if (!opened.ok) throw new Error(`The class could not be opened: ${opened.code}`);
     this.#code = opened.code;
     await this.openDashboard();
@@ -193,7 +193,7 @@ export class SimulatedTerm {
       slides.push(`![Figure ${i}](picture:${id})`);
     }
     const own = { kind: 'slides', minutes: SLIDES.minutes, slides, rich: true } as const;
-    const steps = BATTLE_PLANS[50].flatMap((step): Step[] =>
+    const steps = BATTLE_AGENDAS[50].flatMap((step): MeetingStep[] =>
       step.kind === 'brief' ? [{ ...step, minutes: (step.minutes ?? 0) - own.minutes }, own] : [step],
     );
     await this.#teach({ type: 'set-steps', steps: steps.map((step) => ({ ...step, id: step.kind })) });

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import { homeworkColumn } from '../../shared/class/marks/gradebook.ts';
+  import { homeworkColumnId } from '../../shared/class/marks/gradebook.ts';
   import type { DebriefPlace } from '../../shared/wire/debrief.ts';
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
@@ -244,7 +244,7 @@
             onopen={(key) => address.openMeeting(key)}
             onlead={(session: string, from?: DebriefPlace) => lead(session, null, from)}
             onteach={() => address.showStep()}
-            onresults={(assignment: number) => (address.column = homeworkColumn(assignment))}
+            onresults={(assignment: number) => (address.column = homeworkColumnId(assignment))}
           />
         {:else if tab === 'students'}
           <StudentsTab {model} {view} bind:filter>

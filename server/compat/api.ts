@@ -1,6 +1,6 @@
 /** What a server needs to serve every earlier release: today's requests with the retired ones, and a host that can run them. */
 import * as v from 'valibot';
-import { planSteps } from '../../shared/class/steps/table.ts';
+import { agendaSchema } from '../../shared/class/steps/table.ts';
 import { hunchCommand } from '../../shared/compat/campaign/hunches.ts';
 import {
   isRetiredCommand,
@@ -45,7 +45,7 @@ function orCommands({ entries }: { readonly entries: v.ObjectEntries }, retired:
 /** The request schemas of all releases. The current handlers pass a retired command on unread, and `MIXED_HOST` decides it. */
 export function allSchemas(protocols: BaseProtocols): RequestSchemas {
   const today = requestSchemas(protocols);
-  const plan = v.exactOptional(v.union([planSteps(protocols), oldSteps]));
+  const plan = v.exactOptional(v.union([agendaSchema(protocols), oldSteps]));
   const wider: Readonly<Record<string, v.GenericSchema>> = {
     arrange: orCommands(today.arrange, [hunchCommand]),
     teach: orCommands(today.teach, oldClassCommands(protocols, code)),

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { cellOf, type Gradebook, type GradebookRow } from '../../shared/class/marks/gradebook.ts';
 import { MARK_KINDS, type MarkPair } from '../../shared/class/model/marks.ts';
-import type { Adjustment, Changes } from '../../shared/class/students/adjustments.ts';
+import type { Adjustment, AdjustmentChanges } from '../../shared/class/students/adjustments.ts';
 import { recordOf, type RecordCommand, type Register } from '../../shared/class/students/records.ts';
 import { pointsOf, withBonus, type UploadedMark } from '../../shared/class/students/uploaded-marks.ts';
 import type { RequestSchemas } from '../../shared/wire/schemas.ts';
@@ -128,7 +128,7 @@ async function withoutStandIns(
   const row = book?.rows.find(({ record: id }) => id === command.record);
   if (!book || !row) return command;
   const shown = new Map(book.columns.map(({ id }, i) => [id, standInsFor(session.version, book, row, i)]));
-  function own<Fields extends Changes>(fields: Fields, ...columns: readonly string[]): Fields {
+  function own<Fields extends AdjustmentChanges>(fields: Fields, ...columns: readonly string[]): Fields {
     const isStandIn = (field: string, value: unknown): boolean =>
       columns.every((id) => shown.get(id)?.[field as keyof Adjustment] === value);
     return Object.fromEntries(Object.entries(fields).filter(([field, value]) => !isStandIn(field, value))) as Fields;

@@ -2,8 +2,8 @@
  * A class's games, for Past games. These are plain requests, because entering the class would mark a student as present,
  * and count as an instructor's visit, which delays the class's expiry.
  */
-import { findGame } from '../../shared/class/state/games.ts';
-import { teacherWith } from '../../shared/class/state/students.ts';
+import { findClassGame } from '../../shared/class/state/games.ts';
+import { teacherByToken } from '../../shared/class/state/students.ts';
 import { nameIn } from '../../shared/class/students/records.ts';
 import { personSeated, type Seated } from '../../shared/engine/game/events.ts';
 import type { GameHeader } from '../../shared/engine/game/header.ts';
@@ -40,7 +40,7 @@ export async function listGames(
   const who = classroom?.whoHas(hashOf(token)) ?? null;
   if (classroom === null || who === null) return refused('bad-token');
   const { state, names, team } = classroom;
-  const teacher = teacherWith(state, hashOf(token));
+  const teacher = teacherByToken(state, hashOf(token));
   const isTheirs = ({ room }: PlayedGame): boolean =>
     teacher ? team.seesGamesIn(teacher, room) : [...(state.members.get(room)?.values() ?? [])].includes(who);
 
@@ -94,7 +94,7 @@ export async function openGame(request: ShareRequests['shares/game'], sharing: S
   if (classroom === null) return refused('bad-token');
   const access = await accessTo(request, sharing, classroom.hidesReplays);
   if ('ok' in access) return access;
-  const played = findGame(classroom.state, request.session);
+  const played = findClassGame(classroom.state, request.session);
   if (played === null) return refused('session-gone');
   const { everything, sight } = access;
   const seat = sight === 'red' ? null : sight;

@@ -4,7 +4,7 @@ import type { GameHeader } from '../../shared/engine/game/header.ts';
 import { stripPseudonyms, type RecordEvent } from '../../shared/engine/game/record.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import type { Seat } from '../../shared/engine/game/seats.ts';
-import { findGame } from '../../shared/class/state/games.ts';
+import { findClassGame } from '../../shared/class/state/games.ts';
 import { DAY_MS } from '../../shared/host/class/retention-policy.ts';
 import { memberWith } from '../../shared/engine/room/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
@@ -30,7 +30,7 @@ import type { Protocol } from '../../shared/engine/game/protocol.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import { storedRecord, type VerdictCache } from '../../shared/host/room/verdict-cache.ts';
 import { splitInstanceId } from '../../shared/engine/judge/instances.ts';
-import { teacherWith } from '../../shared/class/state/students.ts';
+import { teacherByToken } from '../../shared/class/state/students.ts';
 
 export interface Sharing {
   readonly protocols: readonly Protocol[];
@@ -139,8 +139,8 @@ async function placeOf(
   const classroom = await classes.find(code);
   if (classroom !== null) {
     const who = classroom.whoHas(tokenHash);
-    const played = findGame(classroom.state, session);
-    const teacher = teacherWith(classroom.state, tokenHash);
+    const played = findClassGame(classroom.state, session);
+    const teacher = teacherByToken(classroom.state, tokenHash);
     const host = teacher !== null && classroom.team.seesGame(teacher, session);
     return who === null ? null : { room: played?.room ?? null, host };
   }

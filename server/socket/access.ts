@@ -7,7 +7,7 @@ import type { Classroom } from '../../shared/host/class/classroom.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { ClassViewer } from '../../shared/host/class/class-presence.ts';
-import { teacherWith } from '../../shared/class/state/students.ts';
+import { teacherByToken } from '../../shared/class/state/students.ts';
 import type { Sitting } from '../../shared/class/model/sections.ts';
 
 /** The minimum role for a request. The other fields say what must be within the sections of a limited assistant. */
@@ -194,7 +194,7 @@ const REQUESTS: Table<Requests> = {
 
 /** `POST /pictures` brings its own token. Whoever may edit plans and homework may add pictures to them. */
 export function checkUpload(classroom: Classroom, tokenHash: string): Refused | null {
-  const teacher = teacherWith(classroom.state, tokenHash);
+  const teacher = teacherByToken(classroom.state, tokenHash);
   if (teacher === null) return refused(classroom.whoHas(tokenHash) === null ? 'bad-token' : 'not-instructor');
   return hasRole(teacher, MANAGE.role) ? null : refused('not-permitted');
 }

@@ -1,33 +1,33 @@
 /** Puts a class together from its parts, and hands each event and command to those that handle it. */
 import type { Outlined } from '../engine/game/outline.ts';
-import type { ClassPart, Deciding, FromServer, FromStudent, Handler } from './model/class-part.ts';
+import type { ClassPart, Deciding, InternalContext, StudentContext, Handler } from './model/class-part.ts';
 import type {
   ClassCommand,
   ClassEvent,
   ClassState,
   InternalClassCommand,
-  Parts,
+  DeclaredParts,
   StudentCommand,
 } from './model/class.ts';
 import { refuse, type ClassDecision, type DecisionContext } from './model/decision.ts';
 import type { Student } from './model/people.ts';
 import { withCampaignBriefing, withNextPuzzles } from './model/plan.ts';
 import type { Policy } from './model/policy.ts';
-import { answerKeys } from './parts/answer-keys.ts';
-import { attempts } from './parts/attempts.ts';
-import { games } from './parts/games.ts';
-import { homework } from './parts/homework.ts';
-import { marks } from './parts/marks.ts';
-import { material } from './parts/material.ts';
-import { meetingList } from './parts/meeting-list.ts';
-import { plan, repeatedPlan } from './parts/plan.ts';
-import { rooms } from './parts/rooms.ts';
-import { roster } from './parts/roster.ts';
-import { sections } from './parts/sections.ts';
-import { team } from './parts/team.ts';
-import { term } from './parts/term.ts';
+import { answerKeysPart } from './parts/answer-keys.ts';
+import { attemptsPart } from './parts/attempts.ts';
+import { gamesPart } from './parts/games.ts';
+import { homeworkPart } from './parts/homework.ts';
+import { marksPart } from './parts/marks.ts';
+import { materialPart } from './parts/material.ts';
+import { meetingListPart } from './parts/meeting-list.ts';
+import { agendaPart, repeatedAgenda } from './parts/plan.ts';
+import { roomsPart } from './parts/rooms.ts';
+import { rosterPart } from './parts/roster.ts';
+import { sectionsPart } from './parts/sections.ts';
+import { teamPart } from './parts/team.ts';
+import { termPart } from './parts/term.ts';
 import { meetingProtocol, type ClassProtocols } from './protocol.ts';
-import { rotated } from './state/seating.ts';
+import { rotatePlaces } from './state/seating.ts';
 import { isStudent } from './state/students.ts';
 import { STEP_PARTS } from './steps/table.ts';
 import { traitsOf } from './steps/traits.ts';
@@ -38,15 +38,29 @@ interface AnyPart {
   readonly events?: Record<string, Handler<ClassEvent, Outlined, Partial<ClassState>>>;
   readonly follows?: AnyPart['events'];
   readonly commands?: Record<string, Handler<ClassCommand, Deciding>>;
-  readonly studentCommands?: Record<string, Handler<StudentCommand, FromStudent>>;
-  readonly internalCommands?: Record<string, Handler<InternalClassCommand, FromServer>>;
+  readonly studentCommands?: Record<string, Handler<StudentCommand, StudentContext>>;
+  readonly internalCommands?: Record<string, Handler<InternalClassCommand, InternalContext>>;
   readonly trim?: (state: ClassState) => Partial<ClassState>;
 }
 
 const PARTS = Object.values({
-  ...{ team, roster, sections, rooms, games, term, meetingList, plan, homework, attempts, marks, answerKeys, material },
+  ...{
+    team: teamPart,
+    roster: rosterPart,
+    sections: sectionsPart,
+    rooms: roomsPart,
+    games: gamesPart,
+    term: termPart,
+    meetingList: meetingListPart,
+    plan: agendaPart,
+    homework: homeworkPart,
+    attempts: attemptsPart,
+    marks: marksPart,
+    answerKeys: answerKeysPart,
+    material: materialPart,
+  },
   ...STEP_PARTS,
-} satisfies { [Name in keyof Parts]: ClassPart<Parts[Name]> }) as readonly AnyPart[];
+} satisfies { [Name in keyof DeclaredParts]: ClassPart<DeclaredParts[Name]> }) as readonly AnyPart[];
 
 /** Builds a lookup from an event or command type to the parts' handlers for it. The lookup throws if there are none. */
 function handlers<One>(tableOf: (part: AnyPart) => Record<string, One> | undefined): (type: string) => [One, ...One[]] {
@@ -73,12 +87,12 @@ export const POLICY: Policy = {
   countsEarlier: true,
   marches: true,
   shown: (step) => step,
-  rotation: rotated,
+  rotation: rotatePlaces,
   keepsPairs: false,
   takesPreparedMeeting: true,
   skipsSetPuzzles: true,
   nextPlan(outline, last) {
-    const next = withNextPuzzles(outline, repeatedPlan(last));
+    const next = withNextPuzzles(outline, repeatedAgenda(last));
     return last.some((step) => traitsOf(step).games === 'nights') ? next : withCampaignBriefing(next);
   },
 };
@@ -91,21 +105,21 @@ export function evolveClass(protocols: Outlined, state: ClassState, event: Class
   }, state);
 }
 
-export function afterEvents(protocols: Outlined, state: ClassState, events: readonly ClassEvent[]): ClassState {
+export function applyClassEvents(protocols: Outlined, state: ClassState, events: readonly ClassEvent[]): ClassState {
   return events.reduce((now, event) => evolveClass(protocols, now, event), state);
 }
 
-export function withoutLeftovers(state: ClassState): ClassState {
+export function trimClassState(state: ClassState): ClassState {
   return PARTS.reduce((now, { trim }) => ({ ...now, ...trim?.(state) }), state);
 }
 
-export function deciding(
+export function newCommandContext(
   protocols: ClassProtocols,
   state: ClassState,
   context: DecisionContext,
   policy: Policy,
 ): Deciding {
-  const after: Deciding['after'] = (now, events) => afterEvents(protocols, now, events);
+  const after: Deciding['after'] = (now, events) => applyClassEvents(protocols, now, events);
   const inTurn: Deciding['inTurn'] = (now, ...decisions) =>
     decisions.flatMap((decide) => {
       const events = decide(now);
@@ -124,7 +138,7 @@ export function decideClass(
   policy = POLICY,
 ): ClassDecision {
   const [decide] = commandsOf(command.type);
-  return decide(state, command, deciding(protocols, state, context, policy));
+  return decide(state, command, newCommandContext(protocols, state, context, policy));
 }
 
 export function decideStudent(

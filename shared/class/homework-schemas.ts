@@ -8,13 +8,13 @@ import { lessonId, LONGEST_TITLE } from '../learning/lessons/schema.ts';
 import { allClassPuzzles } from '../learning/puzzles/puzzles.ts';
 import { allConcepts } from '../learning/questions/concepts.ts';
 import { solvableItems } from './course-work.ts';
-import { IN_A_ROW, MOST_SET_QUESTIONS, type Draft } from './model/homework.ts';
+import { STREAK_LIMITS, MOST_SET_QUESTIONS, type HomeworkDraft } from './model/homework.ts';
 import type { MeetingKey } from './model/meetings.ts';
 import { QUESTION_LIMITS } from './model/questions.ts';
-import { ownQuestion } from './steps/step-rules.ts';
+import { ownQuestionSchema } from './steps/step-rules.ts';
 import { tidyLine } from './tidy-line.ts';
 
-export const homeworkTitle = tidyLine(LONGEST_TITLE);
+export const homeworkTitleSchema = tidyLine(LONGEST_TITLE);
 
 /** The schema of a list of distinct values from `items`. */
 const subsetOf = <Item extends string>(items: readonly Item[]) =>
@@ -39,12 +39,12 @@ export function homeworkSchemas<Time>(
       kind: v.literal('questions'),
       concepts: choiceOf(allConcepts(protocols)),
       count: v.pipe(number, v.maxValue(MOST_SET_QUESTIONS)),
-      inARow: v.exactOptional(v.pipe(number, v.minValue(IN_A_ROW.least), v.maxValue(IN_A_ROW.most))),
+      inARow: v.exactOptional(v.pipe(number, v.minValue(STREAK_LIMITS.least), v.maxValue(STREAK_LIMITS.most))),
     }),
     v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(allClassPuzzles(protocols)) }),
     v.strictObject({
       kind: v.literal('own'),
-      questions: v.pipe(v.array(ownQuestion(protocols)), v.minLength(1), v.maxLength(QUESTION_LIMITS.inHomework)),
+      questions: v.pipe(v.array(ownQuestionSchema(protocols)), v.minLength(1), v.maxLength(QUESTION_LIMITS.inHomework)),
       sealed: v.boolean(),
     }),
     v.pipe(
@@ -58,7 +58,7 @@ export function homeworkSchemas<Time>(
   ]);
 
   const terms = {
-    title: v.nullable(homeworkTitle),
+    title: v.nullable(homeworkTitleSchema),
     until: v.nullable(time),
     leftOut: v.exactOptional(v.boolean()),
     meeting: v.exactOptional(v.nullable(meeting)),
@@ -68,7 +68,7 @@ export function homeworkSchemas<Time>(
   // Unlike a union, this reports which field is wrong.
   const draft = v.lazy((input) => ('lesson' in Object(input) ? game : worksheet)) as v.GenericSchema<
     unknown,
-    Draft<Time>
+    HomeworkDraft<Time>
   >;
 
   return { soundLesson, task, draft };

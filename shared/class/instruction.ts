@@ -3,15 +3,15 @@ import type { ClassCommand, ClassState, CommandOf } from './model/class.ts';
 import type { ClassDecision, DecisionContext } from './model/decision.ts';
 import type { ClassProtocols } from './protocol.ts';
 import { hasSittingBegun } from './state/games.ts';
-import { decideClass, deciding, POLICY } from './class.ts';
+import { decideClass, newCommandContext, POLICY } from './class.ts';
 import { rulesOf } from './steps/table.ts';
 import type { SubjectSource } from './steps/step-rules.ts';
 import { schemeAfter } from './parts/marks.ts';
-import { changeFor, effectOf, roomsForStep } from './parts/plan.ts';
+import { stepChangeFor, effectOnGames, roomsForStep } from './parts/plan.ts';
 import { roomsToSeat } from './seats.ts';
 
 /** The members are functions of the state, because other commands can change it while the host waits for the store. */
-export interface Instruction {
+export interface PreparedCommand {
   readonly type: string;
   /** The meeting or homework whose shelved answers the decision reads. */
   readonly recalls: CommandOf<'correct-key'> | null;
@@ -27,9 +27,9 @@ export interface Instruction {
   readonly decide: (state: ClassState, context: DecisionContext) => ClassDecision;
 }
 
-export function instructionFor(protocols: ClassProtocols, command: ClassCommand, policy = POLICY): Instruction {
+export function prepareCommand(protocols: ClassProtocols, command: ClassCommand, policy = POLICY): PreparedCommand {
   const { type } = command;
-  const decide: Instruction['decide'] = (state, context) => decideClass(protocols, state, command, context, policy);
+  const decide: PreparedCommand['decide'] = (state, context) => decideClass(protocols, state, command, context, policy);
   return {
     type,
     recalls: type === 'correct-key' ? command : null,
@@ -37,7 +37,7 @@ export function instructionFor(protocols: ClassProtocols, command: ClassCommand,
     needsConnection: (state) =>
       type === 'go' &&
       !hasSittingBegun(state) &&
-      effectOf(state.plan, command, false) !== null &&
+      effectOnGames(state.plan, command, false) !== null &&
       schemeAfter(state, command).scheme !== undefined,
     endsSitting(state, context) {
       if (type !== 'next-meeting' && type !== 'hold-meeting') return false;
@@ -45,12 +45,12 @@ export function instructionFor(protocols: ClassProtocols, command: ClassCommand,
       return decision.ok && decision.events.some((event) => event.type === 'meeting-ended');
     },
     endsGames({ plan }, { playing }) {
-      const effect = type === 'go' ? effectOf(plan, command, playing.size > 0) : null;
+      const effect = type === 'go' ? effectOnGames(plan, command, playing.size > 0) : null;
       return effect === 'start' || effect === 'end';
     },
     newRooms(state, context) {
-      const all = deciding(protocols, state, context, policy);
-      if (type === 'go') return roomsForStep(state, changeFor(state, command, all), all);
+      const all = newCommandContext(protocols, state, context, policy);
+      if (type === 'go') return roomsForStep(state, stepChangeFor(state, command, all), all);
       return type === 'seat' ? roomsToSeat(all.protocol.outline, state, command.all) : 0;
     },
     decide,

@@ -17,7 +17,7 @@ import type { AnswerMark } from '../learning/lessons/result.ts';
 import type { Evidence } from './model/evidence.ts';
 
 /** What a move tests. A routine move is one that a player can get right without looking at the letters. */
-export interface Test {
+export interface TestedConcept {
   readonly concept: Concept;
   readonly routine: boolean;
 }
@@ -26,7 +26,7 @@ export interface Test {
 export type Decisions = NonNullable<Lesson['decisions']> | null;
 
 /** How a player's moves count towards their marks. Every view is the one just before the move. */
-export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, Header = GameHeader> {
+export interface MoveMarker<View = PlayerView, Command = Move, Event = GameEvent, Header = GameHeader> {
   /** The move that caused an event. A letter to several seats is one move, which is returned for its first copy. */
   readonly moveIn: (event: Event, view: View) => Command | null;
   /** Changes with every move that answers no letter, so a stopped move and its correction get the same value. */
@@ -34,7 +34,7 @@ export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, H
   /** The rule that the move breaks, if that shows a misunderstanding. */
   readonly faultOf: (view: View, move: Command) => RuleId | null;
   /** Null for a move that shows nothing unless it breaks a rule, such as a first request or a resend. */
-  readonly testOf: (view: View, move: Command) => Test | null;
+  readonly testOf: (view: View, move: Command) => TestedConcept | null;
   /** The rules that a right move keeps, in a position that invites breaking them. */
   readonly rulesKept?: (view: View, move: Command) => readonly RuleId[];
   /** Whether a letter that the player holds is among the grounds for the move. */
@@ -57,7 +57,7 @@ export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, H
 }
 
 /** A decision in a finished game. */
-export interface Turn<Command = Move> {
+export interface MoveInGame<Command = Move> {
   /** The last event before the move. */
   readonly seq: number;
   readonly seat: Seat;
@@ -70,16 +70,16 @@ export interface Turn<Command = Move> {
 }
 
 /** How a game's agreement failed. */
-export interface Upset {
+export interface AgreementFailure {
   /** `split`: two different decisions stood. `alone`: an army attacked alone. */
   readonly kind: 'split' | 'alone';
   /** The events that brought it about. `rule` is null where the player did nothing wrong. */
   readonly causes: readonly { readonly seq: number; readonly seat: Seat; readonly rule: RuleId | null }[];
 }
 
-export interface Discussing<Command = Move, Event = GameEvent, Header = GameHeader, Judged = Verdict> {
-  readonly turnsIn: (header: Header, events: readonly Event[]) => readonly Turn<Command>[];
-  readonly upsetIn: (header: Header, events: readonly Event[], verdict: Judged) => Upset | null;
+export interface DiscussionSource<Command = Move, Event = GameEvent, Header = GameHeader, Judged = Verdict> {
+  readonly turnsIn: (header: Header, events: readonly Event[]) => readonly MoveInGame<Command>[];
+  readonly upsetIn: (header: Header, events: readonly Event[], verdict: Judged) => AgreementFailure | null;
   /** The turning points of the game's dawn, in the order in which the page's story tells them. */
   readonly pointsIn: (
     record: SessionRecord,
@@ -93,17 +93,17 @@ export interface Discussing<Command = Move, Event = GameEvent, Header = GameHead
   readonly questionBefore: (
     header: Header,
     before: readonly Event[],
-    turn: Turn<Command>,
+    turn: MoveInGame<Command>,
     seed: string,
   ) => Question | null;
   /** Asks about the same decision in an invented position, when the seat's earlier mistake has muddled the real one. */
-  readonly questionLike?: Discussing<Command, Event, Header>['questionBefore'];
+  readonly questionLike?: DiscussionSource<Command, Event, Header>['questionBefore'];
   /** The concepts of generated positions, the most instructive first. */
   readonly fallbacks: readonly [Concept, ...Concept[]];
 }
 
 /** How a simulated student plays. */
-export interface Playing<View = PlayerView, Command = Move> {
+export interface StudentSimulator<View = PlayerView, Command = Move> {
   /** The next correct move, or null while the player should wait. `now` is game time. */
   readonly nextMove: (view: View, now: number) => Command | null;
   /** Other ways to fill in the same form. Some of them may be correct too. */
@@ -117,7 +117,7 @@ export interface Playing<View = PlayerView, Command = Move> {
 }
 
 /** The protocol's own columns in the spreadsheet of moves. */
-export interface Columns<Event = GameEvent> {
+export interface MoveCsvColumns<Event = GameEvent> {
   readonly names: readonly string[];
   /** These come after every other column of the file. */
   readonly last?: readonly string[];
@@ -125,7 +125,7 @@ export interface Columns<Event = GameEvent> {
 }
 
 /** How a game of many instances is split into ordinary games. They are numbered from 1. */
-export interface Splitting<View = PlayerView, Command = Move, Judged = Verdict> {
+export interface InstanceSplitter<View = PlayerView, Command = Move, Judged = Verdict> {
   readonly verdictsIn: (verdict: Judged) => readonly Verdict[];
   /** The aid that concerns one instance, with that instance's moves and numbering of events. */
   readonly aidsAt: (record: SessionRecord, aids: readonly HelpReceived[], instance: number) => readonly HelpReceived[];
@@ -133,11 +133,11 @@ export interface Splitting<View = PlayerView, Command = Move, Judged = Verdict> 
   readonly within: (view: View, move: Command) => { readonly view: PlayerView; readonly move: Move } | null;
 }
 
-export interface Teaching {
+export interface TeachingPart {
   /** If this is set, `marking` and `discussing` apply to each instance of the game. */
-  readonly splitting?: Splitting;
-  readonly columns: Columns;
-  readonly marking: Marking;
-  readonly discussing: Discussing;
-  readonly playing: Playing;
+  readonly splitting?: InstanceSplitter;
+  readonly columns: MoveCsvColumns;
+  readonly marking: MoveMarker;
+  readonly discussing: DiscussionSource;
+  readonly playing: StudentSimulator;
 }

@@ -3,7 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { inspectPicture, PICTURE_LIMITS, type PictureFault, type PictureHeader } from '../files/picture.ts';
 
-export interface Picture extends Pick<PictureHeader, 'type'> {
+export interface UploadedPicture extends Pick<PictureHeader, 'type'> {
   /** The first half of the file's SHA-256, so a picture has the same id in every class. */
   readonly id: string;
   readonly bytes: number;
@@ -11,7 +11,7 @@ export interface Picture extends Pick<PictureHeader, 'type'> {
   readonly data: string;
 }
 
-export function readPicture(data: string): Picture | PictureFault {
+export function readPicture(data: string): UploadedPicture | PictureFault {
   const file = fromBase64(data);
   if (file === null) return 'not-a-picture';
   const header = inspectPicture(file);

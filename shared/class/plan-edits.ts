@@ -1,13 +1,13 @@
 /** Merges concurrent edits of a plan, such as from an instructor's two devices, so that neither silently undoes the other. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { Agenda, Step as BareStep } from './model/plan.ts';
+import type { AgendaView, MeetingStep } from './model/plan.ts';
 
-type Steps = Agenda['steps'];
+type Steps = AgendaView['steps'];
 type Step = Steps[number];
 
 /** JSON that doesn't depend on the order of the keys. */
-export function canonical(value: unknown): string {
+export function canonicalJson(value: unknown): string {
   return JSON.stringify([value], (_key, one: unknown) =>
     typeof one !== 'object' || one === null || Array.isArray(one)
       ? one
@@ -15,29 +15,29 @@ export function canonical(value: unknown): string {
   );
 }
 
-export const isSame = (a: unknown, b: unknown): boolean => canonical(a) === canonical(b);
+export const isSame = (a: unknown, b: unknown): boolean => canonicalJson(a) === canonicalJson(b);
 
 /** A digest of the plan or preview that an edit is based on, so that the server can refuse a stale edit. */
 export function digestOf(seen: object): string {
-  return bytesToHex(sha256(utf8ToBytes(canonical(seen)))).slice(0, 16);
+  return bytesToHex(sha256(utf8ToBytes(canonicalJson(seen)))).slice(0, 16);
 }
 
 export const digestOfTopics = (meetings: readonly { readonly topic: string | null }[]): string =>
   digestOf(meetings.map(({ topic }) => topic));
 
 /** The steps of prepared plans have their indices as ids, so two plans may use one id for different kinds. */
-export const keyOf = ({ id, kind }: Step): string => `${kind} ${id}`;
+export const stepKeyOf = ({ id, kind }: Step): string => `${kind} ${id}`;
 
-export interface Merged {
+export interface StepMerge {
   readonly steps: Steps;
   /** The steps that both sides changed in different ways. */
   readonly conflicts: Steps;
 }
 
 /** Combines two edits of `base`, step by step and field by field. Where they conflict, `first` wins. */
-export function mergeSteps(base: Steps, first: Steps, second: Steps): Merged {
+export function mergeSteps(base: Steps, first: Steps, second: Steps): StepMerge {
   const conflicts = new Set<Step>();
-  const find = (steps: Steps, step: Step): Step | undefined => steps.find((one) => keyOf(one) === keyOf(step));
+  const find = (steps: Steps, step: Step): Step | undefined => steps.find((one) => stepKeyOf(one) === stepKeyOf(step));
 
   function pick<Value>(step: Step, was: Value, one: Value, other: Value): Value {
     if (isSame(was, one)) return other;
@@ -62,7 +62,7 @@ export function mergeSteps(base: Steps, first: Steps, second: Steps): Merged {
   const order = [...leading];
   let at = 0;
   for (const step of following) {
-    const found = order.findIndex((placed) => keyOf(placed) === keyOf(step));
+    const found = order.findIndex((placed) => stepKeyOf(placed) === stepKeyOf(step));
     if (found === -1) order.splice(at, 0, step);
     at = (found === -1 ? at : found) + 1;
   }
@@ -77,7 +77,7 @@ export function mergeSteps(base: Steps, first: Steps, second: Steps): Merged {
  * Gives ids to the steps of a loaded file. If the class is past its first step, the nth step of each kind gets the id of
  * the class's nth step of that kind, so that the class stays where it is.
  */
-export function withIds(loaded: readonly BareStep[], { steps, at }: Agenda, newId: () => string): Steps {
+export function assignStepIds(loaded: readonly MeetingStep[], { steps, at }: AgendaView, newId: () => string): Steps {
   const unused = at === 0 ? [] : [...steps];
   return loaded.map((step) => {
     const found = unused.findIndex(({ kind }) => kind === step.kind);
@@ -86,9 +86,9 @@ export function withIds(loaded: readonly BareStep[], { steps, at }: Agenda, newI
 }
 
 /** Puts the class's current step back if an edit lacks it, as when the class has moved on in the meantime. */
-export function withCurrent(edited: Steps, { steps, at }: Agenda): Steps {
-  const [current, keys] = [steps[at], edited.map(keyOf)];
-  if (at === 0 || current === undefined || keys.includes(keyOf(current))) return edited;
-  const place = Math.max(...steps.slice(0, at).map((step) => keys.indexOf(keyOf(step)))) + 1;
+export function withCurrentStep(edited: Steps, { steps, at }: AgendaView): Steps {
+  const [current, keys] = [steps[at], edited.map(stepKeyOf)];
+  if (at === 0 || current === undefined || keys.includes(stepKeyOf(current))) return edited;
+  const place = Math.max(...steps.slice(0, at).map((step) => keys.indexOf(stepKeyOf(step)))) + 1;
   return [...edited.slice(0, place), current, ...edited.slice(place)];
 }

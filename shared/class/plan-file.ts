@@ -7,22 +7,22 @@ import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { FullProtocol } from '../full-protocol.ts';
 import { protocolIn, protocolIdOf, findProtocol, type Named } from '../engine/game/protocol-id.ts';
 import { isObject } from '../engine/game/record-validation.ts';
-import { PLAN_LIMITS, type Step } from './model/plan.ts';
-import { misfitOf, planSteps, rulesOf } from './steps/table.ts';
+import { AGENDA_LIMITS, type MeetingStep } from './model/plan.ts';
+import { stepRefusal, agendaSchema, rulesOf } from './steps/table.ts';
 import { picturesIn } from '../files/picture.ts';
 import { readPicture } from './pictures.ts';
-import type { Markup } from './model/questions.ts';
+import type { RichTextFlag } from './model/questions.ts';
 
 const FORMAT = 'three-armies-plan';
 export const CLASS_FORMAT = 'three-armies-class';
 const VERSION = 2;
 
 /** Protocols, for code that only checks plans. */
-export type PlanSources = readonly Pick<FullProtocol, 'outline' | 'settingsSchema' | 'lessons' | 'lessonFiles'>[];
+export type AgendaProtocols = readonly Pick<FullProtocol, 'outline' | 'settingsSchema' | 'lessons' | 'lessonFiles'>[];
 
-export interface PlanFile {
+export interface AgendaFile {
   readonly protocol: string;
-  readonly steps: readonly Step[];
+  readonly steps: readonly MeetingStep[];
   /** The class's own lessons that the steps play. */
   readonly lessons: readonly Lesson[];
 }
@@ -30,7 +30,7 @@ export interface PlanFile {
 /** Files in base64, by id. */
 export type Pictures = Readonly<Record<string, string>>;
 
-export interface PlanFault {
+export interface AgendaFault {
   readonly code:
     | 'empty'
     | 'not-plan'
@@ -67,23 +67,23 @@ export interface PlanFault {
   readonly number: number;
 }
 
-export type ReadPlan =
-  | { readonly ok: true; readonly plan: PlanFile; readonly pictures: Pictures }
-  | { readonly ok: false; readonly fault: PlanFault | FileFault };
+export type AgendaReadResult =
+  | { readonly ok: true; readonly plan: AgendaFile; readonly pictures: Pictures }
+  | { readonly ok: false; readonly fault: AgendaFault | FileFault };
 
-export const fault = (code: PlanFault['code'], number = 0, path: PlanFault['path'] = []): PlanFault => ({
+export const fault = (code: AgendaFault['code'], number = 0, path: AgendaFault['path'] = []): AgendaFault => ({
   code,
   path,
   number,
 });
-export const refuse = (found: PlanFault | FileFault) => ({ ok: false, fault: found }) as const;
+export const refuse = (found: AgendaFault | FileFault) => ({ ok: false, fault: found }) as const;
 
 export const withoutId = <One extends object>(step: One) =>
   Object.fromEntries(Object.entries(step).filter(([key]) => key !== 'id')) as One;
 
 /** In a file of version 2, text is rich unless it says otherwise. In a class and in version 1, it is the other way round. */
-function withDefaultMarkup(step: Step, isRich: boolean): Step {
-  const convert = <Text extends Markup>({ rich = !isRich, ...text }: Text) => ({
+function withDefaultMarkup(step: MeetingStep, isRich: boolean): MeetingStep {
+  const convert = <Text extends RichTextFlag>({ rich = !isRich, ...text }: Text) => ({
     ...text,
     ...(rich !== isRich && { rich }),
   });
@@ -92,14 +92,14 @@ function withDefaultMarkup(step: Step, isRich: boolean): Step {
   return 'questions' in step ? { ...step, questions: step.questions.map(convert) } : step;
 }
 
-export function writePlan({ protocol, steps, lessons }: PlanFile, pictures: Pictures = {}): string {
+export function writeAgendaFile({ protocol, steps, lessons }: AgendaFile, pictures: Pictures = {}): string {
   const bare = steps.map((step) => withoutId(withDefaultMarkup(step, true)));
   return JSON.stringify({ format: FORMAT, version: VERSION, protocol, steps: bare, lessons, pictures }, null, 2);
 }
 
-export function readPlan(protocols: PlanSources, bytes: Uint8Array): ReadPlan {
+export function readAgendaFile(protocols: AgendaProtocols, bytes: Uint8Array): AgendaReadResult {
   const read = readJson('plan', bytes);
-  return read.ok ? planIn(protocols, read.file) : read;
+  return read.ok ? parseAgenda(protocols, read.file) : read;
 }
 
 /** The JSON object in a plan's or a class's file. */
@@ -122,7 +122,7 @@ export function readJson(kind: 'plan' | 'class', bytes: Uint8Array) {
   return isObject(value) ? ({ ok: true, file: value } as const) : refuse(fault('not-plan'));
 }
 
-function syntaxFault(text: string): PlanFault {
+function syntaxFault(text: string): AgendaFault {
   if (text === '') return fault('empty');
   if (!text.includes(FORMAT) && !text.includes(CLASS_FORMAT)) return fault('not-plan');
   const { line = 1, column = 1 } = faultInJson(text) ?? {};
@@ -131,7 +131,7 @@ function syntaxFault(text: string): PlanFault {
   return fault(isAtEnd ? 'cut-short' : 'not-json', line);
 }
 
-export function planIn(protocols: PlanSources, file: Readonly<Record<string, unknown>>): ReadPlan {
+export function parseAgenda(protocols: AgendaProtocols, file: Readonly<Record<string, unknown>>): AgendaReadResult {
   if (file['format'] !== FORMAT) return refuse(fault(file['format'] === CLASS_FORMAT ? 'whole-class' : 'not-plan'));
   const { version, protocol = protocolIdOf({}), steps: given, lessons: included = [], pictures = {} } = file;
   if (typeof version === 'number' && version > VERSION) return refuse(fault('newer'));
@@ -145,12 +145,14 @@ export function planIn(protocols: PlanSources, file: Readonly<Record<string, unk
   const own = included.map((value) => customLessonIn(protocols, value));
   if (own.includes(null)) return refuse(fault('bad-lesson', own.indexOf(null) + 1));
   const lessons = own.filter((lesson) => lesson !== null);
-  const steps = given.map((step: unknown) => (isObject(step) ? { minutes: null, ...withoutId(step) } : step)) as Step[];
-  const found = faultInPlan(protocols, steps, protocol, lessons);
+  const steps = given.map((step: unknown) =>
+    isObject(step) ? { minutes: null, ...withoutId(step) } : step,
+  ) as MeetingStep[];
+  const found = faultInAgenda(protocols, steps, protocol, lessons);
   if (found !== null) return refuse(found);
   const converted = version === 1 ? steps : steps.map((step) => withDefaultMarkup(step, false));
   const shown = picturesFor(converted, pictures);
-  return shown.ok ? { ...shown, plan: { protocol, steps: converted, lessons: playedIn(steps, lessons) } } : shown;
+  return shown.ok ? { ...shown, plan: { protocol, steps: converted, lessons: lessonsIn(steps, lessons) } } : shown;
 }
 
 /** Takes only the pictures that the material shows. One that the file lacks appears as its description. */
@@ -167,27 +169,30 @@ export function picturesFor(material: object, included: unknown) {
   return { ok: true, pictures } as const;
 }
 
-const playsOf = (step: Step) => rulesOf(step).plays?.(step) ?? {};
+const playsOf = (step: MeetingStep) => rulesOf(step).plays?.(step) ?? {};
 
 /** Those of the lessons that a step plays, each once. */
-export function playedIn<One extends Pick<Lesson, 'id'>>(steps: readonly Step[], lessons: readonly One[]): One[] {
+export function lessonsIn<One extends Pick<Lesson, 'id'>>(
+  steps: readonly MeetingStep[],
+  lessons: readonly One[],
+): One[] {
   const ids = new Set(steps.map((step) => playsOf(step).lesson));
   return lessons.filter(({ id }) => ids.delete(id));
 }
 
 /** The first reason why a class with these lessons of its own couldn't run the steps. */
-export function faultInPlan(
-  protocols: PlanSources,
-  steps: readonly Step[],
+export function faultInAgenda(
+  protocols: AgendaProtocols,
+  steps: readonly MeetingStep[],
   protocol: string,
   lessons: readonly (Named & Pick<Lesson, 'id'>)[],
-): PlanFault | null {
+): AgendaFault | null {
   if (steps.length === 0) return fault('no-steps');
-  if (steps.length > PLAN_LIMITS.steps) return fault('too-many-steps', PLAN_LIMITS.steps);
-  const [issue] = v.safeParse(planSteps(protocols), steps, { abortEarly: true }).issues ?? [];
-  if (issue !== undefined) return faultOf(issue);
+  if (steps.length > AGENDA_LIMITS.steps) return fault('too-many-steps', AGENDA_LIMITS.steps);
+  const [issue] = v.safeParse(agendaSchema(protocols), steps, { abortEarly: true }).issues ?? [];
+  if (issue !== undefined) return schemaFaultOf(issue);
   for (const [at, step] of steps.entries()) {
-    const misfit = misfitOf(protocolIn(protocols, { protocol }).outline, step);
+    const misfit = stepRefusal(protocolIn(protocols, { protocol }).outline, step);
     if (misfit) return fault(misfit, 0, [at]);
     const { lesson, settings } = playsOf(step);
     if (settings !== undefined && protocolIdOf(settings) !== protocol) return fault('other-protocol', 0, [at]);
@@ -199,17 +204,17 @@ export function faultInPlan(
   return null;
 }
 
-export function faultOf(issue: v.BaseIssue<unknown>): PlanFault {
+export function schemaFaultOf(issue: v.BaseIssue<unknown>): AgendaFault {
   const { type, input, message, expected, requirement } = issue;
   const path = (issue.path ?? []).map(({ key }) => key as string | number);
   const [limit, field] = [Number(requirement), path.at(-1)];
-  if (message === 'size') return fault('too-big', PLAN_LIMITS.size, path);
+  if (message === 'size') return fault('too-big', AGENDA_LIMITS.size, path);
   if (message === 'blank' || message === 'repeated' || message === 'time') return fault(message, 0, path);
   if (expected === 'never') return fault('unknown-field', 0, path);
   if (input === undefined) return fault('missing', 0, path);
   if (field === 'kind' && (path.at(-3) ?? 'steps') === 'steps') return fault('unknown-kind', 0, path);
   if (field === 'protocol' && path.at(-3) === 'meetings') return fault('unknown-protocol', 0, path.slice(0, -1));
-  if (field === 'answer' || field === 'minutes') return fault(field, PLAN_LIMITS.minutes, path);
+  if (field === 'answer' || field === 'minutes') return fault(field, AGENDA_LIMITS.minutes, path);
   if (type === 'max_length') return fault(typeof input === 'string' ? 'too-long' : 'too-many', limit, path);
   return type === 'min_length' && Array.isArray(input) ? fault('too-few', limit, path) : fault('invalid', 0, path);
 }

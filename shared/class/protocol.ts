@@ -34,7 +34,7 @@ export function meetingProtocol(protocols: ClassProtocols, { settings }: ClassSt
 }
 
 /** The protocol by which a game's moves are marked and discussed. For a game of many instances, that of each instance. */
-export function markedAs(protocols: ClassProtocols, game: Named): PlayedProtocol {
+export function markingProtocolOf(protocols: ClassProtocols, game: Named): PlayedProtocol {
   const protocol = playedIn(protocols, game);
   const { campaignOf } = protocol.outline;
   return campaignOf === undefined

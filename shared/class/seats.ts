@@ -2,51 +2,54 @@
 import { hasSeats, type Outline } from '../engine/game/outline.ts';
 import { done, refuse, type ClassDecision, type ClassRefusal, type DecisionContext } from './model/decision.ts';
 import type { ClassEvent, ClassState } from './model/class.ts';
-import type { Enrolled, SeatPlace, Student } from './model/people.ts';
+import type { EnrolledStudent, SeatPlace, Student } from './model/people.ts';
 import {
   botSeatsIn,
-  COMPANY,
-  holders,
+  GROUP_SIZE,
+  studentsOnSeat,
   isOnlooker,
-  isSeatedByCompany,
+  isSizedToGroup,
   leftOver,
-  newRooms,
+  newRoomsNeeded,
   placesIn,
-  seatCompany,
+  seatGroup,
   seatsIn,
-  spread,
+  spreadOverRooms,
   FEWEST_IN_NEW_ROOM,
   waitingIn,
-  type Board,
+  type RoomVacancies,
   type SeatingRules,
 } from './state/seating.ts';
-import { gamesIn } from './steps/traits.ts';
+import { gameKindIn } from './steps/traits.ts';
 import type { Policy } from './model/policy.ts';
 
 /** A bot's seat for a student who arrives during a game. Null if there is none, because only the instructor opens another room. */
 export function botSeatFor(outline: Outline, state: ClassState, student: Student): SeatPlace | null {
   const boards = boardsOf(outline, state, false).filter(({ free }) => free.length > 0);
-  return boards.length === 0 ? null : (spread([student], boards, seatingRules(outline, state)).get(student) ?? null);
+  return boards.length === 0
+    ? null
+    : (spreadOverRooms([student], boards, seatingRules(outline, state)).get(student) ?? null);
 }
 
 /** How many new rooms it takes to seat the waiting students, or `all` of them. */
 export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): number {
   if (!hasSeats(outline) || returnsToBattles(state, all)) return 0;
   const [waiting, boards] = [toSeat(state, all).length, boardsOf(outline, state, all)];
-  if (!isSeatedByCompany(outline, state.settings.room)) return newRooms(waiting, boards, seatingRules(outline, state));
+  if (!isSizedToGroup(outline, state.settings.room))
+    return newRoomsNeeded(waiting, boards, seatingRules(outline, state));
   if (waiting < FEWEST_IN_NEW_ROOM && boards.length > 0) return 0;
-  return Math.max(Math.floor(waiting / COMPANY.usual), Math.ceil(waiting / COMPANY.most));
+  return Math.max(Math.floor(waiting / GROUP_SIZE.usual), Math.ceil(waiting / GROUP_SIZE.most));
 }
 
 /** Whether seating only readmits the students who were sent to wait. A step of battles then seats them by itself. */
 function returnsToBattles(state: ClassState, all: boolean): boolean {
-  return !all && gamesIn(state.plan) === 'battles' && endWaiting(state).length > 0;
+  return !all && gameKindIn(state.plan) === 'battles' && endWaiting(state).length > 0;
 }
 
 function seatingRules(outline: Outline, { settings: { room, leftovers } }: ClassState): SeatingRules {
   const { seats, armies } = outline;
   // A latecomer joins a player until the next game, on one of the seats that every company has.
-  return isSeatedByCompany(outline, room)
+  return isSizedToGroup(outline, room)
     ? { seats: seats(armies.least), leftovers: 'pairs' }
     : { seats: seats(room.armies), leftovers };
 }
@@ -55,11 +58,11 @@ const toSeat = (state: ClassState, all: boolean): readonly Student[] =>
   all ? [...state.students.keys()] : waitingIn(state);
 
 /** The existing rooms with their free seats. Empty if all students are seated again. */
-function boardsOf(outline: Outline, state: ClassState, all: boolean): readonly Board[] {
+function boardsOf(outline: Outline, state: ClassState, all: boolean): readonly RoomVacancies[] {
   return all ? [] : state.rooms.map((room) => ({ room, free: botSeatsIn(outline, state, room) }));
 }
 
-export function seat(
+export function seatStudents(
   outline: Outline,
   state: ClassState,
   all: boolean,
@@ -71,12 +74,12 @@ export function seat(
   const students = toSeat(state, all);
   if (students.length === 0) return refuse('nobody-waits');
   const { seats } = seatingRules(outline, state);
-  const boards = [...boardsOf(outline, state, all), ...fresh.map((room): Board => ({ room, free: seats }))];
+  const boards = [...boardsOf(outline, state, all), ...fresh.map((room): RoomVacancies => ({ room, free: seats }))];
   if (boards.length === 0) return done();
-  const isByCompany = isSeatedByCompany(outline, state.settings.room) && fresh.length > 0;
+  const isByCompany = isSizedToGroup(outline, state.settings.room) && fresh.length > 0;
   const places = isByCompany
     ? companies(outline, students, fresh)
-    : spread(students, boards, seatingRules(outline, state));
+    : spreadOverRooms(students, boards, seatingRules(outline, state));
   return done(
     ...(all ? state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })) : []),
     ...fresh.map((room): ClassEvent => ({ type: 'roomed', room })),
@@ -85,10 +88,10 @@ export function seat(
 }
 
 /** Between games, enlarges each room's game to give its onlookers seats. */
-export function growCompanies(outline: Outline, state: ClassState): readonly ClassEvent[] {
-  if (!isSeatedByCompany(outline, state.settings.room)) return [];
+export function growRoomGames(outline: Outline, state: ClassState): readonly ClassEvent[] {
+  if (!isSizedToGroup(outline, state.settings.room)) return [];
   return [...new Set(leftOver(state).map(({ room }) => room))]
-    .flatMap((room) => [...seatCompany(outline, room, placesIn(state, room), false)])
+    .flatMap((room) => [...seatGroup(outline, room, placesIn(state, room), false)])
     .map(([student, place]) => ({ type: 'placed', student, place }));
 }
 
@@ -117,7 +120,7 @@ function companies(
   return new Map(
     rooms.flatMap((room, i) => {
       const company = students.filter((_, k) => k % rooms.length === i).map((student) => [student, null] as const);
-      return [...seatCompany(outline, room, new Map(company), false)];
+      return [...seatGroup(outline, room, new Map(company), false)];
     }),
   );
 }
@@ -186,22 +189,22 @@ export function moveByHand(
   return decision.ok ? done(...promoted(state, student, place), placedByHand(student, place)) : decision;
 }
 
-export function swap({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {
+export function swapStudents({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {
   const [a, b] = [students.get(one), students.get(other)];
   if (!a || !b) return refuse('unknown-student');
   // Swapping two students who merely lack seats isn't `byHand`, which would keep them out of the game.
-  const moved = (student: Student, from: Enrolled, { place }: Enrolled): ClassEvent =>
+  const moved = (student: Student, from: EnrolledStudent, { place }: EnrolledStudent): ClassEvent =>
     from.byHand || [from.place, place].some((one) => one && !isOnlooker(one))
       ? placedByHand(student, place)
       : { type: 'placed', student, place };
   return done(moved(one, a, b), moved(other, b, a));
 }
 
-export function leaving(state: ClassState, student: Student, asks: boolean): readonly ClassEvent[] {
+export function withdrawStudent(state: ClassState, student: Student, asks: boolean): readonly ClassEvent[] {
   return [...promoted(state, student, null), { type: 'withdrew', student, asks }];
 }
 
-export function deleting(state: ClassState, who: readonly string[]): readonly ClassEvent[] {
+export function deletePeople(state: ClassState, who: readonly string[]): readonly ClassEvent[] {
   return [...who.flatMap((one) => promoted(state, one, null)), { type: 'deleted', who }];
 }
 
@@ -216,7 +219,11 @@ function promoted({ students }: ClassState, student: Student, to: SeatPlace | nu
 }
 
 /** A round is the log's name for the games of one step. This begins the next, if the current one has been played. */
-export function newRound(outline: Outline, state: ClassState, policy: Policy | null = null): readonly ClassEvent[] {
+export function nextRoundIfPlayed(
+  outline: Outline,
+  state: ClassState,
+  policy: Policy | null = null,
+): readonly ClassEvent[] {
   const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
   return isPlayed ? nextRound(outline, state, policy) : [];
 }
@@ -228,12 +235,12 @@ export function nextRound(outline: Outline, state: ClassState, policy: Policy | 
   // Whether the instructor made this student an onlooker. The two of a pair either take turns on their seat, or move on together.
   const wasMeant = (student: Student, place: SeatPlace): boolean =>
     isOnlooker(place) &&
-    [student, ...holders(placesIn(state, place.room), place.seat, place.role)].some(
+    [student, ...studentsOnSeat(placesIn(state, place.room), place.seat, place.role)].some(
       (one) => state.students.get(one)?.byHand && isOnlooker(state.students.get(one)?.place ?? null),
     );
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);
-    if (isSeatedByCompany(outline, settings)) return [...seatCompany(outline, room, places, rotation !== null)];
+    if (isSizedToGroup(outline, settings)) return [...seatGroup(outline, room, places, rotation !== null)];
     return rotation ? [...rotation(outline, settings.armies, places)].filter(([, place]) => place.seat !== null) : [];
   });
   return [

@@ -5,7 +5,7 @@
 import type { Outlined } from '../engine/game/outline.ts';
 import { withCurrentKeys } from './state/answer-keys.ts';
 import { assignmentIn } from './state/assignments.ts';
-import { firstAttempts, ownerOf, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';
+import { firstAttempts, parseQuizId, scopeKey, workIn, type Scope, type Work } from './model/evidence.ts';
 import { marksOf } from './marks/marks.ts';
 import { withEntry } from './collections.ts';
 import type { Quizzes } from './model/questions.ts';
@@ -13,13 +13,13 @@ import type { ClassState } from './model/class.ts';
 import { worksheetScore } from './marks/scope-marks.ts';
 import { lastMeeting, sittingOf } from './state/sittings.ts';
 
-export interface Shelf {
+export interface WorkArchive {
   /** By student or person. */
   readonly work: ReadonlyMap<string, Work>;
   readonly quizzes: Quizzes;
 }
 
-export const EMPTY_SHELF: Shelf = { work: new Map(), quizzes: new Map() };
+export const EMPTY_ARCHIVE: WorkArchive = { work: new Map(), quizzes: new Map() };
 
 export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 'assignments'>): readonly Scope[] {
   return [
@@ -29,14 +29,14 @@ export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 
 }
 
 /** The scope's work that is ready to be shelved. The previous meeting's stays, because the current one and its homework read it. */
-export function settledIn(protocols: Outlined, state: ClassState, scope: Scope): Shelf | null {
+export function workToArchive(protocols: Outlined, state: ClassState, scope: Scope): WorkArchive | null {
   if ('meeting' in scope && isRecent(state, scope.meeting)) return null;
   const isSettled = ([who, own]: readonly [string, Work]) =>
     'meeting' in scope || isFinal(protocols, state, scope, who, own);
   const work = new Map([...workIn(state.portfolio, scope)].filter(isSettled));
   if (work.size === 0) return null;
   const quizzes = [...state.quizzes].filter(([id]) => {
-    const { key, who } = ownerOf(id);
+    const { key, who } = parseQuizId(id);
     return key === scopeKey(scope) && ('meeting' in scope || work.has(who));
   });
   return { work, quizzes: new Map(quizzes) };
@@ -48,21 +48,21 @@ function isRecent(state: ClassState, sitting: number): boolean {
 }
 
 /** Adds newly settled work to a shelf. Adding the same work again changes nothing. */
-export function stocked({ deleted }: ClassState, shelf: Shelf, settled: Shelf): Shelf {
+export function addToArchive({ deleted }: ClassState, shelf: WorkArchive, settled: WorkArchive): WorkArchive {
   const work = new Map(shelf.work);
   for (const [who, own] of settled.work) work.set(who, joined(work.get(who), own));
   return {
     work: new Map([...work].filter(([who]) => !deleted.has(who))),
-    quizzes: new Map([...shelf.quizzes, ...settled.quizzes].filter(([id]) => !deleted.has(ownerOf(id).who))),
+    quizzes: new Map([...shelf.quizzes, ...settled.quizzes].filter(([id]) => !deleted.has(parseQuizId(id).who))),
   };
 }
 
 /** Removes what is now on the shelf, which was written when the log had `length` lines. Work that has changed since stays. */
-export function withoutShelved(
+export function withoutArchived(
   protocols: Outlined,
   state: ClassState,
   scope: Scope,
-  settled: Shelf,
+  settled: WorkArchive,
   length: number,
 ): ClassState {
   const work = new Map(workIn(state.portfolio, scope));
@@ -86,9 +86,9 @@ export function withoutShelved(
 }
 
 /** The state with all the work of this scope. */
-export function withShelf(state: ClassState, scope: Scope, shelf: Shelf): ClassState {
+export function withArchive(state: ClassState, scope: Scope, shelf: WorkArchive): ClassState {
   const own = workIn(state.portfolio, scope);
-  const all = stocked(state, shelf, { work: own, quizzes: state.quizzes });
+  const all = addToArchive(state, shelf, { work: own, quizzes: state.quizzes });
   // Homework keeps its place in the state, and so its order.
   const work = 'meeting' in scope ? all.work : new Map([...own].map(([who, one]) => [who, all.work.get(who) ?? one]));
   const whole = { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), work), quizzes: all.quizzes };

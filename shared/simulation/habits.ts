@@ -1,5 +1,5 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
-import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/model/questions.ts';
+import { isOwn, type PosedClassQuestion, type PosedOwnQuestion } from '../class/model/questions.ts';
 import { playedIn, type ClassProtocols } from '../class/protocol.ts';
 import type { Move } from '../engine/game/commands.ts';
 import type { Dice } from '../engine/game/dice.ts';
@@ -52,7 +52,7 @@ export function optionFor(protocols: ClassProtocols, habit: Habit, question: Pos
 }
 
 /** Only the instructor knows the key. Most of the class is drawn to the longest option, so a vote has a favourite. */
-function guessAt({ options }: PosedOwn, habit: Habit, dice: Dice): string {
+function guessAt({ options }: PosedOwnQuestion, habit: Habit, dice: Dice): string {
   const longest = Math.max(...options.map(({ text }) => text.length));
   const favourite = options.find(({ text }) => text.length === longest);
   const isDrawn = !isGuessing(habit) && dice.below(100) < (habit === 'correct' ? DRAWN.correct : DRAWN.other);

@@ -3,10 +3,10 @@
  * teaching benchmark use it. It has no timers: its owner calls `tick` about once a second.
  */
 import { playedIn, type ClassProtocols } from '../class/protocol.ts';
-import { roundOf } from '../class/state/discussion.ts';
+import { votingRoundOf } from '../class/state/discussion.ts';
 import type { QuizCommand } from '../class/model/questions.ts';
 import type { QuizView } from '../class/questions/quiz.ts';
-import { answeredBy } from '../class/model/evidence.ts';
+import { answeredLetterId } from '../class/model/evidence.ts';
 import type { Move } from '../engine/game/commands.ts';
 import { isWarnedOf } from '../engine/game/header.ts';
 import type { PlayerEvent, RedEvent } from '../engine/game/redact.ts';
@@ -188,7 +188,7 @@ export class SimulatedStudent {
   #nextTask(): Task | null {
     if (this.#class === null) return null;
     const { warmUp, discussion, quiz } = this.#class;
-    const round = discussion && roundOf(discussion.stage);
+    const round = discussion && votingRoundOf(discussion.stage);
     if (discussion !== null && round !== null && discussion[round] === null && !discussion.watching) {
       const { number, question } = discussion;
       // After talking to a neighbour, half of the students get it right.
@@ -219,7 +219,7 @@ export class SimulatedStudent {
     const { teaching } = playedIn(this.#protocols, view.header);
     const right = teaching.playing.nextMove(view, this.#now - this.#clockOffset);
     if (right === null) return null;
-    const key = `${game.session} ${right.type} ${answeredBy(right) ?? view.sent.length}`;
+    const key = `${game.session} ${right.type} ${answeredLetterId(right) ?? view.sent.length}`;
     // With many instances, the most urgent move keeps changing. Use one key, or the thinking time would restart for ever.
     const thought = teaching.splitting ? `${game.session} move` : key;
     return { kind: 'move', key: thought, run: () => this.#attempt(view, right, key) };
@@ -258,7 +258,7 @@ export class SimulatedStudent {
     const { habit } = this.#options;
     const { playing } = playedIn(this.#protocols, view.header).teaching;
     const level = playing.isGuided?.(view) === true ? 'guided' : view.header.level;
-    if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredBy(right) });
+    if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredLetterId(right) });
     const hasLearnt = habit === 'stuck' ? this.#class?.hint !== undefined : this.#stopped === key;
     const command = hasLearnt ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
     const fault = command === right ? null : playing.warningOn(view, command);

@@ -1,9 +1,9 @@
 /** Schemas for the commands of a class's instructor and students. */
 import * as v from 'valibot';
 import { calendarDay, isOnItsDay } from '../class/calendar-day.ts';
-import { homeworkSchemas, homeworkTitle } from '../class/homework-schemas.ts';
+import { homeworkSchemas, homeworkTitleSchema } from '../class/homework-schemas.ts';
 import { materialSchema } from '../class/material/schema.ts';
-import { HELD_SCENES } from '../class/model/plan.ts';
+import { PINNED_SCREENS } from '../class/model/plan.ts';
 import { number, wholeNumber, seat } from '../engine/game/schemas.ts';
 import { lessonId } from '../learning/lessons/schema.ts';
 import { allPuzzles } from '../learning/puzzles/puzzles.ts';
@@ -11,9 +11,9 @@ import { MOST_NAMES } from '../engine/room/names.ts';
 import { protocolId, anySettingsSchema } from '../engine/room/settings-schema.ts';
 import { MOST_MOVES } from '../class/model/puzzle-attempts.ts';
 import { KEEP_DAYS } from '../class/state/games.ts';
-import { MARK_KINDS, SCHEME } from '../class/model/marks.ts';
+import { MARK_KINDS, MARKING_SCHEME } from '../class/model/marks.ts';
 import { STAGES } from '../class/model/discussion.ts';
-import { planSteps } from '../class/steps/table.ts';
+import { agendaSchema } from '../class/steps/table.ts';
 import { tidyLine } from '../class/tidy-line.ts';
 import type { ClassSettings } from '../class/parts/rooms.ts';
 import type { SeatPlace } from '../class/model/people.ts';
@@ -24,7 +24,7 @@ import { LONGEST_TOPIC, MOST_DATES } from '../class/model/meetings.ts';
 
 const section = tidyLine(LONGEST_SECTION);
 const topic = v.nullable(tidyLine(LONGEST_TOPIC));
-const scheme = v.exactOptional(v.literal(SCHEME));
+const scheme = v.exactOptional(v.literal(MARKING_SCHEME));
 const replaces = v.exactOptional(v.pipe(v.string(), v.maxLength(16)));
 
 /** Not just digits, so that it can't be mistaken for a meeting's number in a URL. */
@@ -32,7 +32,7 @@ const meetingId = v.pipe(v.string(), v.regex(/^(?!\d{1,9}$)[\w-]{1,40}$/));
 export const meetingKey = v.union([number, meetingId]);
 
 const assignmentTerms = {
-  title: v.nullable(homeworkTitle),
+  title: v.nullable(homeworkTitleSchema),
   until: v.nullable(moment),
   /** A class can have as many students off its roster as on it. */
   records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MOST_NAMES))),
@@ -122,7 +122,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       id: meetingId,
       topic,
       protocol: protocolId(protocols),
-      steps: planSteps(protocols),
+      steps: agendaSchema(protocols),
     }),
     v.strictObject({ type: v.literal('move-meeting'), meeting: meetingId, before: v.nullable(meetingId) }),
     v.strictObject({ type: v.literal('swap-meeting'), meeting: meetingId, current: number, replaces }),
@@ -202,7 +202,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     }),
     v.strictObject({
       type: v.literal('set-steps'),
-      steps: planSteps(protocols),
+      steps: agendaSchema(protocols),
       protocol: v.exactOptional(protocolId(protocols)),
       replaces,
       meeting: v.exactOptional(meetingKey),
@@ -220,7 +220,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       slide: wholeNumber,
       beat: v.exactOptional(v.pipe(wholeNumber, v.maxValue(99))),
     }),
-    v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(HELD_SCENES)) }),
+    v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(PINNED_SCREENS)) }),
     v.strictObject({ type: v.literal('discuss'), after: wholeNumber }),
     v.strictObject({
       type: v.literal('advance-discussion'),

@@ -1,6 +1,6 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
-import type { Countable } from '../class/marks/activities.ts';
-import type { Counting } from '../class/marks/counting.ts';
+import type { CountableActivity } from '../class/marks/activities.ts';
+import type { CountingStatus } from '../class/marks/counting.ts';
 import type { Person, RecordId, SeatPlace, Student } from '../class/model/people.ts';
 import type { Task, Worksheet } from '../class/model/homework.ts';
 import type { QuizView, TicketView } from '../class/questions/quiz.ts';
@@ -8,14 +8,14 @@ import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
 import type { BattlesResult } from '../class/marks/battles-result.ts';
 import type { Struggle } from '../class/marks/diagnosis.ts';
 import type { WorksheetScore } from '../class/marks/scope-marks.ts';
-import type { DeskDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
-import type { Marking, Marks } from '../class/model/marks.ts';
+import type { DashboardDiscussion, StudentDiscussion } from '../class/questions/discussion-views.ts';
+import type { GradebookState, Marks } from '../class/model/marks.ts';
 import type { RosterEntry, StudentKey } from '../class/students/roster.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Role } from '../learning/lessons/goals.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Result } from '../learning/lessons/result.ts';
-import type { StepView, Agenda } from '../class/model/plan.ts';
+import type { StepView, AgendaView } from '../class/model/plan.ts';
 import type { RuleId, Warning } from '../engine/game/verdict.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { ClassSettings } from '../class/parts/rooms.ts';
@@ -23,7 +23,7 @@ import type { RehearsalStatus } from '../class/parts/team.ts';
 import type { Colleague, Teacher } from '../class/model/team.ts';
 import type { Section, SectionDeadline, Sitting } from '../class/model/sections.ts';
 import type { MeetingKey, MeetingSummary } from '../class/model/meetings.ts';
-import type { Played } from '../class/state/games.ts';
+import type { ClassGameEntry } from '../class/state/games.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -97,7 +97,7 @@ export interface SittingView extends Sitting {
   readonly unconfirmed?: 'prepared' | 'begun';
 }
 
-export interface PlayedGame extends Omit<Played, 'activity'> {
+export interface PlayedGame extends Omit<ClassGameEntry, 'activity'> {
   /** The meeting in which any other game was played. */
   readonly meeting?: number;
   /** The section that held that meeting, or to which the player of an attempt belongs. */
@@ -290,18 +290,18 @@ export interface DeskView {
   /** During a step of battles, and in the discussion that follows it. */
   readonly battles?: BattlesResult;
   /** Whether the current warm-up, vote or exit ticket counts. */
-  readonly counting?: Counting;
+  readonly counting?: CountingStatus;
   /** The same for every activity of this sitting so far. */
-  readonly countables?: readonly Countable[] | undefined;
+  readonly countables?: readonly CountableActivity[] | undefined;
   /** The `marks` request returns the marks. `changes` increases whenever they may have changed. */
-  readonly marking: Pick<Marking, 'gradeBy' | 'changes' | 'uploads'>;
+  readonly marking: Pick<GradebookState, 'gradeBy' | 'changes' | 'uploads'>;
   readonly keeping: Keeping;
   readonly warnings: readonly LimitWarning[];
   /** Null outside a discussion. The `discussion` request returns the answer and the votes by name. */
-  readonly discussion: DeskDiscussion | null;
+  readonly discussion: DashboardDiscussion | null;
   /** The `id` of the entry that the instructor has highlighted in a discussion's shortlist. Null for the default. */
   readonly highlight: string | null;
-  readonly agenda: Agenda;
+  readonly agenda: AgendaView;
   /** The roster as submitted. Empty if there is none. */
   readonly roster: readonly RosterEntry[];
   /**

@@ -1,13 +1,13 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
 import { activitiesOf, type ActivityView } from '../class/marks/activities.ts';
-import { outcomeOf, type AttemptOutcome } from '../class/marks/marks.ts';
+import { attemptOutcomeOf, type AttemptOutcome } from '../class/marks/marks.ts';
 import type { Marks, Grade } from '../class/model/marks.ts';
 import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/model/evidence.ts';
 import type { ClassQuestion } from '../class/model/questions.ts';
-import type { Difficulty } from '../class/marks/diagnosis.ts';
+import type { ConceptDifficulty } from '../class/marks/diagnosis.ts';
 import type { ClassState } from '../class/model/class.ts';
-import type { OwnResult } from '../class/questions/ticket-contents.ts';
-import { marksFor } from '../class/marks/scope-marks.ts';
+import type { OwnQuestionResult } from '../class/questions/ticket-contents.ts';
+import { studentMarksIn } from '../class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '../class/state/answer-keys.ts';
 import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '../learning/questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
@@ -19,9 +19,9 @@ export interface MarksView {
   /** By record: the pseudonym whose marks count. */
   readonly counted: Readonly<Record<string, string>>;
   /** The students' difficulties. It identifies them by record, not by pseudonym. */
-  readonly diagnosis: readonly Difficulty[];
+  readonly diagnosis: readonly ConceptDifficulty[];
   /** The instructor's questions in this homework, or in this meeting's exit ticket once somebody has begun it. */
-  readonly own?: readonly OwnResult[];
+  readonly own?: readonly OwnQuestionResult[];
   /** An earlier release has graded this meeting or assignment, and the `grade` column keeps those grades. */
   readonly legacy: boolean;
   /** Those grades by student, if this is a meeting. They outlive its games. */
@@ -59,11 +59,11 @@ export interface WorkView {
 
 export function workView(protocols: QuestionSources, state: ClassState, scope: Scope, who: string): WorkView {
   const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
-  const marks = marksFor(protocols, state, scope, who);
+  const marks = studentMarksIn(protocols, state, scope, who);
   const isTicketOnly = 'meeting' in scope && marks.graded !== undefined;
   const evidence = work.evidence.map((one) => ({
     concept: one.concept,
-    outcome: outcomeOf(one),
+    outcome: attemptOutcomeOf(one),
     graded: isTicketOnly ? one.ticket === true : one.ungraded !== true,
     misconception: one.misconception ?? null,
     source: sourceView(protocols, one, state, scope),

@@ -8,11 +8,11 @@ import type { Seat } from '../engine/game/seats.ts';
 import type { BlockedMove } from '../class/marks/blocked-moves.ts';
 import type { Gradebook } from '../class/marks/gradebook.ts';
 import type { RecordId, Student } from '../class/model/people.ts';
-import type { WaitingView } from '../class/students/accounts.ts';
+import type { WaitingAccountView } from '../class/students/accounts.ts';
 import type { RecordView } from '../class/students/records.ts';
 import type { RuleBreak, StudentActivity } from '../class/marks/activity-by-person.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
-import type { Draft } from '../class/model/homework.ts';
+import type { HomeworkDraft } from '../class/model/homework.ts';
 import type { Material } from '../class/model/material.ts';
 import type { JudgedExtent } from '../engine/judge/judge.ts';
 import type { DiscussionNotes, ShortlistEntry } from '../class/questions/discussion-views.ts';
@@ -223,7 +223,7 @@ interface Data {
   readonly accountLink: { readonly link: string | null };
   readonly accountClasses: { readonly classes: readonly TiedClass[] };
   readonly tieAccount: { readonly labels: readonly string[] };
-  readonly waitingAccounts: { readonly accounts: readonly WaitingView[] };
+  readonly waitingAccounts: { readonly accounts: readonly WaitingAccountView[] };
   readonly nudge: object;
   readonly hint: object;
   readonly session: {
@@ -247,7 +247,7 @@ interface Data {
   readonly gradebook: { readonly gradebook: Gradebook };
   readonly ownTerm: { readonly gradebook: Gradebook };
   readonly lesson: { readonly lesson: Lesson };
-  readonly draft: { readonly homework: Draft };
+  readonly draft: { readonly homework: HomeworkDraft };
   /** Parts belong together if they have the same `digest`. */
   readonly material: { readonly material: Material; readonly parts: number; readonly digest: string };
   readonly assignment: { readonly assignment: AssignmentCard };

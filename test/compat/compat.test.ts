@@ -12,7 +12,7 @@ import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { openDatabase } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { readClassFile } from '../../shared/class/material/class-file.ts';
-import { readPlan } from '../../shared/class/plan-file.ts';
+import { readAgendaFile } from '../../shared/class/plan-file.ts';
 import { findItem } from '../../shared/learning/course/course.ts';
 import { areasOf } from '../../shared/learning/lab/role.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -244,7 +244,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
           ? { ...value, rich: value.rich === false ? undefined : true }
           : value;
       const plan = { protocol, steps: JSON.parse(JSON.stringify(steps), inClass), lessons };
-      expect(differences({ ok: true, plan, pictures }, readPlan(PROTOCOLS, bytes), 'plan')).toEqual([]);
+      expect(differences({ ok: true, plan, pictures }, readAgendaFile(PROTOCOLS, bytes), 'plan')).toEqual([]);
     });
   }
 

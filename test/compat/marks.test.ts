@@ -14,7 +14,7 @@ import { TODAYS_PAGE } from './todays-page.ts';
 import { MARKS_FOLDER, readReleases } from './transcript.ts';
 import { numberOf } from './release-numbers.ts';
 import { shownSteps } from '../../shared/class/state/shown-plan.ts';
-import { FIRST_STEPS } from '../../shared/class/model/plan.ts';
+import { FALLBACK_STEPS } from '../../shared/class/model/plan.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
 
 type Row = Record<string, string>;
@@ -26,7 +26,7 @@ const whose = (row: Row) => row['session'] ?? row['name'] ?? row['Student'] ?? r
 
 /** Each meeting opens with the last plan that the log has for it, whatever the release's snapshot had dropped. */
 async function expectEveryPlan({ desk, request }, log): Promise<void> {
-  const plans = [FIRST_STEPS];
+  const plans = [FALLBACK_STEPS];
   let meeting = 1;
   for (const event of log.flatMap(({ lines }) => lines.map((line) => JSON.parse(line)))) {
     if (event.type === 'meeting-ended') meeting = event.next?.meeting ?? meeting + 1;

@@ -1,5 +1,5 @@
 /** A class's campaign on the students' phones, the dashboard and the projector. */
-import { PLANS } from '../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../shared/class/model/plan.ts';
 import { CLASS_DEFAULTS } from '../support/class-state.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
@@ -97,7 +97,7 @@ test('a rehearsal marches at the chosen pace, and its nights can be discussed, d
   context,
 }) => {
   const instructor = await instructorAt(page);
-  await besideDesk(page, (desk) => desk.rule({ type: 'set-steps', steps: PLANS[50] }));
+  await besideDesk(page, (desk) => desk.rule({ type: 'set-steps', steps: AGENDAS[50] }));
   await expect(page.getByRole('region', { name: 'Teach a meeting' })).toContainText('Nights');
   await instructor.button(/^Rehearse$/).click();
   await expect(page.getByText('Student 11', { exact: true })).toBeVisible();

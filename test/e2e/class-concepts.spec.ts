@@ -1,6 +1,6 @@
 /** From battles to homework: the instructor sees who has understood, and a student practises until they have. */
 import { newToken } from '../../server/system/random-ids.ts';
-import { BATTLE_PLANS, preparedPlans, withIds } from '../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, presetAgendas, withIds } from '../../shared/class/model/plan.ts';
 import { outline } from '../../shared/protocols/paxos/outline.ts';
 import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { SimulatedStudent } from '../../shared/simulation/student.ts';
@@ -39,7 +39,7 @@ test('the grid remembers each battle’s mistakes, and the projector sums them u
 }) => {
   const instructor = await instructorAt(page);
   const leaving = Object.entries(HABITS).map(([name, habit]) => simulated(baseURL, instructor.code, name, habit));
-  const steps = withIds(BATTLE_PLANS[50].filter(({ kind }) => kind !== 'brief' && kind !== 'warm-up'));
+  const steps = withIds(BATTLE_AGENDAS[50].filter(({ kind }) => kind !== 'brief' && kind !== 'warm-up'));
   await besideDesk(page, (desk) => desk.rule({ type: 'set-steps', steps }));
   const wall = await projectorOf(page);
   await expect(wall.getByRole('listitem')).toHaveCount(12);
@@ -136,7 +136,7 @@ test('the usual homework explains a mistake and goes on, and the instructor sees
 
 test('every slide of both briefings fits the projector', async ({ page }) => {
   await instructorAt(page);
-  const march = preparedPlans(outline, 1)[1].find(({ kind }) => kind === 'brief');
+  const march = presetAgendas(outline, 1)[1].find(({ kind }) => kind === 'brief');
   const steps = withIds([{ kind: 'arrive', minutes: 1 }, { kind: 'brief', minutes: 1 }, march]);
   await besideDesk(page, (desk) => desk.rule({ type: 'set-steps', steps }));
   const wall = await projectorOf(page);

@@ -4,7 +4,7 @@ import { InProcessServer } from '../../bench/support/in-process-server.ts';
 import { SimulatedDashboard } from '../../bench/support/simulated-dashboard.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { PLANS } from '../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../shared/class/model/plan.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import { battleSettings, storySettings } from '../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../shared/engine/room/campaign.ts';
@@ -69,7 +69,7 @@ test('a night of the march is played', async () => {
 test('a whole meeting is held and marked, and opens again after a restart', async () => {
   const server = newServer();
   const token = newToken();
-  const { code } = await server.connect().ask('openClass', { token, plan: PLANS[20] });
+  const { code } = await server.connect().ask('openClass', { token, plan: AGENDAS[20] });
   const desk = new SimulatedDashboard(server.connect(), { code, token });
   await desk.enter();
   const teach = (command) => desk.ask('teach', { id: newToken(), command });
@@ -79,7 +79,7 @@ test('a whole meeting is held and marked, and opens again after a restart', asyn
   });
   const wait = (seconds) => pass(server, seconds, (now) => students.forEach((one) => void one.tick(now)));
   await wait(3);
-  for (const [to, { kind, minutes }] of [...PLANS[20].entries()].slice(1)) {
+  for (const [to, { kind, minutes }] of [...AGENDAS[20].entries()].slice(1)) {
     await teach({ type: 'go', from: to - 1, to });
     if (kind !== 'discuss') await wait(minutes * 40);
     else {

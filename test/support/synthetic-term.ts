@@ -1,7 +1,7 @@
 /** The log of a term, written directly and so much faster than a class could play it. Each batch is one command's events. */
 import type { ClassEvent } from '../../shared/class/model/class.ts';
 import type { Evidence, Scope } from '../../shared/class/model/evidence.ts';
-import { PLANS } from '../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../shared/class/model/plan.ts';
 import { CLASS_DEFAULTS, PAXOS_QUESTIONS } from './class-state.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { findBuiltInLesson } from '../../shared/learning/lessons/built-in.ts';
@@ -79,7 +79,7 @@ export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] 
     }
     const pair = () => ({ participation: 100, understanding: dice.below(101) });
     const marks = Object.fromEntries(numbers.map((number) => [`s${number}`, pair()]));
-    batches.push([{ type: 'meeting-ended', meeting, marks, steps: PLANS[50] }]);
+    batches.push([{ type: 'meeting-ended', meeting, marks, steps: AGENDAS[50] }]);
   }
 
   function setQuestions(assignment: number): void {

@@ -4,10 +4,10 @@
   import * as v from 'valibot';
   import type { RecordId } from '../../../shared/class/model/people.ts';
   import { masterySet, questionSet } from '../../../shared/class/state/assignments.ts';
-  import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
+  import type { ConceptDifficulty } from '../../../shared/class/marks/diagnosis.ts';
   import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
-  import { ownQuestion } from '../../../shared/class/steps/step-rules.ts';
-  import type { StoredDraft } from '../../../shared/class/model/homework.ts';
+  import { ownQuestionSchema } from '../../../shared/class/steps/step-rules.ts';
+  import type { SavedHomeworkDraft } from '../../../shared/class/model/homework.ts';
   import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
   import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
@@ -45,8 +45,8 @@
   /** Assigns a lesson, questions or parts of the course to the class or some of its students, or saves that as a draft. */
   interface Props extends DeskProps {
     /** If set, the homework is practice on these concepts, for the students who missed them. */
-    diagnosis?: readonly Difficulty[] | undefined;
-    draft?: StoredDraft | undefined;
+    diagnosis?: readonly ConceptDifficulty[] | undefined;
+    draft?: SavedHomeworkDraft | undefined;
     /** The instructor has asked to assign the draft, so Enter does that. */
     isDue?: boolean | undefined;
     /** The meeting that new homework follows. */
@@ -143,7 +143,7 @@
     if (kind === 'course' && sheet && items === savedItems) return { task: sheet };
     if (kind === 'course') return items.length === 0 ? undefined : { task: courseTask(protocols, items) };
     if (kind === 'own') {
-      const isSound = questions.length > 0 && v.is(v.array(ownQuestion(protocols)), questions);
+      const isSound = questions.length > 0 && v.is(v.array(ownQuestionSchema(protocols)), questions);
       return isSound ? { task: { kind, questions, sealed } } : undefined;
     }
     return concepts.length === 0 ? undefined : { task };

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Draft } from '../../../shared/class/model/homework.ts';
+  import type { HomeworkDraft } from '../../../shared/class/model/homework.ts';
   import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
   import { masterySet } from '../../../shared/class/state/assignments.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
@@ -56,7 +56,7 @@
   const deadlineOf = (until: number | null): number | null =>
     (until ?? 0) > Date.now() ? until : usualDeadline(view, meeting, Date.now());
 
-  async function contentsOf(draft: DraftView | null): Promise<Draft | null> {
+  async function contentsOf(draft: DraftView | null): Promise<HomeworkDraft | null> {
     if (draft === null) return usual && { task: usual, title: m.homework_usual_title({ meeting }), until: null };
     const reply = await model.request('draft', { draft: draft.id });
     if (!reply.ok) model.refusal = reply;

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { homeworkColumn } from '../../../shared/class/marks/gradebook.ts';
-  import { isOpen } from '../../../shared/class/state/assignments.ts';
+  import { homeworkColumnId } from '../../../shared/class/marks/gradebook.ts';
+  import { isAssignmentOpen } from '../../../shared/class/state/assignments.ts';
   import type { AssignmentView } from '../../../shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -26,12 +26,12 @@
   <p class="line-1-2 breaks">
     <a
       class="text-button bold"
-      href={withBase(`/desk/${view.code}?tab=marks&column=${homeworkColumn(one.assignment)}`)}
+      href={withBase(`/desk/${view.code}?tab=marks&column=${homeworkColumnId(one.assignment)}`)}
     >
       <bdi>{homeworkTitle(one)}</bdi>
     </a>
     <span class="chip soft-good">{progress?.begun ? m.homework_progress(progress) : m.homework_assigned()}</span>
-    {#if !isOpen(one, Date.now())}<span>{m.homework_closed()}</span>
+    {#if !isAssignmentOpen(one, Date.now())}<span>{m.homework_closed()}</span>
     {:else if one.until !== null}<span>{m.assign_until_time({ time: deadlineWords(one.until) })}</span>{/if}
   </p>
 {/each}

@@ -1,13 +1,13 @@
 <script lang="ts" module>
-  import { dueFor, isTaking } from '../../../shared/class/state/assignments.ts';
+  import { deadlineFor, isAcceptingWork } from '../../../shared/class/state/assignments.ts';
   import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
 
   /** The two newest assignments that are open to the students in the room. More QR codes would be too small to scan. */
   export function projectedHomework({ assignments, recess, sittings }: DeskView): readonly AssignmentView[] {
     const section = (recess ?? sittings?.at(-1))?.section ?? null;
     return assignments
-      .filter((one) => !one.records && isTaking(one, Date.now(), 0, section))
-      .map((one) => ({ ...one, until: dueFor(one, section) }))
+      .filter((one) => !one.records && isAcceptingWork(one, Date.now(), 0, section))
+      .map((one) => ({ ...one, until: deadlineFor(one, section) }))
       .slice(-2);
   }
 </script>

@@ -2,7 +2,7 @@
   import { tick, untrack } from 'svelte';
   import type { ClassFile } from '../../../shared/class/material/class-file.ts';
   import { LONGEST_TOPIC } from '../../../shared/class/model/meetings.ts';
-  import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../shared/class/model/people.ts';
+  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../shared/class/model/people.ts';
   import { tidyText } from '../../../shared/engine/room/names.ts';
   import { picturesIn } from '../../../shared/files/picture.ts';
   import { localTime } from '../../platform/browser/local-time.ts';
@@ -145,9 +145,9 @@
       <TextField
         id="{uid}-passphrase"
         kind="password"
-        label={m.material_passphrase({ least: LEAST_PASSPHRASE })}
+        label={m.material_passphrase({ least: MIN_PASSPHRASE_LENGTH })}
         note="{uid}-secures"
-        error={isChecked && isShort ? m.refusal_short_passphrase({ least: LEAST_PASSPHRASE }) : null}
+        error={isChecked && isShort ? m.refusal_short_passphrase({ least: MIN_PASSPHRASE_LENGTH }) : null}
         bind:value={passphrase}
         autocomplete="new-password"
       />

@@ -1,7 +1,7 @@
 /** Fetches a class's material from the server, and fills a new class with it. */
-import { joined, partsOf } from '../../../shared/class/material/parts.ts';
+import { joinMaterial, splitMaterial } from '../../../shared/class/material/parts.ts';
 import { NO_MATERIAL, type Material } from '../../../shared/class/model/material.ts';
-import { PLAN_LIMITS } from '../../../shared/class/model/plan.ts';
+import { AGENDA_LIMITS } from '../../../shared/class/model/plan.ts';
 import type { Pictures } from '../../../shared/class/plan-file.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Connection } from '../../platform/net/connection.svelte.ts';
@@ -21,7 +21,7 @@ export async function fetchMaterial(
     if (!reply.ok) return reply;
     digest ??= reply.digest;
     if (digest !== reply.digest) return refused('changed-meanwhile');
-    material = joined(material, reply.material);
+    material = joinMaterial(material, reply.material);
     if (part + 1 >= reply.parts) return { ok: true, material };
   }
 }
@@ -50,7 +50,7 @@ export async function fillClass(
     return send(ask, reconnects - 1);
   }
 
-  const parts = partsOf(material, PLAN_LIMITS.size);
+  const parts = splitMaterial(material, AGENDA_LIMITS.size);
   const opening = parts.find(({ meetings }) => meetings.length > 0);
   // Largest first. The quota rounds up the size of each small picture already stored, so this order fits if any does.
   const files = Object.values(pictures).toSorted((a, b) => b.length - a.length);

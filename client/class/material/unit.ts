@@ -1,9 +1,9 @@
 /** The five-week unit of docs/instructors/term.md, in the reader's language. */
 import { courseTask } from '../../../shared/class/course-work.ts';
-import type { WrittenTask } from '../../../shared/class/model/homework.ts';
+import type { TaskInput } from '../../../shared/class/model/homework.ts';
 import type { Material } from '../../../shared/class/model/material.ts';
 import type { MeetingSummary } from '../../../shared/class/model/meetings.ts';
-import { BATTLE_PLANS, type Step } from '../../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/plan.ts';
 import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { CHAPTERS, type ChapterId } from '../../../shared/learning/course/course.ts';
@@ -14,7 +14,7 @@ import { nearestPlan } from '../meetings/meeting-list.ts';
 import type { ClassProtocols } from '../model/class-protocols.ts';
 
 /** The plan with this warm-up, and an exit ticket on these concepts. */
-function focused(plan: readonly Step[], puzzle: string, concepts: readonly Concept[]): readonly Step[] {
+function focused(plan: readonly MeetingStep[], puzzle: string, concepts: readonly Concept[]): readonly MeetingStep[] {
   return plan.map((step) => {
     if (step.kind === 'warm-up') return { ...step, puzzle };
     return step.kind === 'ticket' ? { ...step, concepts } : step;
@@ -26,7 +26,7 @@ export function unitMaterial(protocols: ClassProtocols): Material {
   const [paxos, raft, commit] = [named('paxos'), named('raft'), named('two-phase-commit')];
   const sequel = paxos.lecture?.sequel;
   const plans = {
-    phases: focused(BATTLE_PLANS[50], 'accept-everything', [
+    phases: focused(BATTLE_AGENDAS[50], 'accept-everything', [
       'majorities',
       'promising',
       'accepting',
@@ -46,7 +46,7 @@ export function unitMaterial(protocols: ClassProtocols): Material {
   const warmUps = Object.values(plans).flatMap((plan) => plan.flatMap((step) => ('puzzle' in step ? step.puzzle : [])));
 
   /** The core path of these chapters, without the exam and the puzzles that any meeting sets. */
-  function chapters(ids: readonly ChapterId[]): WrittenTask {
+  function chapters(ids: readonly ChapterId[]): TaskInput {
     const items = CHAPTERS.filter(({ id }) => ids.includes(id)).flatMap((chapter) => chapter.items);
     const left = items.filter(({ id, kind, core }) => core && kind !== 'page' && !warmUps.includes(id));
     return courseTask(

@@ -1,8 +1,8 @@
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
-import { minutesOf, preparedPlans, type Step } from '../../../shared/class/model/plan.ts';
+import { minutesOf, presetAgendas, type MeetingStep } from '../../../shared/class/model/plan.ts';
 import { digestOf } from '../../../shared/class/plan-edits.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';
-import { traitsAt, traitsOf } from '../../../shared/class/steps/traits.ts';
+import { currentTraits, traitsOf } from '../../../shared/class/steps/traits.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
@@ -26,20 +26,20 @@ export function isUnbegun({ agenda: { at, finished, games } }: DeskView): boolea
 
 /** Whether the current meeting has begun, and hasn't reached its wrap-up. */
 export function isLive(view: DeskView): boolean {
-  return !view.otherSection && !isUnbegun(view) && !traitsAt(view.agenda).isWrapUp;
+  return !view.otherSection && !isUnbegun(view) && !currentTraits(view.agenda).isWrapUp;
 }
 
 type Earlier = readonly Pick<MeetingSummary, 'protocol'>[];
 
 /** The protocol's prepared plans for a meeting that follows these. */
-export function plansAfter(outline: Outline, earlier: Earlier): readonly (readonly Step[])[] {
-  return preparedPlans(outline, earlier.filter(({ protocol }) => protocol === outline.id).length);
+export function plansAfter(outline: Outline, earlier: Earlier): readonly (readonly MeetingStep[])[] {
+  return presetAgendas(outline, earlier.filter(({ protocol }) => protocol === outline.id).length);
 }
 
 /** The protocol's prepared plan that is closest in length. Zero minutes stand for an untimed plan. */
-export function nearestPlan(outline: Outline, minutes: number, earlier: Earlier): readonly Step[] {
+export function nearestPlan(outline: Outline, minutes: number, earlier: Earlier): readonly MeetingStep[] {
   const plans = plansAfter(outline, earlier);
-  const distance = (plan: readonly Step[]): number => Math.abs(minutesOf(plan) - (minutes || USUAL_MINUTES));
+  const distance = (plan: readonly MeetingStep[]): number => Math.abs(minutesOf(plan) - (minutes || USUAL_MINUTES));
   const [nearest = []] = plans.filter((plan) => minutesOf(plan) > 0).sort((a, b) => distance(a) - distance(b));
   return plans.find((plan) => minutesOf(plan) === minutes) ?? nearest;
 }
@@ -53,19 +53,20 @@ export function lectureFor(lecture: Lecture, { agenda: { steps }, meetings, meet
   return earlier.length === 0 ? lecture : { ...lecture, opening: m.notes_recap };
 }
 
-export const contentOf = (step: Step): string =>
+export const contentOf = (step: MeetingStep): string =>
   digestOf({ ...step, id: undefined, minutes: undefined, sets: undefined });
-export const hasStep = (plan: readonly Step[], step: Step): boolean => plan.map(contentOf).includes(contentOf(step));
+export const hasStep = (plan: readonly MeetingStep[], step: MeetingStep): boolean =>
+  plan.map(contentOf).includes(contentOf(step));
 
-export const isSamePlan = (one: readonly Step[], other: readonly Step[]): boolean =>
+export const isSamePlan = (one: readonly MeetingStep[], other: readonly MeetingStep[]): boolean =>
   one.length === other.length &&
   other.every((step, i) => step.minutes === one[i]?.minutes && contentOf(step) === contentOf(one[i]));
 
 /** Whether a plan has a step that comes only from its protocol's sequel, such as Multi-Paxos. */
 export function followsSequel(
-  steps: readonly Step[],
-  sequel: readonly Step[],
-  usual: readonly (readonly Step[])[],
+  steps: readonly MeetingStep[],
+  sequel: readonly MeetingStep[],
+  usual: readonly (readonly MeetingStep[])[],
 ): boolean {
   return steps.some((step) => hasStep(sequel, step) && !hasStep(usual.flat(), step));
 }

@@ -1,11 +1,11 @@
 /** The term as the Meetings tab shows it: where each section stands, and which homework follows which meeting. */
-import { cellOf, homeworkColumn, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
+import { cellOf, homeworkColumnId, type Gradebook } from '../../../shared/class/marks/gradebook.ts';
 import { KEEP_DAYS, type KeepDays } from '../../../shared/class/state/games.ts';
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
 import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';
-import { traitsAt } from '../../../shared/class/steps/traits.ts';
+import { currentTraits } from '../../../shared/class/steps/traits.ts';
 import type { AssignmentView, DeskView, DraftView, Keeping, SittingView } from '../../../shared/wire/class-view.ts';
 import { timeOf, weekAfter } from './dates.ts';
 import { isUnbegun } from './meeting-list.ts';
@@ -32,7 +32,7 @@ export type Standing = 'live' | 'held' | 'due' | 'skipped' | 'later';
 
 export function standingOf(view: DeskView, sitting: Sitting): Standing {
   const sittings = sittingsSoFar(view);
-  const isRunning = !traitsAt(view.agenda).isWrapUp && hasHeld(sittings.slice(-1), sitting);
+  const isRunning = !currentTraits(view.agenda).isWrapUp && hasHeld(sittings.slice(-1), sitting);
   if (isRunning) return 'live';
   // In a class that has one section or none, every sitting is everybody's.
   const own = sitting.section === null ? sittings.map((one) => ({ ...one, section: null })) : sittings;
@@ -116,7 +116,7 @@ export function progressOf(
   book: Gradebook,
   assignment: AssignmentView,
 ): Record<'count' | 'all' | 'begun', number> | null {
-  const index = book.columns.findIndex(({ id }) => id === homeworkColumn(assignment.assignment));
+  const index = book.columns.findIndex(({ id }) => id === homeworkColumnId(assignment.assignment));
   if (index === -1) return null;
   const given = book.rows
     .filter(({ dropped }) => !dropped)

@@ -4,8 +4,8 @@
  */
 /* eslint-disable svelte/prefer-svelte-reactivity -- The map of rooms is replaced, and never changed. */
 import type { ClassCommand, StudentCommand } from '../../../shared/class/model/class.ts';
-import { SCHEME } from '../../../shared/class/model/marks.ts';
-import { roundOf } from '../../../shared/class/state/discussion.ts';
+import { MARKING_SCHEME } from '../../../shared/class/model/marks.ts';
+import { votingRoundOf } from '../../../shared/class/state/discussion.ts';
 import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
 import type { ClassView, SittingView, DeskView } from '../../../shared/wire/class-view.ts';
 import { CLOSED, refused, type Refused } from '../../../shared/wire/refusal.ts';
@@ -258,7 +258,7 @@ export class ClassModel {
 
   #noteLate(): void {
     const stage = this.view?.discussion?.stage;
-    this.wasLate = stage === undefined || roundOf(stage) === null;
+    this.wasLate = stage === undefined || votingRoundOf(stage) === null;
     setTimeout(() => (this.wasLate = false), LATE_NOTICE_MS);
   }
 
@@ -313,8 +313,8 @@ export class ClassModel {
 /** Adds the fields that every command of its kind gets, whichever control sends it. */
 function completed(command: ClassCommand, view: ClassView | null): ClassCommand {
   // However a meeting or a homework was prepared, one of these begins it.
-  if (command.type === 'go') return { ...command, scheme: SCHEME, tracksRules: true };
-  if (command.type === 'assign') return { ...command, scheme: SCHEME };
+  if (command.type === 'go') return { ...command, scheme: MARKING_SCHEME, tracksRules: true };
+  if (command.type === 'assign') return { ...command, scheme: MARKING_SCHEME };
   const isUnbegun = view?.role === 'instructor' && view.agenda.elapsed === null;
   const starts = command.type === 'hold-meeting' && command.section !== undefined;
   return starts && isUnbegun ? { ...command, unbegun: true } : command;
@@ -326,7 +326,8 @@ function voteIn(view: ClassView | null): string | null {
   return discussion && `${discussion.number} ${discussion.stage}`;
 }
 
-const roundIn = (vote: string): ReturnType<typeof roundOf> => roundOf(vote.split(' ')[1] as DiscussionStage);
+const roundIn = (vote: string): ReturnType<typeof votingRoundOf> =>
+  votingRoundOf(vote.split(' ')[1] as DiscussionStage);
 
 function stepIn(view: ClassView | null): string | null {
   return view?.role === 'instructor' ? (view.agenda.steps[view.agenda.at]?.id ?? null) : null;

@@ -1,7 +1,13 @@
 /** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
 import type { Component } from 'svelte';
 import type { MoveSource } from '../../../shared/class/model/evidence.ts';
-import { SLIDES, type BriefStep, type Slide, type Step, type StepKind } from '../../../shared/class/model/plan.ts';
+import {
+  SLIDES,
+  type BriefStep,
+  type Slide,
+  type MeetingStep,
+  type StepKind,
+} from '../../../shared/class/model/plan.ts';
 import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
@@ -53,18 +59,18 @@ export interface Lecture {
   /** These replace the general notes of a kind of step, if it has any. */
   readonly notes: Readonly<Partial<Record<StepKind, Notes>>>;
   /** Notes for a particular step, if its fields call for special ones. */
-  readonly notesFor?: (step: Step) => Notes | undefined;
+  readonly notesFor?: (step: MeetingStep) => Notes | undefined;
   /** A prepared meeting on a further topic. Its slides and questions are in the instructor's language. */
   readonly sequel?: {
     readonly title: Text;
-    readonly steps: () => readonly Step[];
+    readonly steps: () => readonly MeetingStep[];
     readonly homework: () => readonly OwnQuestion[];
   };
   /**
    * Another opening, notes and takeaways, if these steps move on to another topic. `earlier`: the number of previous
    * meetings on this protocol.
    */
-  readonly themeOf?: (steps: readonly Step[], earlier: number) => Theme | undefined;
+  readonly themeOf?: (steps: readonly MeetingStep[], earlier: number) => Theme | undefined;
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task?: (armies: number) => readonly string[];
   /** Advice while a room has yet to finish two missions, and once all have. */

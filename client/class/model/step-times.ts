@@ -1,6 +1,6 @@
-import type { Agenda, Step } from '../../../shared/class/model/plan.ts';
+import type { AgendaView, MeetingStep } from '../../../shared/class/model/plan.ts';
 
-type Timed = Pick<Agenda, 'at' | 'elapsed'> & { readonly steps: readonly Pick<Step, 'minutes'>[] };
+type Timed = Pick<AgendaView, 'at' | 'elapsed'> & { readonly steps: readonly Pick<MeetingStep, 'minutes'>[] };
 
 const MINUTE_MS = 60_000;
 

@@ -1,19 +1,19 @@
 /** The changes to a class's plan that this browser keeps until they are saved. */
 import * as v from 'valibot';
 import { isSame, mergeSteps } from '../../../shared/class/plan-edits.ts';
-import type { PlanFile } from '../../../shared/class/plan-file.ts';
-import type { Agenda } from '../../../shared/class/model/plan.ts';
+import type { AgendaFile } from '../../../shared/class/plan-file.ts';
+import type { AgendaView } from '../../../shared/class/model/plan.ts';
 import { STEP_KINDS } from '../../../shared/class/steps/table.ts';
 import { StoredDraft } from '../../platform/browser/stored-draft.svelte.ts';
 import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 
-type Steps = Agenda['steps'];
+type Steps = AgendaView['steps'];
 
 /** `base`: the class's steps when the draft was last edited. `file`: what a loaded file brings besides its steps. */
 export interface Edits {
   readonly base: Steps;
   readonly steps: Steps;
-  readonly file?: Omit<PlanFile, 'steps'> | undefined;
+  readonly file?: Omit<AgendaFile, 'steps'> | undefined;
 }
 
 const STEPS = v.array(v.object({ id: v.string(), kind: v.picklist(STEP_KINDS) }));

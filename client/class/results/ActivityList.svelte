@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ActivityView } from '../../../shared/class/marks/activities.ts';
-  import { participationIn } from '../../../shared/class/marks/marks.ts';
+  import { participationMarkOf } from '../../../shared/class/marks/marks.ts';
   import type { Activity } from '../../../shared/class/model/evidence.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -57,7 +57,7 @@
     <p class="bold" id={uid} aria-live="polite">
       {outcomes.length === 0
         ? m.activity_all_excused()
-        : m.activity_sum({ done, offered: outcomes.length, mark: participationIn(outcomes) })}
+        : m.activity_sum({ done, offered: outcomes.length, mark: participationMarkOf(outcomes) })}
     </p>
     <ul class="stack-2" aria-labelledby={uid}>
       {#each activities as one, i (i)}

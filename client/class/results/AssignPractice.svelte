@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Difficulty } from '../../../shared/class/marks/diagnosis.ts';
+  import type { ConceptDifficulty } from '../../../shared/class/marks/diagnosis.ts';
   import type { Scope } from '../../../shared/class/model/evidence.ts';
   import type { DeskProps } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -10,7 +10,7 @@
   /** Offers practice on the most missed concepts of a meeting or a homework, for the students who missed them. */
   let { model, view, scope }: DeskProps & { scope: Scope } = $props();
 
-  let diagnosis = $state.raw<readonly Difficulty[] | null>(null);
+  let diagnosis = $state.raw<readonly ConceptDifficulty[] | null>(null);
   let said = $state.raw<(() => string) | null>(null);
   let isBusy = $state(false);
 

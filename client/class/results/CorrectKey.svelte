@@ -2,7 +2,7 @@
   import { correctedOptions } from '../../../shared/class/state/answer-keys.ts';
   import type { Scope } from '../../../shared/class/model/evidence.ts';
   import { rightOptions, type KeyedOwn } from '../../../shared/class/model/questions.ts';
-  import { pickedAmong } from '../../../shared/class/questions/ticket-contents.ts';
+  import { countPicks } from '../../../shared/class/questions/ticket-contents.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { Fetched } from '../../platform/net/fetched.svelte.ts';
@@ -43,7 +43,7 @@
     if (tally === undefined) return marks.refusal === null ? m.keep_coming() : refusalWords(marks.refusal);
     const gained = after.filter((id) => !before.includes(id));
     const lost = before.filter((id) => !after.includes(id));
-    return m.own_question_effect({ gain: pickedAmong(tally, gained), lose: pickedAmong(tally, lost) });
+    return m.own_question_effect({ gain: countPicks(tally, gained), lose: countPicks(tally, lost) });
   }
 
   async function correct(): Promise<void> {

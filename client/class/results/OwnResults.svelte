@@ -2,7 +2,7 @@
   import type { ComponentProps } from 'svelte';
   import { rightOptions } from '../../../shared/class/model/questions.ts';
   import type { TicketView } from '../../../shared/class/questions/quiz.ts';
-  import { pickedAmong } from '../../../shared/class/questions/ticket-contents.ts';
+  import { countPicks } from '../../../shared/class/questions/ticket-contents.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
   import CorrectKey from './CorrectKey.svelte';
@@ -29,12 +29,12 @@
     <h3 class="heading-4">{m.own_question_results()}</h3>
     {#if ticket.fixed}<p class="small muted">{m.own_question_results_hint()}</p>{/if}
     {#each ticket.own as { question, tally }, i (i)}
-      {@const answered = pickedAmong(tally, Object.keys(tally))}
+      {@const answered = countPicks(tally, Object.keys(tally))}
       <details>
         <summary class="unfolds breaks">
           <AnswerText of={question} text={questionSummary(protocols, question)} />
           <b style:white-space="nowrap">
-            {m.own_question_score({ right: pickedAmong(tally, rightOptions(question)), answered })}
+            {m.own_question_score({ right: countPicks(tally, rightOptions(question)), answered })}
           </b>
         </summary>
         <OptionStamps {question} key={question.key} alsoRight={question.alsoRight}>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import { traitsAt } from '../../../shared/class/steps/traits.ts';
+  import { currentTraits } from '../../../shared/class/steps/traits.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { showConcepts } from '../model/concepts-grid.svelte.ts';
   import GoAndSee from './GoAndSee.svelte';
@@ -37,7 +37,7 @@
     </div>
   </header>
   <div class="main stack-3">
-    {#if traitsAt(view.agenda).isWrapUp}<WhatCounts {model} {view} />{/if}
+    {#if currentTraits(view.agenda).isWrapUp}<WhatCounts {model} {view} />{/if}
     {@render children()}
   </div>
   <div class="side" class:sticks={aside === undefined}>

@@ -1,5 +1,5 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
-import { byNeed, type Struggle } from '../../../shared/class/marks/diagnosis.ts';
+import { compareStruggles, type Struggle } from '../../../shared/class/marks/diagnosis.ts';
 import type { PuzzleAttempt } from '../../../shared/class/model/puzzle-attempts.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
@@ -211,7 +211,7 @@ export function needingHelp(people: readonly Person[], before: readonly string[]
     const next = listed.findIndex((other) => wait(other) < wait(one));
     listed.splice(next === -1 ? listed.length : next, 0, one);
   }
-  return listed.sort((a, b) => urgencyOf(b) - urgencyOf(a) || byNeed(a.struggle, b.struggle));
+  return listed.sort((a, b) => urgencyOf(b) - urgencyOf(a) || compareStruggles(a.struggle, b.struggle));
 }
 
 /** Removes a student's mistakes and weaknesses, for a screen that the class can see. */

@@ -1,5 +1,5 @@
 /** Computes the summary on a room's card. The trace follows the game's log; the summary is computed from both. */
-import { moverOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import { isWaitingItsTurn } from '../../../shared/engine/diagram/messenger-progress.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
@@ -88,7 +88,7 @@ export function follow(rooms: Rooms, trace: SummaryFold, game: WatchedGame): voi
       trace.bots[event.bot ? 'add' : 'delete'](event.seat);
       trace.takenAt.set(event.seat, event.at);
     }
-    const by = moverOf(event);
+    const by = actingSeatOf(event);
     if (by === null) continue;
     const [rule] = broken;
     const right = trace.rightSince.get(by);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { PuzzleReport } from '../../../shared/class/model/puzzle-attempts.ts';
-  import { blanksIn } from '../../../shared/class/model/questions.ts';
+  import { unansweredSkips } from '../../../shared/class/model/questions.ts';
   import type { StudentView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import HomeworkList from '../student/HomeworkList.svelte';
@@ -88,7 +88,7 @@
     <WithAnyProtocol of={view}><Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz></WithAnyProtocol>
   </div>
   <!-- A student who has answered or skipped every question sees their marks, because they may mean to leave the blanks. -->
-  {#if screen === 'wrap-up' && quiz.answered > 0 && quiz.answered + blanksIn(quiz).length >= quiz.size}
+  {#if screen === 'wrap-up' && quiz.answered > 0 && quiz.answered + unansweredSkips(quiz).length >= quiz.size}
     <WithAnyProtocol of={view}><MeetingMarks {model} {view} /></WithAnyProtocol>
   {/if}
 {:else if screen === 'wrap-up'}

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { DeskDiscussion } from '../../../shared/class/questions/discussion-views.ts';
+  import type { DashboardDiscussion } from '../../../shared/class/questions/discussion-views.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Finale from './discuss/Finale.svelte';
   import NightFilm from './discuss/NightFilm.svelte';
@@ -11,7 +11,7 @@
   import { voting } from './voting.ts';
 
   /** Turns to a neighbouring picture of the film, or out of it at either end. Null unless the film is showing. */
-  function turning({ number, film, stage }: DeskDiscussion, by: 1 | -1): Press | null {
+  function turning({ number, film, stage }: DashboardDiscussion, by: 1 | -1): Press | null {
     if (film === null || film.shot === null) return null;
     const shot = film.shot + by;
     const command = { type: 'show-shot', discussion: number, shot } as const;

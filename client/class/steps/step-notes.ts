@@ -1,5 +1,5 @@
 /** A step's notes: the built-in ones, and the instructor's own text that replaces them. */
-import type { Step } from '../../../shared/class/model/plan.ts';
+import type { MeetingStep } from '../../../shared/class/model/plan.ts';
 import type { Notes } from '../model/protocol-parts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { sentences } from '../../ui/words/text.ts';
@@ -11,7 +11,7 @@ export interface StepNotes {
   readonly builtIn: Notes | null;
   readonly own: string | undefined;
   /** Returns the step with these notes. The built-in text isn't stored, so that it still follows the reader's language. */
-  readonly with: (text: string) => Step;
+  readonly with: (text: string) => MeetingStep;
 }
 
 export function textOf(notes: Notes | null): string {

@@ -1,5 +1,5 @@
 /** The instructor's views of every kind of step. A kind or a view that is missing here is a compile error. */
-import type { Step, StepKind } from '../../../shared/class/model/plan.ts';
+import type { MeetingStep, StepKind } from '../../../shared/class/model/plan.ts';
 import { stepName } from '../../ui/words/by-id.ts';
 import * as arrive from './arrive.svelte';
 import * as battles from './battles.svelte';
@@ -42,11 +42,11 @@ export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }
 }
 
 /** The instructor's title for a step, or else the name of its kind. */
-export function titleOf(step: Step): string {
+export function titleOf(step: MeetingStep): string {
   return step.title?.trim() || (viewsOf(step).name?.(step) ?? stepName(step.kind));
 }
 
-export function notesOf(step: Step, lecture: Lecture, view: DeskView): readonly StepNotes[] {
+export function notesOf(step: MeetingStep, lecture: Lecture, view: DeskView): readonly StepNotes[] {
   const { notes, slideNotes } = viewsOf(step);
   const whole = (builtIn: Notes | null): StepNotes => ({
     slide: null,

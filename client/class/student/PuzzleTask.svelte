@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { MOST_MOVES, type Solve, type Try } from '../../../shared/class/model/puzzle-attempts.ts';
+  import { MOST_MOVES, type SolveCommand, type TryCommand } from '../../../shared/class/model/puzzle-attempts.ts';
   import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
   import { tabMemory } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -28,9 +28,9 @@
     eyebrow: string;
     /** True if the server has already accepted a solution. */
     solved: boolean;
-    send: (command: Solve) => Promise<Refusal | null>;
+    send: (command: SolveCommand) => Promise<Refusal | null>;
     /** Reports the first move, where an attempt earns participation. */
-    report?: (command: Try) => Promise<Refusal | null>;
+    report?: (command: TryCommand) => Promise<Refusal | null>;
     /** Lets the instructor follow the attempt. */
     share?: SendProgress;
     /** The control that leaves the puzzle. */

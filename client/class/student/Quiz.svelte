@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { blanksIn, type QuizCommand } from '../../../shared/class/model/questions.ts';
+  import { unansweredSkips, type QuizCommand } from '../../../shared/class/model/questions.ts';
   import type { QuizView } from '../../../shared/class/questions/quiz.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
@@ -38,7 +38,7 @@
   const seconds = $derived(
     readyAt && Math.max(0, Math.ceil((readyAt - Math.max(clock.now, performance.now())) / 1000)),
   );
-  const blank = $derived(blanksIn(quiz));
+  const blank = $derived(unansweredSkips(quiz));
   const passed = $derived(answered + blank.length);
   /** The question on screen. There is none before the first, or once the last has been skipped. */
   const current = $derived.by(() => {

@@ -1,7 +1,7 @@
 /** The columns of the single grade that earlier releases gave. The spreadsheet of a meeting or homework still has them. */
 import { assignmentGrade, classGrade, type GradedGame } from '../../../shared/compat/grades/grade.ts';
 import type { WorkColumn } from '../../../shared/class/marks/gradebook.ts';
-import type { Grade, Part } from '../../../shared/class/model/marks.ts';
+import type { Grade, GradePart } from '../../../shared/class/model/marks.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/marks/activity-by-person.ts';
 import { contentsOf } from '../../../shared/class/model/homework.ts';
 import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
@@ -18,13 +18,13 @@ type Desk = Pick<DeskView, 'meeting' | 'students' | 'played' | 'assignments'> & 
 /** The parts of a grade, and each student's points for them. */
 interface Breakdown {
   readonly ok: true;
-  readonly parts: readonly Part['what'][];
+  readonly parts: readonly GradePart['what'][];
   /** `own`: the student's pseudonyms, beginning with the one whose work counts. */
   readonly gradeOf: (own: readonly string[]) => Grade;
 }
 
 /** The names of each part's columns after its points: the count and the total. */
-const PARTS: Readonly<Record<Part['what'], readonly string[]>> = {
+const PARTS: Readonly<Record<GradePart['what'], readonly string[]>> = {
   part: ['rounds_acted', 'rounds'],
   goals: ['goals_reached', 'goals'],
   answers: ['answers_right', 'answers'],
@@ -41,7 +41,7 @@ export async function fetchGradeColumns(
     ? homeworkBreakdown(request, desk, column.assignment)
     : meetingBreakdown(request, desk, column.meeting, view));
   if (!breakdown.ok) return breakdown;
-  const namesOf = (what: Part['what']) => [`${what}_points`, ...PARTS[what]];
+  const namesOf = (what: GradePart['what']) => [`${what}_points`, ...PARTS[what]];
   return {
     ok: true,
     columns: ['state', ...breakdown.parts.flatMap(namesOf), 'seconds'],

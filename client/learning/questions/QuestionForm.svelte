@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { keyedOwn, QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
+  import { keyOwnQuestion, QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
   import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
   import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -39,7 +39,7 @@
   const isChecked = $derived(checked || isLeft);
 
   const { text, options, answer, explanation = '', rich } = $derived(question);
-  const asked = $derived(keyedOwn(protocolIn(protocols, of).outline, question));
+  const asked = $derived(keyOwnQuestion(protocolIn(protocols, of).outline, question));
   const faults = $derived(faultsOf(question));
   const answerFault = $derived(isChecked ? faults.answer : null);
 

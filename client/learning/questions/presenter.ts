@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
 import type { WholeTable } from '../../../shared/class/model/discussion.ts';
-import type { Held, MoveSource } from '../../../shared/class/model/evidence.ts';
+import type { PlayerSnapshot, MoveSource } from '../../../shared/class/model/evidence.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Misconception } from '../../../shared/learning/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../../shared/learning/questions/question.ts';
@@ -16,7 +16,7 @@ export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = 
   /** Draws a position that isn't one seat's view. */
   readonly Position?: Component<{ question: Posed }>;
   /** What a player held when they made a move in a game, with that move. */
-  readonly pictureOfMove?: (move: MoveSource, held: Held) => Picture;
+  readonly pictureOfMove?: (move: MoveSource, held: PlayerSnapshot) => Picture;
   /** The letters of the alphabet that the protocol's positions use as names. No option is labelled with one of them. */
   readonly names?: readonly string[];
   readonly optionFace: (question: Posed, option: Posed['options'][number]) => OptionFace;

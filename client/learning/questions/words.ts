@@ -3,7 +3,7 @@ import {
   isOwn,
   type ClassQuestion,
   type PosedClassQuestion,
-  type PosedOwn,
+  type PosedOwnQuestion,
 } from '../../../shared/class/model/questions.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import {
@@ -41,7 +41,7 @@ const PLAIN_LEAD = /^(?![-+>#=\s]|\d+[.)])([^\n`*_~[\\&<|]{1,160})(?:\n\s*\n|\n(
 const SUMMARY = 160;
 
 /** An instructor's text, divided into a heading and the Markdown below it. Either may be empty. */
-export function splitText({ text, rich = false }: PosedOwn): { readonly lead: string; readonly rest: string } {
+export function splitText({ text, rich = false }: PosedOwnQuestion): { readonly lead: string; readonly rest: string } {
   const [whole = '', lead = ''] = PLAIN_LEAD.exec(text) ?? [];
   return rich && hasFormula(lead) ? { lead: '', rest: text } : { lead, rest: text.slice(whole.length) };
 }

@@ -1,5 +1,5 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
-import { BATTLE_PLANS, type Step } from '../../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/plan.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { siteAddress } from '../browser/public-url.svelte.ts';
 import { newToken } from './new-token.ts';
@@ -119,7 +119,7 @@ let unanswered: string | null = null;
 /** `password` is the server's password for opening classes. */
 export async function openClass(
   password: string,
-  plan: readonly Step[] = BATTLE_PLANS[50],
+  plan: readonly MeetingStep[] = BATTLE_AGENDAS[50],
   more: { readonly settings?: ClassSettings; readonly rehearsal?: true } = {},
 ): Promise<Reply<'openClass'>> {
   const token = (unanswered ??= newToken());

@@ -1,5 +1,5 @@
 /** Requests that are sent before entering a room or a class. */
-import type { Introduction } from '../../../shared/class/students/identify.ts';
+import type { SelfIdentification } from '../../../shared/class/students/identify.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
@@ -55,7 +55,7 @@ const unanswered = new Map<string, string>();
 /** The requests that differ between a room and a class. */
 interface Entrance {
   readonly credentials: CredentialStore;
-  readonly join: (place: Credential, said: Introduction) => Promise<Reply<'join'>>;
+  readonly join: (place: Credential, said: SelfIdentification) => Promise<Reply<'join'>>;
   /** The current name of a credential's holder. */
   readonly nameOf: (connection: Connection, place: Credential) => Promise<string | null | Refusal>;
 }
@@ -85,7 +85,11 @@ export const ENTRANCES: Readonly<Record<'room' | 'class', Entrance>> = {
  * Joins a room or a class, and stores the credential. Somebody who has joined from this browser under the same name gets
  * their membership back, unless there are namesakes or this tab is switching to another person.
  */
-export async function enterByName(of: 'room' | 'class', code: string, said: Introduction): Promise<Reply<'join'>> {
+export async function enterByName(
+  of: 'room' | 'class',
+  code: string,
+  said: SelfIdentification,
+): Promise<Reply<'join'>> {
   const { credentials, join } = ENTRANCES[of];
   const name = said.name.trim();
   const namesake = said.namesake === true || said.identifier !== undefined;
@@ -162,7 +166,7 @@ function forgetToken(code: string, name: string): void {
 export async function claimPlace(
   of: 'class' | 'room',
   code: string,
-  { name, identifier }: Introduction,
+  { name, identifier }: SelfIdentification,
   again: boolean,
 ): Promise<Reply<'claim'>> {
   const { credentials } = ENTRANCES[of];

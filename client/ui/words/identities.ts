@@ -1,7 +1,12 @@
 /** Tells students apart on the dashboard, by their identifiers on the roster. */
 import type { RecordView } from '../../../shared/class/students/records.ts';
 import { grouped, memo } from '../../../shared/class/collections.ts';
-import { identifiersOf, keysOf, type Identifiers, type RosterEntry } from '../../../shared/class/students/roster.ts';
+import {
+  identifiersOf,
+  rosterKeysOf,
+  type Identifiers,
+  type RosterEntry,
+} from '../../../shared/class/students/roster.ts';
 import { plainKey } from '../../../shared/engine/room/names.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -17,7 +22,7 @@ export function recordLabel(record: RecordView): string {
 
 /** Indexes the roster by the keys with which the server identifies students. */
 export function rosterByKey(roster: readonly RosterEntry[]): ReadonlyMap<string | undefined, RosterEntry> {
-  const keys = keysOf(roster);
+  const keys = rosterKeysOf(roster);
   return new Map(roster.map((entry, i) => [keys[i], entry]));
 }
 

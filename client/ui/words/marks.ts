@@ -1,5 +1,5 @@
 import type { AttemptOutcome } from '../../../shared/class/marks/marks.ts';
-import type { MarkKind, Schemed } from '../../../shared/class/model/marks.ts';
+import type { MarkKind, SchemeField } from '../../../shared/class/model/marks.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 
 export function markWords(kind: MarkKind): string {
@@ -7,7 +7,7 @@ export function markWords(kind: MarkKind): string {
 }
 
 /** How a set of questions is marked. */
-export function schemeWords({ scheme }: Schemed): string {
+export function schemeWords({ scheme }: SchemeField): string {
   return scheme ? m.marks_blanks_free() : m.marks_graded_rule();
 }
 

@@ -2,7 +2,7 @@
  * Handlers for admission that another person grants: to recover a membership after a lost token, or to enter a room.
  * Before admission, they reveal only whether a name is in use. `join` and `attend` reveal that too.
  */
-import type { Introduction } from '../../../shared/class/students/identify.ts';
+import type { SelfIdentification } from '../../../shared/class/students/identify.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
@@ -16,7 +16,7 @@ import type { Handlers } from '../session.ts';
 import { findRoom } from './join.ts';
 import { asInstructor, introduce } from './preconditions.ts';
 
-interface Claim extends Introduction {
+interface Claim extends SelfIdentification {
   /** The hash of the token. */
   readonly token: string;
   readonly again: boolean;

@@ -1,10 +1,10 @@
 /** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
 import {
   assignmentIn,
-  attemptWith,
+  attemptByToken,
   isAssignedTo,
-  isTaking,
-  worksheetWith,
+  isAcceptingWork,
+  worksheetByToken,
 } from '../../../shared/class/state/assignments.ts';
 import { isGuest, isMeetingOn, sittingOf } from '../../../shared/class/state/sittings.ts';
 import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
@@ -40,7 +40,7 @@ export const ASSIGNMENT = {
     const onSheet = holder === null && as !== undefined ? classroom.attempts.holderOf(number, hashOf(as)) : null;
     const reader = onSheet === null || 'ok' in onSheet ? holder : onSheet;
     const isExtended = (one: StudentRecord): boolean =>
-      isTaking(assignment, now, extensionOf(one, number), names.sectionOf(one.id));
+      isAcceptingWork(assignment, now, extensionOf(one, number), names.sectionOf(one.id));
     return {
       ok: true,
       assignment: {
@@ -75,7 +75,7 @@ export const ASSIGNMENT = {
       return { ok: true, code: begun.room, token, number: begun.number, ...label };
     };
     // A retry after a lost response does not count as a new attempt.
-    return attemptWith(classroom.state, tokenHash) === null ? session.throttle.open('attempt', begin) : begin();
+    return attemptByToken(classroom.state, tokenHash) === null ? session.throttle.open('attempt', begin) : begin();
   }),
 
   beginWorksheet: withClassCode(async (classroom, { code, assignment, token, ...said }, session) => {
@@ -92,7 +92,7 @@ export const ASSIGNMENT = {
         ...numberedAs(classroom.names.of(sheet.person), 'name' in caller ? caller.name : ''),
       };
     };
-    return worksheetWith(classroom.state, assignment, tokenHash) ? begin() : session.throttle.open('attempt', begin);
+    return worksheetByToken(classroom.state, assignment, tokenHash) ? begin() : session.throttle.open('attempt', begin);
   }),
 
   worksheet: withClassCode(async (classroom, { assignment: number, token, command }, { deps }) => {
@@ -111,7 +111,7 @@ export const ASSIGNMENT = {
       if (refusal !== null) return refusal;
     }
     const state = await classroom.archive.recall({ assignment: number }, person);
-    const sheet = worksheetWith(classroom.state, number, hashOf(token)) ?? holder.sheet;
+    const sheet = worksheetByToken(classroom.state, number, hashOf(token)) ?? holder.sheet;
     const now = classroom.now();
     const sealed = isSealed(state, classroom.names.register, number, now);
     return { ok: true, worksheet: worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now) };

@@ -1,6 +1,6 @@
 /** Handlers for entering a class as instructor or student, and for students' requests in a class. */
 import { timingSafeEqual } from 'node:crypto';
-import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../shared/class/model/people.ts';
+import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../shared/class/model/people.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
@@ -11,7 +11,7 @@ import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 import { founderOf, tieOwner } from './sign-in.ts';
-import { teacherWith } from '../../../shared/class/state/students.ts';
+import { teacherByToken } from '../../../shared/class/state/students.ts';
 import { sittingOf } from '../../../shared/class/state/sittings.ts';
 
 export const CLASS = {
@@ -25,7 +25,7 @@ export const CLASS = {
       if (refusal !== null) return refusal;
     }
     if (passphrase !== undefined && !isLongPassphrase(passphrase))
-      return refused('short-passphrase', { least: LEAST_PASSPHRASE });
+      return refused('short-passphrase', { least: MIN_PASSPHRASE_LENGTH });
     if (deps.disk.isNearlyFull) return refused('storage-full');
     return throttle.open('class', async () => {
       const hashed = () => hashPassphrase(passphrase ?? null);
@@ -71,7 +71,7 @@ export const CLASS = {
         respond(refused('moved'));
         return;
       }
-      const subscriber = session.enterClass(classroom, who, teacherWith(classroom.state, hashOf(token))?.id);
+      const subscriber = session.enterClass(classroom, who, teacherByToken(classroom.state, hashOf(token))?.id);
       if (attended === undefined || attended === sittingOf(classroom.decided).meeting)
         classroom.term.welcome(who, sitIn);
       const view = classroom.viewFor(subscriber);
@@ -88,7 +88,7 @@ export const CLASS = {
   },
 
   passphrase: asInstructor((classroom, { passphrase }, { throttle }) => {
-    if (!isLongPassphrase(passphrase)) return refused('short-passphrase', { least: LEAST_PASSPHRASE });
+    if (!isLongPassphrase(passphrase)) return refused('short-passphrase', { least: MIN_PASSPHRASE_LENGTH });
     // Hashing is costly, so this is throttled like opening a class.
     return throttle.open('passphrase', async () => {
       const hash = await hashPassphrase(passphrase);

@@ -1,6 +1,6 @@
 /** Handlers for a debrief that a presenter leads. Members of the class or room send these requests. */
 import { isAnswerSecret } from '../../../shared/class/state/discussion.ts';
-import { findGame } from '../../../shared/class/state/games.ts';
+import { findClassGame } from '../../../shared/class/state/games.ts';
 import type { DebriefSubscriber, Presenter } from '../../../shared/host/base/debrief-presenter.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { RoomPlace } from '../../../shared/host/requests/entered-rooms.ts';
@@ -101,7 +101,7 @@ function accessInClass({ classroom, subscriber }: ClassPlace, { verdicts }: Sock
     who,
     mayNotLead: teaches ? null : refused('not-instructor'),
     whyNotShown: async (session) => {
-      const played = findGame(classroom.state, splitInstanceId(session).game);
+      const played = findClassGame(classroom.state, splitInstanceId(session).game);
       if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
       if (!(await verdicts.isOver(session))) return refused('game-on');
       return isAnswerSecret(classroom.decided) ? refused('answer-hidden') : null;

@@ -1,14 +1,14 @@
 /** Handlers for requests that only the teaching team of a class may send. */
 import { memo } from '../../../shared/class/collections.ts';
 import { materialOf } from '../../../shared/class/material/extract.ts';
-import { partsOf } from '../../../shared/class/material/parts.ts';
+import { splitMaterial } from '../../../shared/class/material/parts.ts';
 import { NO_MATERIAL, type Material } from '../../../shared/class/model/material.ts';
 import { meetingProtocol } from '../../../shared/class/protocol.ts';
 import { discussionNotes, otherVotes, type DiscussionNotes } from '../../../shared/class/questions/discussion-views.ts';
-import { ticketHolder } from '../../../shared/class/questions/quiz.ts';
-import { askedAt, ticketGrid } from '../../../shared/class/questions/ticket-answers.ts';
+import { ticketPseudonym } from '../../../shared/class/questions/quiz.ts';
+import { ticketQuestionAt, ticketGrid } from '../../../shared/class/questions/ticket-answers.ts';
 import { draftIn } from '../../../shared/class/state/assignments.ts';
-import { findGame } from '../../../shared/class/state/games.ts';
+import { findClassGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
@@ -62,7 +62,7 @@ export const INSTRUCTOR_ONLY = {
   }),
 
   session: asInstructor(async (classroom, { session, review }, { deps: { verdicts }, sees }) => {
-    const played = findGame(classroom.state, splitInstanceId(session).game);
+    const played = findClassGame(classroom.state, splitInstanceId(session).game);
     if (played === null || (await verdicts.lacksInstance(session))) return refused('unknown-session');
     const over = await verdicts.isOver(session);
     return {
@@ -130,13 +130,13 @@ export const INSTRUCTOR_ONLY = {
   ticketAnswers: asInstructor(({ protocols, state, names }, { cell }, { sees }) => {
     const { outline } = meetingProtocol(protocols, state);
     const holderOf = (student: string) =>
-      ticketHolder(outline, state, student, names.recordOf(student)?.pseudonyms ?? []);
+      ticketPseudonym(outline, state, student, names.recordOf(student)?.pseudonyms ?? []);
     const holders = new Map([...state.students.keys()].filter(sees).map((student) => [student, holderOf(student)]));
     const grid = ticketGrid(protocols, outline, state, holders);
     if (cell === undefined) return { ok: true, ...grid };
     const holder = holders.get(cell.student);
     if (holder === undefined) return refused('unknown-student');
-    return { ok: true, ...grid, asked: askedAt(protocols, outline, state, holder, grid.columns[cell.column]) };
+    return { ok: true, ...grid, asked: ticketQuestionAt(protocols, outline, state, holder, grid.columns[cell.column]) };
   }),
 
   puzzleAttempts: asInstructor(({ puzzle, state }, { since }, { sees }) => {
@@ -158,7 +158,7 @@ export function materialHandler(adapt = (whole: Material): Material => whole) {
   return asInstructor((classroom, { part }: Requests['material']) => {
     const { parts, digest } = known([classroom.state], () => {
       const whole = adapt(materialOf(classroom.protocols, classroom.state, classroom.meetings));
-      return { parts: partsOf(whole, PART_SIZE), digest: hashOf(JSON.stringify(whole)) };
+      return { parts: splitMaterial(whole, PART_SIZE), digest: hashOf(JSON.stringify(whole)) };
     });
     return { ok: true, material: parts[part] ?? NO_MATERIAL, parts: parts.length, digest } as const;
   });

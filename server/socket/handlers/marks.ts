@@ -1,5 +1,5 @@
 /** Handlers for marks: everyone's for the instructor, and their own for a student. */
-import { attemptWith } from '../../../shared/class/state/assignments.ts';
+import { attemptByToken } from '../../../shared/class/state/assignments.ts';
 import { diagnosisOf } from '../../../shared/class/marks/diagnosis.ts';
 import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/model/evidence.ts';
 import type { Gradebook } from '../../../shared/class/marks/gradebook.ts';
@@ -9,7 +9,7 @@ import { countedIn, gradebookOf, isSealed, markedPseudonym } from '../../../shar
 import { ownResults } from '../../../shared/class/questions/ticket-contents.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.ts';
-import { marksIn } from '../../../shared/class/marks/scope-marks.ts';
+import { marksInScope } from '../../../shared/class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '../../../shared/class/state/answer-keys.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { workView } from '../../../shared/wire/marks-view.ts';
@@ -34,7 +34,7 @@ export const MARKS = {
     const legacy = hasLegacyGrades(state, scope);
     const grades = legacy && 'meeting' in scope && { grades: visible(await classroom.term.legacyGrades()) };
     const countingIn = (one: Scope) =>
-      Object.entries(marksIn(protocols, state, one, (person) => classroom.names.studentOf(person))).filter(
+      Object.entries(marksInScope(protocols, state, one, (person) => classroom.names.studentOf(person))).filter(
         ([who]) => scopeKey(scopeFor(who)) === scopeKey(one),
       );
     const marks = visible(Object.fromEntries(stored.flatMap(countingIn)));
@@ -99,7 +99,7 @@ export const MARKS = {
   },
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {
-    const attempt = attemptWith(classroom.state, hashOf(token));
+    const attempt = attemptByToken(classroom.state, hashOf(token));
     if (attempt === null) return refused('bad-token');
     if (attempt.lesson !== undefined) return refused('not-offered');
     const { assignment, person, session } = attempt;

@@ -1,5 +1,5 @@
 /** Preconditions that many handlers share: the sender is the instructor, the class code exists, or a name is valid. */
-import type { Introduction } from '../../../shared/class/students/identify.ts';
+import type { SelfIdentification } from '../../../shared/class/students/identify.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { isNamesake, sameName, tidyName } from '../../../shared/engine/room/names.ts';
@@ -32,7 +32,7 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
 }
 
 /** Tidies the name and checks the identifier, if there is one. Wrong identifiers are throttled like wrong passphrases. */
-export async function introduce<Said extends Introduction>(
+export async function introduce<Said extends SelfIdentification>(
   { code, names }: Classroom,
   said: Said,
   { throttle, version }: Session,

@@ -1,6 +1,6 @@
 /** Handlers for the roster, the students' records and their personal links. */
 import { peopleIn } from '../../../shared/class/state/assignments.ts';
-import { askingIn, isStudent } from '../../../shared/class/state/students.ts';
+import { deletionRequests, isStudent } from '../../../shared/class/state/students.ts';
 import { clashesBetween } from '../../../shared/class/students/adjustments.ts';
 import { nameIn, recordViews, recordWithLink } from '../../../shared/class/students/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/students/roster.ts';
@@ -37,7 +37,7 @@ export const RECORDS = {
     const { enrolment, names } = classroom;
     const refusal = command === undefined ? null : await enrolment.run(command, newToken, author);
     if (refusal !== null) return refusal;
-    const records = recordViews(names.register, names.of, askingIn(classroom.state)).map((listed) => {
+    const records = recordViews(names.register, names.of, deletionRequests(classroom.state)).map((listed) => {
       const view = withSection(classroom.state, names.register, listed);
       const { adjustments = {}, uploaded = {} } = names.recordOf(view.record) ?? {};
       return {

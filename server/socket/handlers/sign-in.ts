@@ -1,7 +1,7 @@
 /** Handlers for campus sign-in, which yields an instructor's token or a student's personal link (ADR 56). */
 import type { ClassState } from '../../../shared/class/model/class.ts';
 import { hasRole, OWNER, type TeacherId } from '../../../shared/class/model/team.ts';
-import { waitingViews } from '../../../shared/class/students/accounts.ts';
+import { waitingAccountViews } from '../../../shared/class/students/accounts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { TiedClass } from '../../../shared/wire/wire.ts';
@@ -25,7 +25,7 @@ export const SIGN_IN = {
 
   waitingAccounts: asInstructor(async ({ studentAccounts, names }, { command }) => {
     const refusal = command === undefined ? null : await studentAccounts.run(command, newToken);
-    return refusal ?? { ok: true, accounts: waitingViews(names.register) };
+    return refusal ?? { ok: true, accounts: waitingAccountViews(names.register) };
   }),
 
   tieAccount: asInstructor(async (classroom, { proof }, { deps, author: { by } }) => {

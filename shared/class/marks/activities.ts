@@ -4,19 +4,19 @@ import {
   workIn,
   type Activity,
   type ActivityDetail,
-  type Miss,
+  type ActivityMiss,
   type Scope,
   type Work,
 } from '../model/evidence.ts';
 import type { ClassState, EventOf } from '../model/class.ts';
 import { hasLegacyGrades } from '../state/games.ts';
-import { countingOf, type Counting } from './counting.ts';
+import { countingStatusOf, type CountingStatus } from './counting.ts';
 import { participationOf } from './marks.ts';
-import { causeOf, type MissCause } from './misses.ts';
+import { missCauseOf, type MissCause } from './misses.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { isGame, markedWork } from '../state/turnout.ts';
-import { traitsAt } from '../steps/traits.ts';
-import { ACTIVITIES, countingAt, filedWork } from '../steps/table.ts';
+import { currentTraits } from '../steps/traits.ts';
+import { ACTIVITY_RULES, countingAt, fullPortfolio } from '../steps/table.ts';
 import type { ActivityRules } from '../steps/step-rules.ts';
 
 /** These fields are set only for an activity that the student missed in a meeting at which they were present. */
@@ -24,7 +24,7 @@ interface Missed {
   /** Identifies the activity in an `excuse` command. */
   readonly id?: Activity;
   readonly excused?: true;
-  readonly why?: Pick<Miss, 'seconds' | 'offline'> & { readonly cause: MissCause };
+  readonly why?: Pick<ActivityMiss, 'seconds' | 'offline'> & { readonly cause: MissCause };
 }
 
 export type ActivityView = { readonly done: boolean } & Missed & ActivityDetail;
@@ -44,7 +44,7 @@ export function activitiesOf(
   who: string,
 ): readonly ActivityView[] {
   if ('meeting' in scope) {
-    const work = workIn(filedWork(state), scope).get(who) ?? NO_WORK;
+    const work = workIn(fullPortfolio(state), scope).get(who) ?? NO_WORK;
     const own = markedIn(state, scope.meeting, who);
     return (own.length > 0 ? own : missedByAbsent(state, scope.meeting)).map(([activity, done]) => {
       const view = { ...describe(protocols, state, { sitting: scope.meeting, activity, work }), done };
@@ -59,14 +59,14 @@ export function activitiesOf(
   }));
 }
 
-export type Countable = Counting & ActivityDetail;
+export type CountableActivity = CountingStatus & ActivityDetail;
 
 /** The activities of the current sitting that the instructor can count or rule out, in order. */
-export function countablesIn(protocols: Outlined, state: ClassState, now: number): readonly Countable[] {
+export function countableActivities(protocols: Outlined, state: ClassState, now: number): readonly CountableActivity[] {
   const current = countingAt(state, now);
   const left = [...(state.closed?.keys() ?? [])].filter((activity) => !isGame(activity));
   return [...new Set([...left, ...(current ? [current.activity] : [])])].flatMap((activity) => {
-    const counting = activity === current?.activity ? current : countingOf(state, { activity, since: null }, now);
+    const counting = activity === current?.activity ? current : countingStatusOf(state, { activity, since: null }, now);
     const detail = describe(protocols, state, { sitting: state.meeting, activity, work: NO_WORK });
     return counting ? { ...counting, ...detail } : [];
   });
@@ -108,7 +108,7 @@ function missedByAbsent({ portfolio, term, plan }: ClassState, meeting: number):
   // An activity that doesn't count is still listed for those who took part.
   const counts = ([activity]: Entry): boolean => !counted || counted[isGame(activity) ? 'game' : activity] === true;
   const [most = []] = everyone.map((work) => entriesOf(work).filter(counts)).sort((a, b) => b.length - a.length);
-  const isOpen = meeting > term.ended.length && traitsAt(plan).ticket === 'open';
+  const isOpen = meeting > term.ended.length && currentTraits(plan).ticket === 'open';
   return most.flatMap(([activity]) => (isOpen && activity === 'ticket' ? [] : [[activity, false] as const]));
 }
 
@@ -117,7 +117,7 @@ function missedView({ misses, excused }: Work, id: Activity): Missed {
   return {
     id,
     ...(excused?.[id] === true && { excused: true }),
-    ...(miss && { why: { cause: causeOf(miss), seconds: miss.seconds, offline: miss.offline } }),
+    ...(miss && { why: { cause: missCauseOf(miss), seconds: miss.seconds, offline: miss.offline } }),
   };
 }
 
@@ -125,7 +125,7 @@ function missedView({ misses, excused }: Work, id: Activity): Missed {
 const describe: ActivityRules['describe'] = (protocols, state, of) => {
   const [kind, session] = of.activity.split(' ');
   if (kind === 'game') return { kind, at: state.played.find((game) => game.session === session)?.at ?? null };
-  const rules = ACTIVITIES.find((one) => one.kind === kind);
+  const rules = ACTIVITY_RULES.find((one) => one.kind === kind);
   if (rules === undefined) throw new RangeError(`no kind of step has the activity "${of.activity}"`);
   return rules.describe(protocols, state, of);
 };

@@ -12,7 +12,7 @@ import type { PlayedProtocol } from '../protocol.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
 import { SHORTEST_ACTIVITY_MS } from './counting.ts';
 
-export interface Activity {
+export interface PersonActivity {
   /** The person acted at least once. The acts of a substitute bot do not count. */
   readonly acted: boolean;
   /** The number of safety rules they broke. Violations that only follow from an earlier mistake do not count. */
@@ -22,8 +22,8 @@ export interface Activity {
 export interface GameActivity {
   /** Milliseconds of game time. */
   readonly lasted: number;
-  readonly seats: readonly (Activity & { readonly seat: Seat; readonly player: Member })[];
-  readonly red: Activity;
+  readonly seats: readonly (PersonActivity & { readonly seat: Seat; readonly player: Member })[];
+  readonly red: PersonActivity;
 }
 
 /** `violations`: the judge's findings for this record. */
@@ -70,7 +70,7 @@ export function lastMinutePlayers({ header, events }: SessionRecord): readonly M
   );
 }
 
-export interface StudentActivity extends Activity {
+export interface StudentActivity extends PersonActivity {
   readonly student: Student;
   readonly lasted: number;
   /** How often the referee blocked a move of theirs or warned against it. Missing if it never did. */

@@ -4,7 +4,7 @@ import type { RecordEvent, SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId, Violation } from '../../engine/game/verdict.ts';
 
-export interface Broken {
+export interface BrokenRule {
   readonly rule: RuleId;
   /** False if the violation only follows from an earlier mistake. */
   readonly root: boolean;
@@ -20,7 +20,7 @@ export interface ActRow {
   /** A bot or a student's program acted. */
   readonly bot: boolean;
   readonly event: RecordEvent;
-  readonly broken: readonly Broken[];
+  readonly broken: readonly BrokenRule[];
 }
 
 /** `violations`: the judge's findings for this record. */
@@ -28,7 +28,7 @@ export function actRows(
   { header, events }: SessionRecord,
   violations: readonly Violation<RuleId>[],
 ): readonly ActRow[] {
-  const said = new Map<number, Broken[]>();
+  const said = new Map<number, BrokenRule[]>();
   // Skip violations that the game world caused, such as by rain: they are no player's mistake.
   for (const { seq, rule, root, world } of violations) {
     if (world === true) continue;
@@ -43,7 +43,7 @@ export function actRows(
   const rows: ActRow[] = [];
   for (const event of events) {
     if (isSeating(event)) seated.set(event.seat, { player: event.player, bot: event.bot || event.program === true });
-    const seat = moverOf(event);
+    const seat = actingSeatOf(event);
     if (seat === null) continue;
     const { player, bot } = seated.get(seat) ?? unseated;
     rows.push({ seq: event.seq, at: event.at, seat, player, bot, event, broken: said.get(event.seq) ?? [] });
@@ -52,7 +52,7 @@ export function actRows(
 }
 
 /** The seat that made this move. Null for events of the network, the weather, the room or the host, and for a standing order. */
-export function moverOf(any: RecordEvent): Seat | null {
+export function actingSeatOf(any: RecordEvent): Seat | null {
   const event = any as GameEvent;
   if (event.type === 'sent') return event.letter.from;
   // A protocol's own moves name their seat in the same way.

@@ -4,11 +4,11 @@ import { workIn } from '../model/evidence.ts';
 import type { RecordId } from '../model/people.ts';
 import type { Section } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
-import { puzzleIn } from '../state/puzzle-work.ts';
+import { activityPuzzleOf } from '../state/puzzle-work.ts';
 import { sittingsOf } from '../state/sittings.ts';
 import { nameIn, recordsIn, type Register } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
-import { filedWork } from '../steps/table.ts';
+import { fullPortfolio } from '../steps/table.ts';
 
 export interface Attendee {
   readonly record: RecordId;
@@ -29,7 +29,7 @@ export function attendanceAt(
   names: { readonly register: Register; readonly of: (who: string) => string | null },
   meeting: number,
 ): readonly Attendee[] {
-  const portfolio = filedWork(state);
+  const portfolio = fullPortfolio(state);
   const sittings = sittingsOf(state, meeting);
   return recordsIn(names.register).map((record) => {
     const visits = sittings.flatMap((sitting) =>
@@ -38,7 +38,7 @@ export function attendanceAt(
     const puzzles: Record<string, Attendee['puzzles'][string]> = {};
     for (const { sitting, work } of visits) {
       for (const [activity, done] of Object.entries(work?.activities ?? {})) {
-        const [id, moves] = [puzzleIn(protocols, state, sitting, activity), work?.solutions?.[activity]];
+        const [id, moves] = [activityPuzzleOf(protocols, state, sitting, activity), work?.solutions?.[activity]];
         if (id !== undefined)
           puzzles[id] = {
             ...(moves && { moves }),

@@ -6,7 +6,7 @@ import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import type { HelpReceived, Member } from '../../engine/room/events.ts';
-import { markedAs, playedIn, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
+import { markingProtocolOf, playedIn, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
 
 export interface BlockedMove {
   /** In a game of many instances, the one that the move belongs to. */
@@ -22,7 +22,7 @@ export function blockedMoves(
   record: SessionRecord,
   aids: readonly HelpReceived[],
 ): readonly BlockedMove[] {
-  const protocol = markedAs(protocols, record.header);
+  const protocol = markingProtocolOf(protocols, record.header);
   const { splitting } = protocol.teaching;
   if (splitting === undefined) return blockedIn(protocol, record, aids);
   const instances = playedIn(protocols, record.header).instances(record);

@@ -6,12 +6,12 @@ import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { Activity } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { timeSince } from '../state/sittings.ts';
-import { traitsAt } from '../steps/traits.ts';
+import { currentTraits } from '../steps/traits.ts';
 
 /** An activity shorter than this counts against nobody, because the class may move on just after it has begun. */
 export const SHORTEST_ACTIVITY_MS = 45_000;
 
-export interface Counting {
+export interface CountingStatus {
   readonly activity: Activity;
   readonly counts: boolean;
   /** The milliseconds until the activity counts, unless the class moves on first. Null if waiting changes nothing. */
@@ -28,8 +28,8 @@ export interface OpenActivity {
   readonly since: number | null;
 }
 
-/** Whether the current activity counts. Null if there is none, or the meeting uses the legacy rule (see `closing`). */
-export function countingOf(state: ClassState, current: OpenActivity | null, now: number): Counting | null {
+/** Whether the current activity counts. Null if there is none, or the meeting uses the legacy rule (see `closeActivity`). */
+export function countingStatusOf(state: ClassState, current: OpenActivity | null, now: number): CountingStatus | null {
   const counted = state.term.counted?.[state.meeting];
   if (counted === undefined || current === null) return null;
   const { activity, since } = current;
@@ -37,7 +37,7 @@ export function countingOf(state: ClassState, current: OpenActivity | null, now:
   const known = {
     activity,
     ...(activity === 'ticket' && decided === undefined && { marksFinishers: true as const }),
-    ...(traitsAt(state.plan).ticket === 'finishing' && { isPast: true as const }),
+    ...(currentTraits(state.plan).ticket === 'finishing' && { isPast: true as const }),
   };
   if (decided !== undefined || since === null || state.students.size === 0)
     return { ...known, counts: decided ?? false, countsIn: null };
@@ -49,29 +49,33 @@ export function countingOf(state: ClassState, current: OpenActivity | null, now:
  * The events that close the current activity, at which the students `who` were expected. They include `offers` only if
  * the activity counts. Under the legacy rule, it counts if anybody has taken part.
  */
-export function closing(
+export function closeActivity(
   state: ClassState,
   current: OpenActivity | null,
   now: number,
   { who, anybodyTookPart }: { readonly who: readonly Student[]; readonly anybodyTookPart: boolean },
   offers: readonly ClassEvent[],
 ): readonly ClassEvent[] {
-  const counting = countingOf(state, current, now);
+  const counting = countingStatusOf(state, current, now);
   if (current === null || counting === null) return anybodyTookPart ? offers : [];
   const { activity, counts } = counting;
   // Briefly revisiting a step must not count against students who arrived after its first visit.
-  const isPassing = state.closed?.has(activity) === true && !hasLasted(state, current, now);
+  const isPassing = state.closed?.has(activity) === true && !hasLastedEnough(state, current, now);
   return [
     ...(isPassing ? [] : [{ type: 'activity-closed', activity, who } as const]),
     ...(counts ? [{ type: 'activity-counted', meeting: state.meeting, activity, on: true } as const, ...offers] : []),
   ];
 }
 
-export function hasLasted(state: ClassState, { since }: Pick<OpenActivity, 'since'>, now: number): boolean {
+export function hasLastedEnough(state: ClassState, { since }: Pick<OpenActivity, 'since'>, now: number): boolean {
   return since !== null && timeSince(state, since, now) >= SHORTEST_ACTIVITY_MS;
 }
 
 /** Puts an activity into these students' marks. Those who have taken part keep their credit. */
-export function offering({ meeting }: ClassState, activity: Activity, who: readonly Student[]): readonly ClassEvent[] {
+export function offerActivity(
+  { meeting }: ClassState,
+  activity: Activity,
+  who: readonly Student[],
+): readonly ClassEvent[] {
   return [{ type: 'participated', scope: { meeting }, who, activity, done: false }];
 }

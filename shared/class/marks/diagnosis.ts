@@ -5,17 +5,17 @@ import { allConcepts, type Concept, type Misconception } from '../../learning/qu
 import { grouped } from '../collections.ts';
 import { isUnanswered, workIn, type Evidence, type Work, countedActivities } from '../model/evidence.ts';
 import type { ClassState } from '../model/class.ts';
-import { marksOf, outcomeOf } from './marks.ts';
+import { marksOf, attemptOutcomeOf } from './marks.ts';
 import { isGuest, sittingOf, sittingsOf } from '../state/sittings.ts';
-import { traitsAt } from '../steps/traits.ts';
+import { currentTraits } from '../steps/traits.ts';
 import type { StepActivity } from '../model/evidence.ts';
 
 /** More would be too many to revisit, or to practise at once. */
 const MOST_CONCEPTS = 3;
 
-const isMissed = (one: Evidence): boolean => ['wrong', 'helped'].includes(outcomeOf(one));
+const isMissed = (one: Evidence): boolean => ['wrong', 'helped'].includes(attemptOutcomeOf(one));
 
-export interface Difficulty {
+export interface ConceptDifficulty {
   readonly concept: Concept;
   /** How many students encountered the concept. */
   readonly students: number;
@@ -29,11 +29,11 @@ export interface Difficulty {
 export function diagnosisOf(
   protocols: Outlined,
   everyone: Iterable<readonly [who: string, work: Work]>,
-): readonly Difficulty[] {
+): readonly ConceptDifficulty[] {
   const attempts = [...everyone].flatMap(([who, { evidence }]) => evidence.map((one) => ({ who, one })));
   const byConcept = grouped(attempts, ({ one }) => [one.concept]);
   const whose = (some: readonly { who: string }[]): readonly string[] => [...new Set(some.map(({ who }) => who))];
-  const difficulties = allConcepts(protocols).map((concept): Difficulty => {
+  const difficulties = allConcepts(protocols).map((concept): ConceptDifficulty => {
     const all = byConcept.get(concept) ?? [];
     const missed = all.filter(({ one }) => isMissed(one));
     const beliefs = [...grouped(missed, ({ one }) => (one.misconception ? [one.misconception] : []))];
@@ -95,18 +95,18 @@ export interface Struggle {
 }
 
 /** The current meeting's exit ticket. Once it `isDue`, a missing answer counts as a wrong one. */
-export interface TicketTerms {
+export interface TicketStatus {
   readonly size: number;
   readonly isDue: boolean;
 }
 
-export function ticketTerms({ term, meeting, plan }: ClassState): TicketTerms {
+export function ticketStatusOf({ term, meeting, plan }: ClassState): TicketStatus {
   const counted = term.counted?.[meeting];
   const counts = counted === undefined || counted.ticket === true;
-  return { size: term.ticketSizes[meeting] ?? 0, isDue: counts && traitsAt(plan).ticket !== 'open' };
+  return { size: term.ticketSizes[meeting] ?? 0, isDue: counts && currentTraits(plan).ticket !== 'open' };
 }
 
-function failedTicketIn({ evidence, activities }: Work, { size, isDue }: TicketTerms): Struggle['failedTicket'] {
+function failedTicketIn({ evidence, activities }: Work, { size, isDue }: TicketStatus): Struggle['failedTicket'] {
   const answers = evidence.filter((one) => one.ticket && !isUnanswered(one));
   const right = answers.filter((one) => one.right).length;
   // A student who arrived after the exit ticket was never offered it.
@@ -115,13 +115,13 @@ function failedTicketIn({ evidence, activities }: Work, { size, isDue }: TicketT
 }
 
 /** Sorts students by need for help: failed exit tickets first, lowest score first, and then the rest by weakness. */
-export function byNeed(a: Struggle | null, b: Struggle | null): number {
+export function compareStruggles(a: Struggle | null, b: Struggle | null): number {
   const score = (one: Struggle | null) => (one?.failedTicket ? one.failedTicket.right / one.failedTicket.size : 1);
   return score(a) - score(b) || (b?.weakness ?? 0) - (a?.weakness ?? 0);
 }
 
 /** Null if this work in a meeting gives no cause for concern. */
-export function struggleIn(protocols: Outlined, work: Work, ticket: TicketTerms): Struggle | null {
+export function struggleReportOf(protocols: Outlined, work: Work, ticket: TicketStatus): Struggle | null {
   const made = work.evidence.filter((one) => !isUnanswered(one));
   const missed = made.filter(isMissed);
   const skipped = countedActivities(work).flatMap(([activity, done]) => (done ? [] : [activity]));

@@ -11,11 +11,11 @@ import { conceptOfRule, type Topic } from '../../learning/questions/concepts.ts'
 import type { Question } from '../../learning/questions/question.ts';
 import type { HelpReceived, Member } from '../../engine/room/events.ts';
 import { grouped } from '../collections.ts';
-import { answerEvidence, answeredBy, type Evidence, type Held } from '../model/evidence.ts';
-import type { Decisions, Marking } from '../part.ts';
-import { playedIn, markedAs, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
+import { answerEvidence, answeredLetterId, type Evidence, type PlayerSnapshot } from '../model/evidence.ts';
+import type { Decisions, MoveMarker } from '../part.ts';
+import { playedIn, markingProtocolOf, type ClassProtocols, type PlayedProtocol } from '../protocol.ts';
 
-export interface PersonInGame {
+export interface GameParticipation {
   readonly evidence: readonly Evidence[];
   /** The game ended while a scene was waiting for this person. */
   readonly leftEarly: boolean;
@@ -35,17 +35,17 @@ export function evidenceInMeeting(
   decisions: Decisions,
   tracksRules = false,
 ): ReadonlyMap<Member, readonly Evidence[]> {
-  const protocol = markedAs(protocols, record.header);
+  const protocol = markingProtocolOf(protocols, record.header);
   const { splitting } = protocol.teaching;
   if (splitting === undefined) {
-    const people = evidenceIn(protocol, record, aids, decisions, { tracksRules });
+    const people = evidenceInGame(protocol, record, aids, decisions, { tracksRules });
     return new Map([...people].map(([member, { evidence }]) => [member, evidence]));
   }
   const found = new Map<Member, readonly Evidence[]>();
   const routine = new Set<string>();
   for (const [i, instance] of playedIn(protocols, record.header).instances(record).entries()) {
     const own = splitting.aidsAt(record, aids, i + 1);
-    for (const [member, { evidence }] of evidenceIn(protocol, instance, own, decisions, { routine })) {
+    for (const [member, { evidence }] of evidenceInGame(protocol, instance, own, decisions, { routine })) {
       found.set(member, [
         ...(found.get(member) ?? []),
         ...evidence.map((one): Evidence => ({ ...one, ungraded: true })),
@@ -63,13 +63,13 @@ interface Options {
 }
 
 /** Bots' moves count for nobody. */
-export function evidenceIn(
+export function evidenceInGame(
   protocol: PlayedProtocol,
   record: SessionRecord,
   aids: readonly HelpReceived[],
   decisions: Decisions,
   { routine = new Set(), tracksRules = false }: Partial<Options> = {},
-): ReadonlyMap<Member, PersonInGame> {
+): ReadonlyMap<Member, GameParticipation> {
   const header = record.header as GameHeader;
 
   const state = newGame(protocol, header);
@@ -93,7 +93,7 @@ class SeatAttempts {
   readonly view: PlayerView;
   readonly #protocol: PlayedProtocol;
   readonly #header: GameHeader;
-  readonly #marking: Marking;
+  readonly #marking: MoveMarker;
   readonly #decisions: Decisions;
   readonly #evidence = new Map<Member, Evidence[]>();
   /** The decisions that have had their first attempt, and those for which help was shown. */
@@ -141,7 +141,7 @@ class SeatAttempts {
     }
   }
 
-  people(): readonly (readonly [Member, PersonInGame])[] {
+  people(): readonly (readonly [Member, GameParticipation])[] {
     const task = this.view.cue?.task;
     const leftEarly = task !== undefined && task !== 'play' && task !== 'obey';
     return [...this.#evidence].map(([member, evidence]) => [member, { evidence, leftEarly }]);
@@ -160,7 +160,7 @@ class SeatAttempts {
   #attempt(command: Move, seq: number, stopped: boolean): void {
     const { view } = this;
     const { faultOf, testOf, isPrompted, isStaged, rulesKept } = this.#marking;
-    const re = answeredBy(command);
+    const re = answeredLetterId(command);
     const decision = re === null ? this.#nextMove : `answer ${re}`;
     if (this.#player === null) return;
     if (this.#tried.has(decision)) return stopped ? undefined : this.#noteInsisting(decision, command, seq);
@@ -218,16 +218,16 @@ class SeatAttempts {
     own[index] = { ...first, source: { ...first.source, seq, command, stopped: false, warned: true, held } };
   }
 
-  #held(command: Move, isWrong: boolean): Held {
+  #held(command: Move, isWrong: boolean): PlayerSnapshot {
     const { header, notebook, received } = this.view;
-    const all = [...received.values()].filter(({ letter }) => letter.id !== answeredBy(command));
+    const all = [...received.values()].filter(({ letter }) => letter.id !== answeredLetterId(command));
     const grounds = all.filter(({ letter }) => this.#marking.bearsOn(letter, command)).slice(-MOST_HELD.grounds);
     const others = isWrong ? all.filter((one) => !grounds.includes(one)).slice(-MOST_HELD.others) : [];
     const letters = all
       .filter((one) => grounds.includes(one) || others.includes(one))
       .flatMap(({ letter, arrivals }) => {
         const fields = Object.entries(letter).filter(([field]) => !['id', 'to', 're'].includes(field));
-        const face = Object.fromEntries(fields) as Held['letters'][number];
+        const face = Object.fromEntries(fields) as PlayerSnapshot['letters'][number];
         return arrivals > 1 ? [face, face] : [face];
       });
     return { armies: header.armies, notebook, letters };

@@ -6,7 +6,7 @@ import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Scope } from '../model/evidence.ts';
 import type { Task } from '../model/homework.ts';
 import type { ColumnId, MarkKind, MarkPair, UploadSettings } from '../model/marks.ts';
-import type { Adjustment, Points } from '../students/adjustments.ts';
+import type { Adjustment, UploadedPoints } from '../students/adjustments.ts';
 import type { RecordView } from '../students/records.ts';
 import type { SectionDeadline } from '../model/sections.ts';
 
@@ -56,7 +56,7 @@ export type WorkColumn = MeetingColumn | HomeworkColumn;
 export type GradebookColumn = WorkColumn | UploadedColumn;
 
 /** What differs between the kinds of column. */
-export interface Traits {
+export interface ColumnTraits {
   /** Where its evidence is stored. Null if it has none. */
   readonly scope: Scope | null;
   readonly weight: number;
@@ -70,9 +70,9 @@ export interface Traits {
   readonly part?: MeetingColumn['part'];
 }
 
-export function traitsOf(column: WorkColumn): Traits & { readonly scope: Scope };
-export function traitsOf(column: GradebookColumn): Traits;
-export function traitsOf(column: GradebookColumn): Traits {
+export function traitsOf(column: WorkColumn): ColumnTraits & { readonly scope: Scope };
+export function traitsOf(column: GradebookColumn): ColumnTraits;
+export function traitsOf(column: GradebookColumn): ColumnTraits {
   const { leftOut = false, unmarked = false } = column;
   const usual = { weight: 1, hasOneMark: false, isUngraded: false, isLeftOut: leftOut || unmarked };
   switch (column.kind) {
@@ -105,7 +105,7 @@ export interface GradebookRow extends RecordView {
   readonly unassigned?: readonly ColumnId[];
   /** The numbers of the meetings that the student came to, in a sitting that gave them no marks. */
   readonly attended?: readonly number[];
-  readonly points?: Points;
+  readonly points?: UploadedPoints;
 }
 
 export interface Gradebook {
@@ -117,11 +117,11 @@ export interface Gradebook {
   readonly staleIn: number | null;
 }
 
-export function homeworkColumn(assignment: number): ColumnId {
+export function homeworkColumnId(assignment: number): ColumnId {
   return `homework_${assignment}`;
 }
 
-export type CellState =
+export type GradeCellState =
   | 'marked'
   | 'overridden'
   | 'excused'
@@ -133,7 +133,7 @@ export type CellState =
   | 'unassigned';
 
 export interface Cell {
-  readonly state: CellState;
+  readonly state: GradeCellState;
   /** What is averaged and exported. Null is a blank. */
   readonly grade: number | null;
   readonly computed: number | null;
@@ -147,7 +147,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   const isUngraded =
     kind === 'understanding' && (traitsOf(column).isUngraded || row.ungraded?.includes(column.id) === true);
   const computed = isUngraded ? null : (marks?.[kind] ?? null);
-  const cell = (state: CellState, grade: number | null): Cell => ({ state, grade, computed, adjustment });
+  const cell = (state: GradeCellState, grade: number | null): Cell => ({ state, grade, computed, adjustment });
   const override = adjustment[kind];
   if (adjustment.excused) return cell('excused', null);
   if (override !== undefined) return cell('overridden', override);
@@ -163,7 +163,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
 export const isCounted = ({ leftOut, unmarked }: GradebookColumn): boolean => !leftOut && !unmarked;
 
 /** Whether the student's average is below 50, or their last two dated marks that count are both 0. */
-export function isBehind(book: Gradebook, row: GradebookRow): boolean {
+export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
   const { columns, gradeBy } = book;
   const grades = columns
     .flatMap((column, i) => {
@@ -183,7 +183,7 @@ export function countedColumns(book: Gradebook, kind: MarkKind): readonly number
 }
 
 /** Only an uploaded column can have a weight other than 1, and a blank doesn't count. */
-export function totalOf(book: Gradebook, row: GradebookRow, kind: MarkKind): { sum: number; weights: number } {
+export function weightedTotalOf(book: Gradebook, row: GradebookRow, kind: MarkKind): { sum: number; weights: number } {
   let [sum, weights] = [0, 0];
   for (const [i, column] of book.columns.entries()) {
     const { grade } = cellOf(book, row, i, kind);
@@ -197,6 +197,6 @@ export function totalOf(book: Gradebook, row: GradebookRow, kind: MarkKind): { s
 
 /** Null if nothing counts. */
 export function averageOf(book: Gradebook, row: GradebookRow, kind: MarkKind): number | null {
-  const { sum, weights } = totalOf(book, row, kind);
+  const { sum, weights } = weightedTotalOf(book, row, kind);
   return weights === 0 ? null : Math.round(sum / weights);
 }

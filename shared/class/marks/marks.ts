@@ -3,7 +3,7 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import { NO_WORK, countedActivities, isUnanswered, type Evidence, type Work } from '../model/evidence.ts';
-import type { ConceptCount, Marks, Participation, Schemed } from '../model/marks.ts';
+import type { ConceptCount, Marks, Participation, SchemeField } from '../model/marks.ts';
 
 /** A ticket with fewer answers can be taken again in a later sitting. */
 const FEWEST_ANSWERS = 4;
@@ -13,15 +13,15 @@ const PENALTY = 1 / 3;
 
 export type AttemptOutcome = 'right' | 'wrong' | 'helped' | 'unanswered';
 
-export function outcomeOf(evidence: Evidence): AttemptOutcome {
+export function attemptOutcomeOf(evidence: Evidence): AttemptOutcome {
   if (evidence.helped) return 'helped';
   if (evidence.right) return 'right';
   return isUnanswered(evidence) ? 'unanswered' : 'wrong';
 }
 
 /** The marks for a meeting whose exit ticket has `size` questions. Everything else only informs the diagnosis. */
-export function ticketMarks(protocols: Outlined, work: Work, size: number, schemed: Schemed = {}): Marks {
-  const marks = gradedMarks(protocols, work, size, schemed, ({ ticket }) => ticket === true);
+export function ticketMarks(protocols: Outlined, work: Work, size: number, schemed: SchemeField = {}): Marks {
+  const marks = questionSetMarks(protocols, work, size, schemed, ({ ticket }) => ticket === true);
   const { answered } = marks.graded;
   if (size === 0 || answered >= FEWEST_ANSWERS) return marks;
   return schemed.scheme && answered > 0
@@ -33,11 +33,11 @@ export function ticketMarks(protocols: Outlined, work: Work, size: number, schem
  * The marks for a set of `size` questions. A blank earns what a guess does on average, which is nothing. Under the first
  * scheme, it counts as a wrong answer.
  */
-export function gradedMarks(
+export function questionSetMarks(
   protocols: Outlined,
   work: Work,
   size: number,
-  schemed: Schemed = {},
+  schemed: SchemeField = {},
   isGraded: (evidence: Evidence) => boolean = () => true,
 ): Marks & Required<Pick<Marks, 'graded'>> {
   const answers = work.evidence.filter((one) => isGraded(one) && !isUnanswered(one));
@@ -75,24 +75,24 @@ function countMarks(protocols: Outlined, work: Work): Marks {
     understanding: shelved?.understanding ?? percent(points, groups.length),
     activities: { done, offered: offered.length },
     byConcept: Object.fromEntries(counts),
-    weakest: weakestOf(counts),
+    weakest: weakestConcepts(counts),
   };
 }
 
 export function participationOf(work: Work): Participation {
   const counted = countedActivities(work).map(([, done]) => done);
   const allExcused = counted.length === 0 && Object.keys(work.activities).length > 0;
-  return { participation: participationIn(counted), ...(allExcused && { allExcused }) };
+  return { participation: participationMarkOf(counted), ...(allExcused && { allExcused }) };
 }
 
 /** `offered`: for each activity, whether the student took part. */
-export function participationIn(offered: readonly (boolean | undefined)[]): number {
+export function participationMarkOf(offered: readonly (boolean | undefined)[]): number {
   return percent(offered.filter(Boolean).length, offered.length);
 }
 
 function countOf(evidence: readonly Evidence[], concept: Concept | null): ConceptCount {
   const attempts = evidence.filter((one) => one.concept === concept);
-  const [outcomes, routine] = [attempts.map(outcomeOf), attempts.filter((one) => one.routine).length];
+  const [outcomes, routine] = [attempts.map(attemptOutcomeOf), attempts.filter((one) => one.routine).length];
   const count = (outcome: AttemptOutcome): number => outcomes.filter((one) => one === outcome).length;
   const counts = { asked: outcomes.length, right: count('right'), wrong: count('wrong'), helped: count('helped') };
   return routine > 0 ? { ...counts, routine } : counts;
@@ -102,7 +102,7 @@ function countOf(evidence: readonly Evidence[], concept: Concept | null): Concep
  * Ranks by counts rather than shares, because three misses in four say more than one slip in one. A miss weighs nearly
  * twice as much as a right attempt, since a student who understands rarely slips while one who doesn't is often lucky.
  */
-export function weakestOf(counts: readonly (readonly [Concept, ConceptCount])[]): readonly Concept[] {
+export function weakestConcepts(counts: readonly (readonly [Concept, ConceptCount])[]): readonly Concept[] {
   const doubts = counts
     .filter(([, { wrong, helped }]) => wrong + helped > 0)
     .map(([concept, { right, wrong, helped }]) => ({ concept, doubt: 9 * (wrong + helped) - 5 * right }));

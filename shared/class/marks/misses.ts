@@ -1,16 +1,16 @@
 /** Why a student missed an activity. It explains a participation mark, and never changes one. */
 import type { ClassState, StudentCommand } from '../model/class.ts';
-import { workIn, type Activity, type Miss, type Participated } from '../model/evidence.ts';
+import { workIn, type Activity, type ActivityMiss, type ParticipatedEvent } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { currentDiscussion } from '../state/discussion.ts';
-import { ACTIVITIES, openActivity } from '../steps/table.ts';
+import { ACTIVITY_RULES, openActivity } from '../steps/table.ts';
 
 export type MissCause = 'late' | 'offline' | 'partner' | 'idle';
 
 /** An outage explains a miss once it reaches either limit. A reload or a change of access point is shorter. */
 const LONG_OUTAGE = { seconds: 30, share: 1 / 4 };
 
-export function causeOf({ seconds, offline, partner, late }: Miss): MissCause {
+export function missCauseOf({ seconds, offline, partner, late }: ActivityMiss): MissCause {
   if (late) return 'late';
   if (offline > 0 && offline >= Math.min(LONG_OUTAGE.seconds, seconds * LONG_OUTAGE.share)) return 'offline';
   return partner ? 'partner' : 'idle';
@@ -19,9 +19,9 @@ export function causeOf({ seconds, offline, partner, late }: Miss): MissCause {
 /** Adds the misses to an event that closes the current warm-up, vote or ticket. `since` is in milliseconds since 1970. */
 export function withMisses(
   state: ClassState,
-  event: Participated,
-  missOf: (student: Student, since: number, activity: Activity) => Miss | null,
-): Participated {
+  event: ParticipatedEvent,
+  missOf: (student: Student, since: number, activity: Activity) => ActivityMiss | null,
+): ParticipatedEvent {
   const { activity, since = null } = openActivity(state) ?? {};
   if (event.done || event.misses || event.activity !== activity || since === null) return event;
   const work = workIn(state.portfolio, event.scope);
@@ -37,13 +37,13 @@ export function withMisses(
 }
 
 /** The event that flags a miss as `late` after an answer was refused. Null if there is no such miss, or it is already flagged. */
-export function lateMiss(
+export function lateMissEvent(
   { portfolio, meeting }: ClassState,
   student: Student,
   answer: StudentCommand,
-): Participated | null {
+): ParticipatedEvent | null {
   const { misses = {} } = workIn(portfolio, { meeting }).get(student) ?? {};
-  const activity = ACTIVITIES.flatMap((rules) => rules.answeredBy(answer)).find((one) => one in misses);
+  const activity = ACTIVITY_RULES.flatMap((rules) => rules.answeredBy(answer)).find((one) => one in misses);
   const miss = activity && misses[activity];
   if (activity === undefined || miss === undefined || miss.late) return null;
   return {

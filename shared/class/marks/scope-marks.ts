@@ -1,18 +1,18 @@
 /** Everyone's marks in one meeting or one assignment, under the rule that applies there. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { NO_WORK, isUnanswered, workIn, type Scope, type Work } from '../model/evidence.ts';
-import { contentsOf, inARowOf, type Task, type Worksheet } from '../model/homework.ts';
-import type { Marks, Meeting, Schemed } from '../model/marks.ts';
+import { contentsOf, requiredStreakOf, type Task, type Worksheet } from '../model/homework.ts';
+import type { Marks, SittingResult, SchemeField } from '../model/marks.ts';
 import type { Person, Student } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
-import { assignmentIn, isUniform, worksheetsAt } from '../state/assignments.ts';
+import { assignmentIn, hasSharedBlueprint, worksheetsAt } from '../state/assignments.ts';
 import { isGradedByTicket, schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
-import { gradedMarks, marksOf, participationOf, ticketMarks } from './marks.ts';
+import { questionSetMarks, marksOf, participationOf, ticketMarks } from './marks.ts';
 import { masteredIn, masteryOf, questionsLeft, type Mastery } from '../questions/mastery.ts';
-import { markedWork, withMissed } from '../state/turnout.ts';
-import { traitsAt } from '../steps/traits.ts';
+import { markedWork, withMissedWork } from '../state/turnout.ts';
+import { currentTraits } from '../steps/traits.ts';
 
-export function marksIn(
+export function marksInScope(
   protocols: Outlined,
   state: ClassState,
   scope: Scope,
@@ -20,11 +20,11 @@ export function marksIn(
 ): Readonly<Record<string, Marks>> {
   const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];
   const everyone = new Set([...sheets.map(({ person }) => person), ...workIn(state.portfolio, scope).keys()]);
-  return Object.fromEntries([...everyone].map((who) => [who, marksFor(protocols, state, scope, who, studentOf)]));
+  return Object.fromEntries([...everyone].map((who) => [who, studentMarksIn(protocols, state, scope, who, studentOf)]));
 }
 
 /** One student's or person's marks, under the scope's rule. On a worksheet, the understanding mark is its grade. */
-export function marksFor(
+export function studentMarksIn(
   protocols: Outlined,
   state: ClassState,
   scope: Scope,
@@ -60,20 +60,20 @@ export function meetingMarks(protocols: Outlined, state: ClassState, meeting: nu
   const ungraded = ticketMarks(protocols, work, 0, schemeOf(state, { meeting }));
   if (counted.ticket === false) return { ...ungraded, uncounted: 'unticked' };
   // A ticket that is still open may yet count for everyone.
-  const isOpen = meeting === state.meeting && traitsAt(state.plan).ticket === 'open';
+  const isOpen = meeting === state.meeting && currentTraits(state.plan).ticket === 'open';
   return isOpen ? ungraded : { ...ungraded, uncounted: 'unfinished' };
 }
 
 /** A ticket that was ruled out after closing leaves an unanswered question, which only the first marking scheme counts. */
-const isOnlyPractice = ({ activities, evidence }: Work, { scheme }: Schemed): boolean =>
+const isOnlyPractice = ({ activities, evidence }: Work, { scheme }: SchemeField): boolean =>
   Object.keys(activities).length === 0 &&
   evidence.length > 0 &&
   evidence.every((one) => one.practice ?? (scheme && isUnanswered(one)));
 
-export function currentMarks(protocols: Outlined, state: ClassState): Meeting['marks'] {
+export function currentMarks(protocols: Outlined, state: ClassState): SittingResult['marks'] {
   const { meeting, term } = state;
   return Object.fromEntries(
-    [...workIn(withMissed(state), { meeting })]
+    [...workIn(withMissedWork(state), { meeting })]
       .filter(([, work]) => !isOnlyPractice(work, schemeOf(state, { meeting })))
       .map(([student, work]) => {
         const { understanding, incomplete, partial, graded } = meetingMarks(protocols, state, meeting, work);
@@ -85,7 +85,7 @@ export function currentMarks(protocols: Outlined, state: ClassState): Meeting['m
 }
 
 /** The ended sittings and the current one, in order. */
-export function meetingsOf(protocols: Outlined, state: ClassState): readonly Meeting[] {
+export function sittingResultsOf(protocols: Outlined, state: ClassState): readonly SittingResult[] {
   const { term } = state;
   return [...term.ended, { began: term.began, marks: currentMarks(protocols, state) }].map((meeting, i) =>
     isGradedByTicket(state, i + 1) ? { ...meeting, ticket: ticketStatus(state, i + 1, meeting) } : meeting,
@@ -95,11 +95,11 @@ export function meetingsOf(protocols: Outlined, state: ClassState): readonly Mee
 function ticketStatus(
   { term, plan, meeting }: ClassState,
   number: number,
-  { marks }: Meeting,
-): Required<Meeting>['ticket'] {
+  { marks }: SittingResult,
+): Required<SittingResult>['ticket'] {
   const counts = (term.counted?.[number] ?? { ticket: number in term.ticketSizes }).ticket;
   if (counts === false) return 'none';
-  if (number === meeting && traitsAt(plan).ticket === 'open') return 'open';
+  if (number === meeting && currentTraits(plan).ticket === 'open') return 'open';
   if (counts) return 'closed';
   return Object.values(marks).every(({ ungraded }) => ungraded) ? 'none' : 'optional';
 }
@@ -122,7 +122,7 @@ export function worksheetScore(protocols: Outlined, state: ClassState, task: Tas
 }
 
 function masteryIn(task: Task, { evidence }: Work): Mastery | null {
-  const inARow = inARowOf(task);
+  const inARow = requiredStreakOf(task);
   return inARow === undefined ? null : masteryOf(contentsOf(task).concepts, inARow, evidence);
 }
 
@@ -135,7 +135,7 @@ function questionScore(protocols: Outlined, state: ClassState, task: Task, sheet
     const { answered: done, right, understanding: grade } = work.shelved;
     return { size: done, done, right, grade };
   }
-  const { understanding, graded } = gradedMarks(protocols, work, size, schemeOf(state, scope));
+  const { understanding, graded } = questionSetMarks(protocols, work, size, schemeOf(state, scope));
   const { answered: done, right } = graded;
   const mastery = masteryIn(task, work);
   if (mastery !== null) {
@@ -143,7 +143,7 @@ function questionScore(protocols: Outlined, state: ClassState, task: Task, sheet
     return { size: done + questionsLeft(mastery), done, right, grade };
   }
   // Earlier releases took the mean of the concepts, times the share of the set that was answered.
-  const grade = isUniform(state, sheet.assignment)
+  const grade = hasSharedBlueprint(state, sheet.assignment)
     ? understanding
     : Math.round((marksOf(protocols, work).understanding * done) / size);
   return { size, done, right, grade };

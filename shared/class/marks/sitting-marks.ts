@@ -1,16 +1,16 @@
 /** Combines a meeting's sittings into one gradebook column: which sitting counts for a student, and who has yet to meet. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { Scope } from '../model/evidence.ts';
-import type { Meeting } from '../model/marks.ts';
+import type { SittingResult } from '../model/marks.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
 import { recordOf, type Register } from '../students/records.ts';
 import { sectionOf } from '../students/sections.ts';
-import { meetingsOf } from './scope-marks.ts';
-import { traitsAt } from '../steps/traits.ts';
+import { sittingResultsOf } from './scope-marks.ts';
+import { currentTraits } from '../steps/traits.ts';
 
-export interface HeldSitting extends Meeting, Sitting {
+export interface HeldSitting extends SittingResult, Sitting {
   readonly number: number;
   /** It is too late to attend this sitting. */
   readonly isOver: boolean;
@@ -20,8 +20,8 @@ export interface HeldSitting extends Meeting, Sitting {
 
 /** The sittings in which somebody was marked, in order. */
 export function heldSittings(protocols: Outlined, state: ClassState): readonly HeldSitting[] {
-  const isAtEnd = traitsAt(state.plan).isWrapUp;
-  return meetingsOf(protocols, state).flatMap((one, i) => {
+  const isAtEnd = currentTraits(state.plan).isWrapUp;
+  return sittingResultsOf(protocols, state).flatMap((one, i) => {
     const isOver = i + 1 < state.meeting || one.ticket === 'closed' || isAtEnd;
     const counted = state.term.counted?.[i + 1];
     const isRequired = counted === undefined || Object.values(counted).includes(true);
@@ -52,7 +52,11 @@ export function countedSitting(
 }
 
 /** Whether the student's section has had the meeting. For a student without a section, every section in `all` must have had it. */
-export function hasMet(sittings: readonly HeldSitting[], section: Section | null, all: readonly Section[]): boolean {
+export function hasSectionMet(
+  sittings: readonly HeldSitting[],
+  section: Section | null,
+  all: readonly Section[],
+): boolean {
   const required = sittings.filter(({ isRequired }) => isRequired);
   const isDone = (wanted: Section): boolean =>
     required.some((one) => one.section === null || (one.section === wanted && one.isOver));

@@ -3,27 +3,27 @@ import type { Outlined } from '../../engine/game/outline.ts';
 import { grouped, memo } from '../collections.ts';
 import { hasEvidence, scopeKey, workIn, type Scope } from '../model/evidence.ts';
 import type { Assignment } from '../model/homework.ts';
-import { uploadsIn, type LegacyGrades, type MarkPair, type Meeting, type Upload } from '../model/marks.ts';
+import { uploadsIn, type LegacyGrades, type MarkPair, type SittingResult, type UploadHeading } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
-import { assignmentIn, dueFor, isAssignedTo, isTaking } from '../state/assignments.ts';
+import { assignmentIn, deadlineFor, isAssignedTo, isAcceptingWork } from '../state/assignments.ts';
 import { hasLegacyGrades } from '../state/games.ts';
 import { hasFinalTicket, sittingOf } from '../state/sittings.ts';
-import { askingIn } from '../state/students.ts';
+import { deletionRequests } from '../state/students.ts';
 import type { Adjustment } from '../students/adjustments.ts';
 import { recordViews, recordsIn, type NameOf, type Register, type StudentRecord } from '../students/records.ts';
 import {
-  homeworkColumn,
+  homeworkColumnId,
   type Gradebook,
   type GradebookColumn,
   type GradebookRow,
   type HomeworkColumn,
   type MeetingColumn,
 } from './gradebook.ts';
-import { marksIn, worksheetScore } from './scope-marks.ts';
+import { marksInScope, worksheetScore } from './scope-marks.ts';
 import { sectionOf, sectionsIn, withSection } from '../students/sections.ts';
 import { pointsOf } from '../students/uploaded-marks.ts';
-import { countedSitting, hasMet, heldSittings, type HeldSitting } from './sitting-marks.ts';
+import { countedSitting, hasSectionMet, heldSittings, type HeldSitting } from './sitting-marks.ts';
 
 interface Column {
   readonly heading: GradebookColumn;
@@ -77,7 +77,7 @@ export function gradebookOf(
     const attended = pseudonyms.flatMap((who) => unmarkedAt.get(who) ?? []).map(({ meeting }) => meeting);
     return attended.length === 0 ? {} : { attended };
   };
-  const rows = recordViews(names.register, names.of, askingIn(state)).flatMap((view, i) => {
+  const rows = recordViews(names.register, names.of, deletionRequests(state)).flatMap((view, i) => {
     const record = records[i];
     return record === undefined || record.id !== (only ?? record.id)
       ? []
@@ -147,7 +147,7 @@ export function countedIn(
   protocols: Outlined,
   state: ClassState,
   scope: Scope,
-  marks: Meeting['marks'],
+  marks: SittingResult['marks'],
   { pseudonyms, parts }: Pick<StudentRecord, 'pseudonyms' | 'parts'>,
 ): string | null {
   const rank = (who: string): number => {
@@ -171,7 +171,7 @@ export function markedPseudonym(
   record: StudentRecord,
 ): string | null {
   const ended = 'meeting' in scope ? state.term.ended[scope.meeting - 1]?.marks : undefined;
-  return countedIn(protocols, state, scope, ended ?? marksIn(protocols, state, scope), record);
+  return countedIn(protocols, state, scope, ended ?? marksInScope(protocols, state, scope), record);
 }
 
 /** The pseudonyms whose work under release 0.3.0 is ignored. It counted only the first with any evidence, and its marks stand. */
@@ -193,7 +193,7 @@ function progressOf(protocols: Outlined, state: ClassState, scope: Scope, who: s
 
 /** The deadline that the instructor has given this student alone. */
 export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
-  return record?.adjustments[homeworkColumn(assignment)]?.until;
+  return record?.adjustments[homeworkColumnId(assignment)]?.until;
 }
 
 /** Whether students must not see this homework's keys and marks yet, because somebody may still answer. */
@@ -201,7 +201,7 @@ export function isSealed(state: ClassState, register: Register, number: number, 
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment) || assignment.task.kind !== 'own') return false;
   const mayAnswer = (record: StudentRecord | null): boolean =>
-    isTaking(assignment, now, extensionOf(record, number), record && sectionOf(state, register, record.id));
+    isAcceptingWork(assignment, now, extensionOf(record, number), record && sectionOf(state, register, record.id));
   return assignment.task.sealed && [null, ...recordsIn(register)].some(mayAnswer);
 }
 
@@ -244,7 +244,9 @@ function meetingColumns(
       isPending: (record, own) => {
         const isUnfinished = own === null || 'incomplete' in own;
         if ((isUnfinished || !hasFinalTicket(own)) && sittingFor(record)?.ticket === 'open') return true;
-        return isUnfinished && !hasMet(sittings, sectionOf(state, register, record.id), sectionsIn(state, register));
+        return (
+          isUnfinished && !hasSectionMet(sittings, sectionOf(state, register, record.id), sectionsIn(state, register))
+        );
       },
       lacksTicket,
     };
@@ -281,9 +283,9 @@ function homeworkColumns(
     if (assignment.gone) return [];
     const { title, deadlines } = assignment;
     const ownSection = sectionOf(state, register, only);
-    const until = dueFor(assignment, ownSection);
+    const until = deadlineFor(assignment, ownSection);
     const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
-    const open = isTaking(assignment, now, 0, ownSection) && ({ open: true } as const);
+    const open = isAcceptingWork(assignment, now, 0, ownSection) && ({ open: true } as const);
     // An earlier release gave one grade, which doesn't say whether the work is finished.
     const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
     const isPending: Column['isPending'] = (record, marks) => {
@@ -292,12 +294,15 @@ function homeworkColumns(
       const isEarlier = record.pseudonyms.some((who) => state.earlierWork.get(i + 1)?.has(who));
       if (isEarlier && marks !== null && extension === undefined) return false;
       // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.
-      const waitsForEnd = 'uniform' in assignment || (!isLegacy && (extension ?? dueFor(assignment, section)) !== null);
-      return isTaking(assignment, now, extension, section) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
+      const waitsForEnd =
+        'uniform' in assignment || (!isLegacy && (extension ?? deadlineFor(assignment, section)) !== null);
+      return (
+        isAcceptingWork(assignment, now, extension, section) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1)
+      );
     };
     const heading: HomeworkColumn = {
       kind: 'homework',
-      id: homeworkColumn(i + 1),
+      id: homeworkColumnId(i + 1),
       assignment: i + 1,
       title,
       what,
@@ -316,7 +321,7 @@ function homeworkColumns(
 }
 
 /** Caches homework marks. Every student can request their own term's marks, and most homework is unchanged between requests. */
-const HOMEWORK = memo<Meeting['marks']>();
+const HOMEWORK = memo<SittingResult['marks']>();
 
 function homeworkMarks(
   protocols: Outlined,
@@ -326,14 +331,14 @@ function homeworkMarks(
 ): Column['marksOf'] {
   const scope = { assignment: number };
   const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
-  const all = HOMEWORK(inputs, () => marksIn(protocols, state, scope));
+  const all = HOMEWORK(inputs, () => marksInScope(protocols, state, scope));
   return (record) => {
     const own = all[countedIn(protocols, state, scope, all, record) ?? ''];
     return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
   };
 }
 
-function uploadedColumn(upload: Upload): Column {
+function uploadedColumn(upload: UploadHeading): Column {
   return {
     heading: { ...upload, kind: 'upload', uploaded: true },
     marksOf: ({ uploaded: { [upload.id]: mark } }) => (mark === undefined ? null : both(mark)),

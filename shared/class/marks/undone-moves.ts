@@ -9,7 +9,7 @@ import type { PlayedProtocol } from '../protocol.ts';
 import { SHORTEST_ACTIVITY_MS } from './counting.ts';
 
 /** The people in these seats who left a due move unmade for `SHORTEST_ACTIVITY_MS`, or until a bot covered for them. */
-export function leftMoveUndone(
+export function playersWhoStalled(
   protocol: PlayedProtocol,
   record: SessionRecord,
   seats: readonly Seat[],

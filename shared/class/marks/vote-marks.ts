@@ -3,13 +3,13 @@ import type { Discussion } from '../model/discussion.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { workIn, type Evidence } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import { currentDiscussion, isWatching, wasRevealed } from '../state/discussion.ts';
-import { closing, offering, type OpenActivity } from './counting.ts';
+import { currentDiscussion, isWatchingFilm, wasRevealed } from '../state/discussion.ts';
+import { closeActivity, offerActivity, type OpenActivity } from './counting.ts';
 
-export function openVote(state: ClassState): OpenActivity | null {
+export function voteActivityOf(state: ClassState): OpenActivity | null {
   const [vote, { since }] = [currentDiscussion(state), state.plan];
   if (vote === null) return null;
-  const isOpen = !wasRevealed(vote) && !isWatching(state, vote) && since !== null;
+  const isOpen = !wasRevealed(vote) && !isWatchingFilm(state, vote) && since !== null;
   return { activity: `vote ${vote.number}`, since: isOpen ? Math.max(since, vote.since ?? 0) : null };
 }
 
@@ -49,19 +49,22 @@ function participation(state: ClassState, vote: Discussion, now: number): readon
   const who = voters.filter((one) => work.get(one)?.activities[event.activity] !== true);
   const voted = who.length === 0 ? [] : [{ ...event, who, done: true }];
   // Returning to a question must not count against those who came later.
-  if (seen === true || (state.term.counted?.[meeting]?.[event.activity] === true && isInMarks(state, vote)))
+  if (seen === true || (state.term.counted?.[meeting]?.[event.activity] === true && isVoteInMarks(state, vote)))
     return voted;
-  const turnout = { who: electorate(state), anybodyTookPart: voters.length > 0 };
-  return [...closing(state, openVote(state), now, turnout, offering(state, event.activity, turnout.who)), ...voted];
+  const turnout = { who: expectedVoters(state), anybodyTookPart: voters.length > 0 };
+  return [
+    ...closeActivity(state, voteActivityOf(state), now, turnout, offerActivity(state, event.activity, turnout.who)),
+    ...voted,
+  ];
 }
 
 /** Whether anybody's participation includes this vote yet. */
-export function isInMarks({ portfolio }: ClassState, { meeting, number }: Discussion): boolean {
+export function isVoteInMarks({ portfolio }: ClassState, { meeting, number }: Discussion): boolean {
   return [...workIn(portfolio, { meeting }).values()].some(({ activities }) => `vote ${number}` in activities);
 }
 
 /** The students who are expected to vote. */
-export function electorate({ students }: ClassState): readonly Student[] {
+export function expectedVoters({ students }: ClassState): readonly Student[] {
   const seated = [...students].flatMap(([student, { place }]) => (place === null ? [] : [student]));
   return seated.length > 0 ? seated : [...students.keys()];
 }

@@ -8,15 +8,15 @@ import type { LocalTime, Material } from '../model/material.ts';
 import {
   CLASS_FORMAT,
   fault,
-  faultOf,
+  schemaFaultOf,
   picturesFor,
-  planIn,
+  parseAgenda,
   readJson,
   refuse,
   type Pictures,
-  type PlanFault,
+  type AgendaFault,
 } from '../plan-file.ts';
-import { misfitOf } from '../steps/table.ts';
+import { stepRefusal } from '../steps/table.ts';
 import { materialSchema } from './schema.ts';
 
 const VERSION = 1;
@@ -49,7 +49,7 @@ export function readClassFile(protocols: BaseProtocols, bytes: Uint8Array): Read
   if (!read.ok) return read;
   const { format, version, pictures = {}, ...given } = read.file;
   if (format !== CLASS_FORMAT) {
-    const single = planIn(protocols, read.file);
+    const single = parseAgenda(protocols, read.file);
     if (!single.ok) return single;
     const { lessons, ...meeting } = single.plan;
     const material = { lessons, meetings: [{ topic: null, ...meeting }], homework: [] };
@@ -62,7 +62,7 @@ export function readClassFile(protocols: BaseProtocols, bytes: Uint8Array): Read
     { lessons: [], homework: [], ...given },
     { abortEarly: true },
   );
-  if (!parsed.success) return refuse(faultOf(parsed.issues[0]));
+  if (!parsed.success) return refuse(schemaFaultOf(parsed.issues[0]));
   const material = parsed.output;
   const found = misfitInMaterial(protocols, material);
   if (found !== null) return refuse(found);
@@ -74,11 +74,11 @@ export function readClassFile(protocols: BaseProtocols, bytes: Uint8Array): Read
 function misfitInMaterial(
   protocols: BaseProtocols,
   { meetings, homework, lessons }: Material<LocalTime>,
-): PlanFault | null {
+): AgendaFault | null {
   if (meetings.length === 0) return fault('too-few', 1, ['meetings']);
   for (const [i, meeting] of meetings.entries()) {
     for (const [at, step] of meeting.steps.entries()) {
-      const misfit = misfitOf(protocolIn(protocols, meeting).outline, step);
+      const misfit = stepRefusal(protocolIn(protocols, meeting).outline, step);
       if (misfit) return fault(misfit, 0, ['meetings', i, 'steps', at]);
     }
   }

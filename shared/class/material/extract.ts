@@ -1,10 +1,10 @@
 /** Extracts a class's material. Only the fields listed here are copied, and none holds personal data. */
 import { customLessonIn, findBuiltInLesson } from '../../learning/lessons/built-in.ts';
-import { homeworkColumn } from '../marks/gradebook.ts';
-import type { Assignment, Draft } from '../model/homework.ts';
+import { homeworkColumnId } from '../marks/gradebook.ts';
+import type { Assignment, HomeworkDraft } from '../model/homework.ts';
 import { uploadsIn, type ColumnId } from '../model/marks.ts';
 import type { Material } from '../model/material.ts';
-import type { MeetingPlan, MeetingSummary } from '../model/meetings.ts';
+import type { MeetingAgenda, MeetingSummary } from '../model/meetings.ts';
 import type { KeyedOwn, OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/class.ts';
 import { withoutId } from '../plan-file.ts';
@@ -15,20 +15,20 @@ import { positionIn } from '../state/meeting-list.ts';
 export function materialOf(
   protocols: ClassProtocols,
   state: ClassState,
-  meetings: readonly (MeetingSummary & MeetingPlan)[],
+  meetings: readonly (MeetingSummary & MeetingAgenda)[],
 ): Material {
   const { name, term, marking, drafts = [] } = state;
   const start = [...term.ended, term].find(({ began }) => began !== null)?.began ?? state.start;
   const counting = (column: ColumnId) => (marking.leftOut.includes(column) ? { leftOut: true } : {});
-  const placed = ({ meeting: key, ...draft }: Draft): Draft => {
+  const placed = ({ meeting: key, ...draft }: HomeworkDraft): HomeworkDraft => {
     const meeting = positionIn(meetings, key);
     return meeting === 0 ? draft : { ...draft, meeting };
   };
-  const assigned = state.assignments.flatMap((one, i): Draft[] => {
+  const assigned = state.assignments.flatMap((one, i): HomeworkDraft[] => {
     // Skip homework for selected students: it is personal, and even its title may name one.
     const work = one.gone || one.records !== undefined ? null : asWritten(protocols, state, one);
     const { title, until, meeting = null } = one;
-    return work === null ? [] : [{ title, until, meeting, ...counting(homeworkColumn(i + 1)), ...work }];
+    return work === null ? [] : [{ title, until, meeting, ...counting(homeworkColumnId(i + 1)), ...work }];
   });
   return {
     ...(name && { name }),

@@ -1,7 +1,7 @@
 /** A term's material can be far larger than one message, so it travels in parts. */
 import { NO_MATERIAL, type Material } from '../model/material.ts';
 
-export function joined(before: Material, after: Material): Material {
+export function joinMaterial(before: Material, after: Material): Material {
   return {
     ...before,
     ...after,
@@ -15,7 +15,10 @@ export function joined(before: Material, after: Material): Material {
  * Each part has up to `size` characters of JSON, or else a single item. Lessons come before whatever plays them.
  * Homework shares a part with all the meetings or with none, because it refers to them by position.
  */
-export function partsOf({ lessons, meetings, homework, ...heading }: Material, size: number): readonly Material[] {
+export function splitMaterial(
+  { lessons, meetings, homework, ...heading }: Material,
+  size: number,
+): readonly Material[] {
   const items = [
     heading,
     ...lessons.map((one) => ({ lessons: [one] })),
@@ -28,7 +31,7 @@ export function partsOf({ lessons, meetings, homework, ...heading }: Material, s
     const { length } = JSON.stringify(item);
     const isApart = 'homework' in item && ![0, meetings.length].includes(parts.at(-1)?.meetings.length ?? 0);
     const last = length <= free && !isApart ? parts.pop() : undefined;
-    parts.push(joined(last ?? NO_MATERIAL, { ...NO_MATERIAL, ...item }));
+    parts.push(joinMaterial(last ?? NO_MATERIAL, { ...NO_MATERIAL, ...item }));
     free = (last ? free : size) - length;
   }
   return parts;

@@ -11,7 +11,7 @@ import { HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE, MARK_KINDS, MOST_UPLOADS } from '
 import type { Material } from '../model/material.ts';
 import { LONGEST_TOPIC, MOST_DATES, MOST_MEETINGS } from '../model/meetings.ts';
 import { LONGEST_SECTION } from '../model/sections.ts';
-import { planSteps } from '../steps/table.ts';
+import { agendaSchema } from '../steps/table.ts';
 import { tidyLine } from '../tidy-line.ts';
 
 /** The length is checked first, so that a huge list is refused at once. */
@@ -46,7 +46,7 @@ export function materialSchema<Time>(protocols: BaseProtocols, time: v.GenericSc
   const meeting = v.strictObject({
     topic: v.nullable(tidyLine(LONGEST_TOPIC)),
     protocol: v.picklist(selectableProtocols(protocols).map(({ outline }) => outline.id)),
-    steps: planSteps(protocols),
+    steps: agendaSchema(protocols),
     dates: v.exactOptional(list(date, MOST_DATES)),
   });
   return v.strictObject({

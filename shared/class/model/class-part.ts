@@ -1,7 +1,7 @@
 /** A part of a class is one subject, such as the roster, with its fields, commands and events. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { ClassProtocol, ClassProtocols } from '../protocol.ts';
-import type { ClassCommand, ClassEvent, ClassState, Declared } from './class.ts';
+import type { ClassCommand, ClassEvent, ClassState, DeclaredByParts } from './class.ts';
 import { done, type ClassDecision, type DecisionContext } from './decision.ts';
 import type { Student } from './people.ts';
 import type { Policy } from './policy.ts';
@@ -19,11 +19,11 @@ export interface Deciding extends DecisionContext {
 }
 
 /** `aliases`: all pseudonyms of this student. */
-export type FromStudent = Pick<Deciding, 'protocols' | 'protocol' | 'now'> & {
+export type StudentContext = Pick<Deciding, 'protocols' | 'protocol' | 'now'> & {
   by: Student;
   aliases: readonly string[];
 };
-export type FromServer = Pick<Deciding, 'protocols'> & { mostStudents: number };
+export type InternalContext = Pick<Deciding, 'protocols'> & { mostStudents: number };
 
 export type Handler<One, Context, Result = ClassDecision> = (state: ClassState, one: One, context: Context) => Result;
 
@@ -37,8 +37,8 @@ interface Members<Declaration> {
   /** Each handler returns the fields that its event changes. */
   events: Handlers<Declaration, Outlined, Partial<ClassState>>;
   commands: Handlers<Declaration, Deciding>;
-  studentCommands: Handlers<Declaration, FromStudent>;
-  internalCommands: Handlers<Declaration, FromServer>;
+  studentCommands: Handlers<Declaration, StudentContext>;
+  internalCommands: Handlers<Declaration, InternalContext>;
 }
 
 type OwnChanges<Part> = {
@@ -48,10 +48,12 @@ type OwnChanges<Part> = {
 /** A part's implementation, with a member for everything that `Part` declares. */
 export type ClassPart<Part> = { readonly [Key in keyof Part & keyof Members<never>]: Members<Part[Key]>[Key] } & {
   /** What other parts' events, such as `meeting-ended` and `deleted`, do to its own fields. */
-  readonly follows?: Partial<Handlers<Exclude<ClassEvent, Declared<'events', Part>>, Outlined, OwnChanges<Part>>>;
+  readonly follows?: Partial<
+    Handlers<Exclude<ClassEvent, DeclaredByParts<'events', Part>>, Outlined, OwnChanges<Part>>
+  >;
   /** Returns the part's fields without the data that is no longer needed, for a snapshot. */
   readonly trim?: (state: ClassState) => OwnChanges<Part>;
 };
 
 /** The handler for a command that is logged unchanged as its own event. */
-export const logged = (_state: ClassState, event: ClassEvent): ClassDecision => done(event);
+export const logAsEvent = (_state: ClassState, event: ClassEvent): ClassDecision => done(event);

@@ -1,5 +1,5 @@
 /** The inputs and results of deciding a class's commands. */
-import type { Opening } from './discussion.ts';
+import type { SubjectToOpen } from './discussion.ts';
 import type { ClassEvent, ClassState } from './class.ts';
 import type { SectionLookup } from './sections.ts';
 import type { Student } from './people.ts';
@@ -20,7 +20,7 @@ export interface DecisionContext {
   /** Rooms where a game is on. */
   readonly playing: ReadonlySet<string>;
   /** The subject of the next discussion, for a command that opens one. */
-  readonly subject?: Opening;
+  readonly subject?: SubjectToOpen;
   /** For `remove`: the pseudonyms of the homework that goes with this student. */
   readonly peopleOf?: (student: Student) => readonly string[];
   /** For `correct-key`: the class's state with that meeting's answers loaded from its shelf. */

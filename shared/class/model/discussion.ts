@@ -35,27 +35,27 @@ export type Votes = ReadonlyMap<Student, string>;
 export type VoteTally = Readonly<Record<string, number>>;
 export type Tallies = Readonly<Record<'first' | 'second', VoteTally>>;
 
-/** One frame of a `Film`. A number is the index of a turning point in the game's story. `pause` is just before the move. */
-export type Shot = 'opening' | 'pause' | 'move' | 'charge' | number;
+/** One frame of a `GameFilm`. A number is the index of a turning point in the game's story. `pause` is just before the move. */
+export type FilmShot = 'opening' | 'pause' | 'move' | 'charge' | number;
 
 /** A game's ending as a slide show: `before` leads up to the discussed move, and `after` follows the answer, up to the charge. */
-export interface Film {
-  readonly before: readonly Shot[];
-  readonly after: readonly Shot[];
+export interface GameFilm {
+  readonly before: readonly FilmShot[];
+  readonly after: readonly FilmShot[];
 }
 
 /** A finished game's table of rounds. Its format is known only to the protocol's own pages. */
 export type WholeTable = readonly unknown[];
 
 /** What a discussion can show of the game that its question comes from. */
-export interface Footage {
+export interface GameFootage {
   /** Missing without a game, and for a question that an older client opened. */
-  readonly film?: Film;
+  readonly film?: GameFilm;
   /** It is stored with the question, because students can't fetch another room's game. */
   readonly table?: WholeTable;
 }
 
-export interface Discussion extends Subject, Footage {
+export interface Discussion extends Subject, GameFootage {
   /** Counted from 1 over all meetings. */
   readonly number: number;
   readonly meeting: number;
@@ -77,10 +77,10 @@ export interface Discussion extends Subject, Footage {
 }
 
 export interface FilmView extends Pick<Origin, 'session' | 'seq' | 'seat'> {
-  readonly shots: readonly Shot[];
+  readonly shots: readonly FilmShot[];
   /** Null while the projector shows the question. */
   readonly shot: number | null;
 }
 
 /** A new question, or the number of one that was set aside. */
-export type Opening = (Subject & Footage) | { readonly resume: number };
+export type SubjectToOpen = (Subject & GameFootage) | { readonly resume: number };

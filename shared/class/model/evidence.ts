@@ -32,11 +32,11 @@ export interface MoveSource {
   /** The rules that this right move kept, where the position invited breaking them. Only with `tracksRules`. */
   readonly kept?: readonly RuleId[];
   /** What the player held before the move. Missing in older logs. */
-  readonly held?: Held;
+  readonly held?: PlayerSnapshot;
 }
 
 /** What the player had just before a move. A term stores many of these, so it has only what bears on the move. */
-export interface Held {
+export interface PlayerSnapshot {
   readonly armies: number;
   readonly notebook: object;
   /** In order of arrival, without their ids and recipient. A letter that arrived again is listed twice. */
@@ -44,7 +44,7 @@ export interface Held {
 }
 
 /** The id of the letter that a move answers, if any. */
-export function answeredBy(move: Move): string | null {
+export function answeredLetterId(move: Move): string | null {
   return 're' in move && typeof move.re === 'string' ? move.re : null;
 }
 
@@ -111,7 +111,7 @@ export type StepActivity = Exclude<ActivityDetail['kind'], 'game' | 'homework' |
 export type Activity = `${ActivityDetail['kind']}${'' | ` ${string}`}`;
 
 /** What the server saw of a student who missed an activity. */
-export interface Miss {
+export interface ActivityMiss {
   /** For how long the activity was open to them, and for how many of those seconds they were disconnected. */
   readonly seconds: number;
   readonly offline: number;
@@ -127,7 +127,7 @@ export interface Work {
   /** The activities that the student was offered, and whether they took part. */
   readonly activities: Readonly<Partial<Record<Activity, boolean>>>;
   /** Has no entry if the server didn't see the whole activity, or if an earlier release marked it. */
-  readonly misses?: Readonly<Partial<Record<Activity, Miss>>>;
+  readonly misses?: Readonly<Partial<Record<Activity, ActivityMiss>>>;
   /** A withdrawn excuse is set to false rather than removed, because a shelf may still hold the excuse. */
   readonly excused?: Readonly<Partial<Record<Activity, boolean>>>;
   /** The shortest solution of each warm-up that they solved. It is filed here when the sitting ends, and affects no mark. */
@@ -207,10 +207,10 @@ export type EvidenceEvent =
       readonly activity: Activity;
       readonly done: boolean;
       /** By student, for those who missed it. */
-      readonly misses?: Readonly<Record<Student, Miss>>;
+      readonly misses?: Readonly<Record<Student, ActivityMiss>>;
     };
 
-export type Participated = Extract<EvidenceEvent, { type: 'participated' }>;
+export type ParticipatedEvent = Extract<EvidenceEvent, { type: 'participated' }>;
 
 /** Sets whether an activity counts. Turning it off removes it from the marks of the students who didn't take part. */
 export interface ActivityCounted {
@@ -238,7 +238,7 @@ export type Correction = Scope & {
 };
 
 /** Parses a quiz's id, such as `ticket-3-s12`, into its scope's key and its student. */
-export function ownerOf(quiz: string): { readonly key: string; readonly who: string } {
+export function parseQuizId(quiz: string): { readonly key: string; readonly who: string } {
   const [purpose, text, who = ''] = quiz.split('-');
   const number = Number(text);
   return { key: scopeKey(purpose === 'homework' ? { assignment: number } : { meeting: number }), who };

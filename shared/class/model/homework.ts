@@ -4,12 +4,12 @@ import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Result } from '../../learning/lessons/result.ts';
 import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import type { Schemed } from './marks.ts';
+import type { SchemeField } from './marks.ts';
 import type { MeetingKey } from './meetings.ts';
 import type { Person, RecordId } from './people.ts';
 import type { KeyedOwn, OwnQuestion, QuizCommand } from './questions.ts';
 import type { Section, SectionDeadline } from './sections.ts';
-import type { Solve } from './puzzle-attempts.ts';
+import type { SolveCommand } from './puzzle-attempts.ts';
 
 /** The limit on a class's own lessons. Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
@@ -23,7 +23,7 @@ export const MOST_ASSIGNMENTS = 40;
 export const MOST_ATTEMPTS = 4000;
 
 export const MOST_SET_QUESTIONS = 40;
-export const IN_A_ROW = { least: 2, most: 5 };
+export const STREAK_LIMITS = { least: 2, most: 5 };
 
 /** Homework that is done on a worksheet. Anybody with the link may see this description of it. */
 export type Task =
@@ -41,12 +41,12 @@ export type Task =
   | { readonly kind: 'course'; readonly items: readonly string[]; readonly concepts: readonly Concept[] };
 
 /** A task as the instructor sends it. */
-export type WrittenTask =
+export type TaskInput =
   | Exclude<Task, { kind: 'own' }>
   | { readonly kind: 'own'; readonly questions: readonly OwnQuestion[]; readonly sealed: boolean };
 
 /** Homework that is prepared, but not assigned. It has no number or column, and students are sent nothing of it. */
-export type Draft<Time = number> = {
+export type HomeworkDraft<Time = number> = {
   readonly title: string | null;
   readonly until: Time | null;
   /** Its column won't count towards the average. */
@@ -54,22 +54,23 @@ export type Draft<Time = number> = {
   /** The meeting that it follows. A command that leaves this out keeps the meeting of the draft that it replaces. */
   readonly meeting?: MeetingKey | null;
 } & (
-  | { readonly task: WrittenTask }
+  | { readonly task: TaskInput }
   /** `copy` stands in for one of the class's own lessons that has been deleted. */
   | { readonly lesson: string; readonly own: boolean; readonly copy?: Lesson }
 );
 
 /** Every save gives a draft a new id, so a command that names an old one can't undo a colleague's edit. */
-export interface StoredDraft {
+export interface SavedHomeworkDraft {
   readonly id: number;
-  readonly homework: Draft;
+  readonly homework: HomeworkDraft;
 }
 
-export function withoutQuestions(task: WrittenTask): Task {
+export function withoutQuestions(task: TaskInput): Task {
   return task.kind === 'own' ? { kind: 'own', count: task.questions.length, sealed: task.sealed } : task;
 }
 
-export const inARowOf = (task: Task): number | undefined => (task.kind === 'questions' ? task.inARow : undefined);
+export const requiredStreakOf = (task: Task): number | undefined =>
+  task.kind === 'questions' ? task.inARow : undefined;
 
 /** What a worksheet consists of: items to solve, and `count` questions, of which generated ones are on `concepts`. */
 export function contentsOf(task: Task): { items: readonly string[]; concepts: readonly Concept[]; count: number } {
@@ -105,7 +106,7 @@ export type Homework =
 
 export type Assignment = Homework & AssignmentTerms;
 
-export interface AssignmentTerms extends Schemed {
+export interface AssignmentTerms extends SchemeField {
   readonly title: string | null;
   /** The deadline for starting an attempt or working on a worksheet, in milliseconds since 1970. */
   readonly until: number | null;
@@ -144,7 +145,7 @@ export interface Attempt {
   readonly result: Result | null;
 }
 
-export interface Attempting {
+export interface AttemptStart {
   readonly assignment: number;
   readonly person: Person;
   readonly role: Role;
@@ -165,7 +166,7 @@ export interface Worksheet {
   readonly solved: readonly string[];
 }
 
-export interface Beginning {
+export interface WorksheetStart {
   readonly assignment: number;
   readonly person: Person;
   readonly token: string;
@@ -179,7 +180,7 @@ export interface SubmitDesign {
   readonly design: string;
 }
 
-export type WorksheetCommand = QuizCommand | Solve | SubmitDesign;
+export type WorksheetCommand = QuizCommand | SolveCommand | SubmitDesign;
 
 /** Checking a design takes a search, so the server does that before the class decides. */
-export type CheckedCommand = QuizCommand | Solve | (SubmitDesign & { readonly passes: boolean });
+export type CheckedCommand = QuizCommand | SolveCommand | (SubmitDesign & { readonly passes: boolean });

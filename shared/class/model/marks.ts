@@ -13,10 +13,10 @@ export type MarkKind = (typeof MARK_KINDS)[number];
  * The marking scheme that today's pages ask for. Under it, a blank answer costs nothing, a latecomer has missed what came
  * earlier, and only those who are connected at the start are present. Wherever it is missing, the first scheme applies.
  */
-export const SCHEME = 2;
+export const MARKING_SCHEME = 2;
 
-export interface Schemed {
-  readonly scheme?: typeof SCHEME;
+export interface SchemeField {
+  readonly scheme?: typeof MARKING_SCHEME;
 }
 
 /** First attempts at one concept. Those that are neither right, wrong nor helped were left unanswered. */
@@ -29,7 +29,7 @@ export interface ConceptCount {
   readonly routine?: number;
 }
 
-export interface Marks extends Schemed {
+export interface Marks extends SchemeField {
   /** From 0 to 100: the share of the offered activities that the student took part in. */
   readonly participation: number;
   /** Every activity is excused, so the participation mark is left blank. */
@@ -66,7 +66,7 @@ export type MarkPair = Pick<Marks, keyof Participation | 'understanding' | 'inco
 /** A column of the gradebook: `meeting_1`, `meeting_1_continued`, `homework_1` or `upload_1`. */
 export type ColumnId = string;
 
-export function uploadColumn(number: number): ColumnId {
+export function uploadColumnId(number: number): ColumnId {
   return `upload_${number}`;
 }
 
@@ -89,29 +89,34 @@ export interface UploadSettings {
 }
 
 /** The heading of a column of uploaded marks. A removed one stays as `gone`, so that its id is never reused. */
-export interface Upload extends UploadSettings {
+export interface UploadHeading extends UploadSettings {
   readonly id: ColumnId;
   readonly gone?: true;
 }
 
-export interface Marking {
+export interface GradebookState {
   /** The games that count, by session. Games that an earlier release began are missing, and keep their old grades. */
   readonly games: ReadonlyMap<string, { readonly scope: Scope; readonly marked: boolean }>;
   readonly gradeBy: MarkKind;
   /** The columns that don't count towards the average. */
   readonly leftOut: readonly ColumnId[];
-  readonly uploads?: readonly Upload[];
+  readonly uploads?: readonly UploadHeading[];
   /** Increases whenever evidence is stored, so that a page can tell when to fetch the marks again. */
   readonly changes: number;
 }
 
-export const NO_MARKING: Marking = { games: new Map(), gradeBy: 'understanding', leftOut: [], changes: 0 };
+export const NEW_GRADEBOOK_STATE: GradebookState = {
+  games: new Map(),
+  gradeBy: 'understanding',
+  leftOut: [],
+  changes: 0,
+};
 
-export function uploadsIn({ uploads = [] }: Marking): readonly Upload[] {
+export function uploadsIn({ uploads = [] }: GradebookState): readonly UploadHeading[] {
   return uploads.filter(({ gone }) => !gone);
 }
 
-export interface Meeting extends Named {
+export interface SittingResult extends Named {
   /** When its first step was taken, in milliseconds since 1970. Null if none was. */
   readonly began: number | null;
   /** Only the students who were offered something to do. */
@@ -130,10 +135,10 @@ export interface Meeting extends Named {
  * `absent`: never came, or never tried. `unseated`: had no seat in any game. `open`: has finished no attempt. `idle`: did
  * nothing. All but the last one have a grade of 0.
  */
-export type Standing = 'absent' | 'unseated' | 'open' | 'idle' | 'active';
+export type GradeStanding = 'absent' | 'unseated' | 'open' | 'idle' | 'active';
 
 /** One part of a grade: `count` out of `all`, and the points earned. For `rules`, `count` is the broken rules. */
-export interface Part {
+export interface GradePart {
   readonly what: 'part' | 'answers' | 'rules' | 'goals';
   readonly count: number;
   readonly all: number;
@@ -141,10 +146,10 @@ export interface Part {
 }
 
 export interface Grade {
-  readonly standing: Standing;
+  readonly standing: GradeStanding;
   /** The sum of its parts, as they are shown. */
   readonly grade: number;
-  readonly parts: readonly Part[];
+  readonly parts: readonly GradePart[];
   /** Milliseconds of game time. */
   readonly lasted: number;
 }
@@ -154,8 +159,8 @@ export type LegacyGrades = Readonly<Record<Student, Grade>>;
 
 export interface Term {
   /** The meetings that have ended, with their marks as they stood then. */
-  readonly ended: readonly Meeting[];
-  readonly began: Meeting['began'];
+  readonly ended: readonly SittingResult[];
+  readonly began: SittingResult['began'];
   /** Null until they are stored: when that meeting ends, or before one of the class's games is deleted. */
   readonly legacyGrades: LegacyGrades | null;
   /** The first meeting that is graded by its exit ticket. Null while the class is still under an earlier release's rule. */
@@ -172,7 +177,7 @@ export interface Term {
    */
   readonly counted?: Readonly<Record<number, Readonly<Partial<Record<Activity, boolean>>>>>;
   /** By the meeting's number in the gradebook, because all its sittings are marked alike. */
-  readonly schemes?: Readonly<Record<number, Schemed>>;
+  readonly schemes?: Readonly<Record<number, SchemeField>>;
 }
 
 export const NO_TERM: Term = {

@@ -1,10 +1,10 @@
 /** What instructors prepare for a class, as opposed to what happens in it. It is what is saved, loaded and copied (ADR 49). */
 import type { Lesson } from '../../learning/lessons/lesson.ts';
-import type { Draft } from './homework.ts';
+import type { HomeworkDraft } from './homework.ts';
 import type { MarkKind, UploadSettings } from './marks.ts';
-import type { MeetingDate, MeetingPlan } from './meetings.ts';
+import type { MeetingDate, MeetingAgenda } from './meetings.ts';
 
-export interface Weights {
+export interface GradingSettings {
   readonly gradeBy: MarkKind;
   /** The numbers of the meetings that don't count towards the average. */
   readonly leftOutMeetings: readonly number[];
@@ -18,10 +18,10 @@ export interface Material<Time = number> {
   /** When the first meeting was held, or is to be. */
   readonly start?: Time;
   readonly lessons: readonly Lesson[];
-  readonly meetings: readonly (MeetingPlan & { readonly dates?: readonly MeetingDate<Time>[] })[];
+  readonly meetings: readonly (MeetingAgenda & { readonly dates?: readonly MeetingDate<Time>[] })[];
   /** A draft's `meeting` is a position in `meetings`, from 1. If there are none, it is a position in the class. */
-  readonly homework: readonly Draft<Time>[];
-  readonly weights?: Weights;
+  readonly homework: readonly HomeworkDraft<Time>[];
+  readonly weights?: GradingSettings;
 }
 
 /** What a calendar and a clock show, in no particular time zone: `2027-09-14T23:59`. */

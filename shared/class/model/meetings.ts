@@ -1,5 +1,5 @@
 /** The list of a class's meetings. One that is only prepared has an id, and gets its number when the class reaches it. */
-import type { Step, StoredStep } from './plan.ts';
+import type { MeetingStep, StoredStep } from './plan.ts';
 import type { Section } from './sections.ts';
 
 /** In characters. It also limits the name of a class. */
@@ -28,18 +28,18 @@ export type Schedule = readonly (readonly MeetingDate[])[];
 /** Null clears the date. */
 export type DateChange = MeetingDate<number | null> & { readonly meeting: MeetingKey };
 
-export interface MeetingPlan<Kind extends StoredStep = Step> {
+export interface MeetingAgenda<Kind extends StoredStep = MeetingStep> {
   readonly topic: string | null;
   readonly protocol: string;
   readonly steps: readonly Kind[];
 }
 
-export interface PreparedMeeting extends MeetingPlan {
+export interface PreparedMeeting extends MeetingAgenda {
   readonly id: string;
 }
 
 /** What is known about a meeting without reading its plan. */
-export interface MeetingSummary extends Omit<MeetingPlan, 'steps'> {
+export interface MeetingSummary extends Omit<MeetingAgenda, 'steps'> {
   /** The meeting's id if it has one, so that the key never changes. */
   readonly key: MeetingKey;
   /** Null while it is only prepared. */

@@ -20,10 +20,10 @@ export interface SeatPlace {
 }
 
 /** A bot for each empty seat; two students on one seat; or students who watch. */
-export type Leftovers = 'bots' | 'pairs' | 'watch';
+export type LeftoverPolicy = 'bots' | 'pairs' | 'watch';
 
 /** The minimum length of a passphrase, in characters. */
-export const LEAST_PASSPHRASE = 8;
+export const MIN_PASSPHRASE_LENGTH = 8;
 
 /** Normalizes a passphrase, so that equivalent ways to type it compare equal. */
 export function tidyPassphrase(words: string): string {
@@ -31,7 +31,7 @@ export function tidyPassphrase(words: string): string {
 }
 
 export function isLongPassphrase(words: string): boolean {
-  return [...tidyPassphrase(words)].length >= LEAST_PASSPHRASE;
+  return [...tidyPassphrase(words)].length >= MIN_PASSPHRASE_LENGTH;
 }
 
 /** Somebody who has signed in with a campus account. */
@@ -45,7 +45,7 @@ export interface Account {
   readonly identifiers: readonly { readonly value: string; readonly field?: 'id' | 'email' | 'username' }[];
 }
 
-export interface Enrolled {
+export interface EnrolledStudent {
   /** The hash of the student's token. */
   readonly token: string;
   /** Null while the student waits. */

@@ -2,7 +2,7 @@
 import type { Outline } from '../../engine/game/outline.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
-import type { Markup, OwnQuestion } from './questions.ts';
+import type { RichTextFlag, OwnQuestion } from './questions.ts';
 import type { CAMPAIGN_PACES } from '../../engine/room/campaign.ts';
 
 export interface StepBase<Kind extends string> {
@@ -22,7 +22,7 @@ export interface BriefStep extends StepBase<'brief'> {
   readonly slideNotes?: Readonly<Partial<Record<Slide, string>>>;
 }
 
-export interface SlidesStep extends StepBase<'slides'>, Markup {
+export interface SlidesStep extends StepBase<'slides'>, RichTextFlag {
   /** The Markdown of each slide. */
   readonly slides: readonly string[];
 }
@@ -70,7 +70,7 @@ export interface TicketStep extends StepBase<'ticket'> {
 }
 
 /** Every kind of step. The compiler asks for the rules and the views of each. */
-export type Step =
+export type MeetingStep =
   | StepBase<'arrive'>
   | BriefStep
   | SlidesStep
@@ -83,30 +83,30 @@ export type Step =
   | TicketStep
   | StepBase<'end'>;
 
-export type StepKind = Step['kind'];
+export type StepKind = MeetingStep['kind'];
 
-export type StepOf<Kind extends StepKind> = Extract<Step, { readonly kind: Kind }>;
+export type StepOf<Kind extends StepKind> = Extract<MeetingStep, { readonly kind: Kind }>;
 
 export type RetiredStep = StepBase<'sit' | 'ask' | 'look-back'>;
 
 /** A log may also contain the kinds of step that only earlier releases offered. */
-export type StoredStep = Step | RetiredStep;
+export type StoredStep = MeetingStep | RetiredStep;
 
 /** The slides of a `brief` step. Every protocol's briefing follows this outline. */
 export const SLIDES = ['problem', 'roles', 'phase-1', 'phase-2', 'failure', 'purpose'] as const;
 export type Slide = (typeof SLIDES)[number];
 
 /** Lengths are in characters. `size` is that of the whole plan as JSON, which has to fit into one request. */
-export const PLAN_LIMITS = { steps: 40, minutes: 180, id: 40, title: 80, notes: 3000, size: 48_000 } as const;
+export const AGENDA_LIMITS = { steps: 40, minutes: 180, id: 40, title: 80, notes: 3000, size: 48_000 } as const;
 
 /** The slides in one step, and the characters on one slide. */
 export const SLIDE_LIMITS = { slides: 30, text: 2000 } as const;
 
 /** What the instructor can put on the projector instead of the step's own view. */
-export const HELD_SCENES = ['code', 'seats'] as const;
-export type HeldScene = (typeof HELD_SCENES)[number];
+export const PINNED_SCREENS = ['code', 'seats'] as const;
+export type PinnedScreen = (typeof PINNED_SCREENS)[number];
 
-export interface Plan {
+export interface Agenda {
   readonly steps: readonly StoredStep[];
   /** The index of the current step in `steps`. */
   readonly at: number;
@@ -142,28 +142,28 @@ export interface Plan {
 }
 
 /** `on`: the current step's games run. `paused`: those of a later step wait for the class to return. */
-export type Games = 'on' | 'paused' | 'none';
+export type GamesStatus = 'on' | 'paused' | 'none';
 
 /** The plan as the dashboard and the projector see it. */
-export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat' | 'finished'> {
-  readonly steps: readonly (Step & { readonly id: string })[];
+export interface AgendaView extends Pick<Agenda, 'at' | 'slide' | 'beat' | 'finished'> {
+  readonly steps: readonly (MeetingStep & { readonly id: string })[];
   /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
   readonly elapsed: number | null;
-  readonly held: HeldScene | null;
-  readonly games: Games;
+  readonly held: PinnedScreen | null;
+  readonly games: GamesStatus;
   readonly nightsHeld: boolean;
   /** The index of the step whose games are on or paused. Null if there is none. */
   readonly gamesAt: number | null;
-  readonly previous: readonly Step[] | null;
+  readonly previous: readonly MeetingStep[] | null;
 }
 
 /** A plan with only today's kinds of step, each with its id. */
-export type ShownPlan = Omit<Plan, 'steps' | 'previous'> & Pick<Agenda, 'steps' | 'previous'>;
+export type ShownAgenda = Omit<Agenda, 'steps' | 'previous'> & Pick<AgendaView, 'steps' | 'previous'>;
 
 /** The current step as a student sees it. */
-export interface StepView extends Markup {
+export interface StepView extends RichTextFlag {
   readonly kind: StepKind;
-  readonly games: Games;
+  readonly games: GamesStatus;
   /** The Markdown of the instructor's slide that is being shown. */
   readonly slide?: string;
   readonly briefing?: SlidePlace & Pick<BriefStep, 'campaign'>;
@@ -179,7 +179,7 @@ const stepsOf = <Kind extends StepKind>(...steps: readonly (readonly [Kind, numb
   steps.map(([kind, minutes]) => ({ kind, minutes }));
 
 /** The prepared plans, by class length in minutes. `free` has no time limits, and plays single games. */
-export const PLANS = {
+export const AGENDAS = {
   20: stepsOf(['arrive', 1], ['brief', 3], ['warm-up', 2], ['missions', 7], ['discuss', 3], ['ticket', 3], ['end', 1]),
   50: stepsOf(['arrive', 3], ['brief', 7], ['warm-up', 5], ['missions', 18], ['discuss', 8], ['ticket', 6], ['end', 3]),
   90: [
@@ -192,21 +192,21 @@ export const PLANS = {
     ...[1, 2, 3].flatMap(() => stepsOf(['play', null], ['discuss', null])),
     ...stepsOf(['ticket', null], ['end', null]),
   ],
-} satisfies Readonly<Record<string, readonly Step[]>>;
+} satisfies Readonly<Record<string, readonly MeetingStep[]>>;
 
-const withBattles = (steps: readonly Step[]): readonly Step[] =>
+const withBattles = (steps: readonly MeetingStep[]): readonly MeetingStep[] =>
   steps.map((step) => (step.kind === 'missions' ? { kind: 'battles', minutes: step.minutes, sets: true } : step));
 
 /** The prepared plans for a first meeting on a protocol that has battles. Its campaign is left for the second meeting. */
-export const BATTLE_PLANS = {
-  20: withBattles(PLANS[20]),
-  50: withBattles(PLANS[50]),
-  90: withBattles(PLANS[90]),
+export const BATTLE_AGENDAS = {
+  20: withBattles(AGENDAS[20]),
+  50: withBattles(AGENDAS[50]),
+  90: withBattles(AGENDAS[90]),
   free: withBattles(stepsOf(['arrive', null], ['missions', null], ['discuss', null], ['ticket', null], ['end', null])),
-} satisfies Readonly<Record<keyof typeof PLANS, readonly Step[]>>;
+} satisfies Readonly<Record<keyof typeof AGENDAS, readonly MeetingStep[]>>;
 
 /** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
-export const FIRST_STEPS: readonly StoredStep[] = [
+export const FALLBACK_STEPS: readonly StoredStep[] = [
   { kind: 'arrive', minutes: 4 },
   { kind: 'sit', minutes: 2 },
   { kind: 'play', minutes: 10, lesson: null },
@@ -222,7 +222,7 @@ export const FIRST_STEPS: readonly StoredStep[] = [
  * The plans that are prepared for this protocol, shortest first, and then any that has no time limits. `earlier` is the
  * number of meetings on it that come before. Only the first has the briefing, and the one after battles has the campaign's.
  */
-export function preparedPlans(outline: Outline, earlier = 0): readonly (readonly Step[])[] {
+export function presetAgendas(outline: Outline, earlier = 0): readonly (readonly MeetingStep[])[] {
   const plans = briefedPlans(outline, earlier);
   if (earlier === 0) return plans;
   return plans
@@ -234,7 +234,7 @@ export function preparedPlans(outline: Outline, earlier = 0): readonly (readonly
 export function withCampaignBriefing<One extends StoredStep>(plan: readonly One[]): readonly (One | BriefStep)[] {
   const first = plan.find(({ kind }) => kind === 'missions');
   const minutes = minutesOf(first ? [first] : []) - 3;
-  if (minutes < 3 || plan.length >= PLAN_LIMITS.steps) return plan;
+  if (minutes < 3 || plan.length >= AGENDA_LIMITS.steps) return plan;
   const briefing = {
     kind: 'brief',
     minutes: 3,
@@ -245,7 +245,7 @@ export function withCampaignBriefing<One extends StoredStep>(plan: readonly One[
 }
 
 /** Removes the briefing, and gives its time to the first nights, or else to the last puzzle. */
-function withoutBriefing(plan: readonly Step[]): readonly Step[] {
+function withoutBriefing(plan: readonly MeetingStep[]): readonly MeetingStep[] {
   const rest = plan.filter(({ kind }) => kind !== 'brief');
   const main = rest.find(({ kind }) => kind === 'missions') ?? rest.findLast(({ kind }) => kind === 'warm-up');
   const freed = minutesOf(plan) - minutesOf(rest);
@@ -253,14 +253,14 @@ function withoutBriefing(plan: readonly Step[]): readonly Step[] {
   return rest.map((step) => (step === main ? { ...step, minutes: minutesOf([step]) + freed } : step));
 }
 
-function briefedPlans(outline: Outline, earlier: number): readonly (readonly Step[])[] {
+function briefedPlans(outline: Outline, earlier: number): readonly (readonly MeetingStep[])[] {
   const { classLengths = [], keyPuzzles } = outline;
   if (keyPuzzles === undefined) {
-    const plans: Record<keyof typeof PLANS, readonly Step[]> =
-      outline.hasCunning && earlier === 0 ? BATTLE_PLANS : PLANS;
+    const plans: Record<keyof typeof AGENDAS, readonly MeetingStep[]> =
+      outline.hasCunning && earlier === 0 ? BATTLE_AGENDAS : AGENDAS;
     return Object.values(plans).filter((plan) => plan === plans.free || classLengths.includes(minutesOf(plan)));
   }
-  let rounds: readonly Step[] = keyPuzzles.flatMap((puzzle): Step[] => [
+  let rounds: readonly MeetingStep[] = keyPuzzles.flatMap((puzzle): MeetingStep[] => [
     { kind: 'warm-up', minutes: puzzle === keyPuzzles.at(-1) ? 8 : 5, puzzle },
     { kind: 'discuss', minutes: 4 },
   ]);
@@ -286,22 +286,22 @@ export function withNextPuzzles<One extends StoredStep>(
   );
 }
 
-export function minutesOf(steps: readonly Pick<Step, 'minutes'>[]): number {
+export function minutesOf(steps: readonly Pick<MeetingStep, 'minutes'>[]): number {
   return steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
 }
 
 /** A plan before its first step. */
-export function newPlan(steps: readonly StoredStep[], round = 1, previous: Plan['previous'] = null): Plan {
+export function newAgenda(steps: readonly StoredStep[], round = 1, previous: Agenda['previous'] = null): Agenda {
   return { steps, at: 0, slide: 0, beat: 0, since: null, round, held: null, finished: [], previous };
 }
 
 /** A step keeps its id when the plan is edited. One that has none is known by its index. */
-export function stepId({ steps, at }: Pick<Plan, 'steps' | 'at'>, index = at): string {
+export function stepId({ steps, at }: Pick<Agenda, 'steps' | 'at'>, index = at): string {
   return steps[index]?.id ?? String(index);
 }
 
 /** The puzzle that the current step names, if any. */
-export function namedPuzzle({ steps, at }: Pick<Plan, 'steps' | 'at'>): string | undefined {
+export function namedPuzzle({ steps, at }: Pick<Agenda, 'steps' | 'at'>): string | undefined {
   const step = steps[at];
   return step && 'puzzle' in step ? step.puzzle : undefined;
 }
@@ -311,20 +311,20 @@ export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {
 }
 
 /** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */
-export function gamesAt(plan: Plan): number {
+export function gamesAt(plan: Agenda): number {
   if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);
   // A first step waits until its games are started. In an older client's plan, which has no ids, seating starts them.
   return plan.idle || (plan.since === null && plan.steps[plan.at]?.id !== undefined) ? -1 : plan.at;
 }
 
 /** The step whose rules apply at this index, which by default is the current one. */
-export function stepAt(plan: Plan, index = plan.at): StoredStep | undefined {
+export function agendaStepAt(plan: Agenda, index = plan.at): StoredStep | undefined {
   return plan.startedAs && index === gamesAt(plan) ? plan.startedAs : plan.steps[index];
 }
 
-export function isPaused(plan: Plan): boolean {
+export function areGamesPaused(plan: Agenda): boolean {
   return plan.paused !== undefined && gamesAt(plan) !== -1;
 }
 
 /** How many milliseconds into the wrap-up a student may finish a ticket they have begun. Showing the key points ends it early. */
-export const EXTRA_TIME_MS = 10 * 60_000;
+export const TICKET_GRACE_MS = 10 * 60_000;

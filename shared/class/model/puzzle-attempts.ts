@@ -36,13 +36,13 @@ export interface ShownAttempt {
 export const MOST_MOVES = 200;
 
 /** Hands in a solution, in the warm-up or as homework. `moves` are named as `moveId` names them. */
-export interface Solve {
+export interface SolveCommand {
   readonly type: 'solve';
   readonly puzzle: PuzzleId;
   readonly moves: readonly string[];
 }
 
 /** Shows that the student has attempted the warm-up. The moves must be legal, but needn't win. */
-export interface Try extends Omit<Solve, 'type'> {
+export interface TryCommand extends Omit<SolveCommand, 'type'> {
   readonly type: 'try';
 }

@@ -3,7 +3,7 @@ import type { Outline } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../learning/questions/question.ts';
 
-export interface Markup {
+export interface RichTextFlag {
   /**
    * Formulas are typeset, pictures are shown, and options and explanations are Markdown too. Material from earlier
    * releases lacks this, so its dollar signs stay as they were typed.
@@ -12,7 +12,7 @@ export interface Markup {
 }
 
 /** The part of an instructor's question that a student may see before answering. */
-export interface PosedOwn extends Markup {
+export interface PosedOwnQuestion extends RichTextFlag {
   readonly concept: Concept | null;
   /** Markdown. */
   readonly text: string;
@@ -20,7 +20,7 @@ export interface PosedOwn extends Markup {
   readonly options: readonly { readonly id: string; readonly text: string }[];
 }
 
-export interface KeyedOwn extends PosedOwn {
+export interface KeyedOwn extends PosedOwnQuestion {
   readonly key: string;
   /** Earlier keys that still count as right. */
   readonly alsoRight?: readonly string[];
@@ -30,11 +30,11 @@ export interface KeyedOwn extends PosedOwn {
   readonly explanation: { readonly text: string; readonly misconceptions: Readonly<Record<string, Misconception>> };
 }
 
-export type PosedClassQuestion = PosedQuestion | PosedOwn;
+export type PosedClassQuestion = PosedQuestion | PosedOwnQuestion;
 export type ClassQuestion = Question | KeyedOwn;
 
 /** A question of the plan, as it is asked in a meeting on this protocol. Another protocol's concept is dropped. */
-export function keyedOwn(
+export function keyOwnQuestion(
   outline: Outline,
   { text, options, answer, explanation = '', concept, rich }: OwnQuestion,
 ): KeyedOwn {
@@ -54,7 +54,7 @@ export function rightOptions({ key, alsoRight = [] }: Pick<KeyedOwn, 'key' | 'al
   return [key, ...alsoRight];
 }
 
-export function isOwn(question: PosedClassQuestion): question is PosedOwn {
+export function isOwn(question: PosedClassQuestion): question is PosedOwnQuestion {
   return 'text' in question;
 }
 
@@ -78,7 +78,7 @@ export const QUESTION_LIMITS = {
 } as const;
 
 /** A multiple-choice question as the instructor has written it. */
-export interface OwnQuestion extends Markup {
+export interface OwnQuestion extends RichTextFlag {
   /** Markdown. */
   readonly text: string;
   readonly options: readonly string[];
@@ -89,19 +89,19 @@ export interface OwnQuestion extends Markup {
   readonly concept?: Concept;
 }
 
-export interface Generated {
+export interface QuestionSeed {
   readonly concept: Concept;
   readonly seed: string;
 }
 
 /** `own` is an index in `Quiz.own`. Only homework with `inARow` notes the time `at` which it posed the question. */
-export type Posed = (Generated | { readonly own: number }) & { readonly skipped?: true; readonly at?: number };
+export type QuizEntry = (QuestionSeed | { readonly own: number }) & { readonly skipped?: true; readonly at?: number };
 
 /** The questions posed so far, by `quizId`. All but the last of each are answered or skipped. */
-export type Quizzes = ReadonlyMap<string, readonly Posed[]>;
+export type Quizzes = ReadonlyMap<string, readonly QuizEntry[]>;
 
 /** The skipped questions of a quiz's view that are still unanswered. */
-export function blanksIn<One extends { readonly answer: string | null }>(quiz: {
+export function unansweredSkips<One extends { readonly answer: string | null }>(quiz: {
   readonly skipped?: readonly One[];
 }): One[] {
   return quiz.skipped?.filter(({ answer }) => answer === null) ?? [];

@@ -13,7 +13,7 @@ import { rightOptions, type KeyedOwn, type OwnQuestion } from '../model/question
 import type { Authorship } from '../model/team.ts';
 import { correctedOptions, ownQuestionsIn, withCurrentKeys } from '../state/answer-keys.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
-import { changed } from './marks.ts';
+import { withChangeCounted } from './marks.ts';
 
 interface AnswerKeys {
   state: {
@@ -32,7 +32,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const answerKeys: ClassPart<AnswerKeys> = {
+export const answerKeysPart: ClassPart<AnswerKeys> = {
   state: {},
   commands: {
     'correct-key'(state, command, { protocols, recalled = state }) {
@@ -83,7 +83,7 @@ function evolveKeys(state: ClassState, event: EventOf<'key-corrected'>): ClassSt
       : { assignments: state.assignments.map((one, i) => (i + 1 === event.assignment ? { ...one, questions } : one)) };
   const column = 'meeting' in event ? `meeting_${event.meeting}` : `homework_${event.assignment}`;
   const signed = event.author && { keyCorrections: [...(state.keyCorrections ?? []), { ...event.author, column }] };
-  return withCurrentKeys({ ...state, ...changes, ...signed, marking: changed(state.marking) }, event);
+  return withCurrentKeys({ ...state, ...changes, ...signed, marking: withChangeCounted(state.marking) }, event);
 }
 
 function rekeyTicket(

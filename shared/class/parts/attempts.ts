@@ -4,22 +4,28 @@ import type { Lesson } from '../../learning/lessons/lesson.ts';
 import type { Result } from '../../learning/lessons/result.ts';
 import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import { mapped, withEntry, without, withoutEntry } from '../collections.ts';
-import { logged, type ClassPart } from '../model/class-part.ts';
+import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassState } from '../model/class.ts';
 import { done, refuse } from '../model/decision.ts';
-import { MOST_ATTEMPTS, type Attempt, type Attempting, type Beginning, type Worksheet } from '../model/homework.ts';
+import {
+  MOST_ATTEMPTS,
+  type Attempt,
+  type AttemptStart,
+  type WorksheetStart,
+  type Worksheet,
+} from '../model/homework.ts';
 import type { Person } from '../model/people.ts';
 import type { Section } from '../model/sections.ts';
 import { passLesson } from '../questions/worksheets.ts';
 import {
-  againstAttempt,
+  attemptRefusal,
   assignmentIn,
   attemptRoomsOf,
-  attemptWith,
+  attemptByToken,
   hasBegun,
-  isTaking,
+  isAcceptingWork,
   worksheetsAt,
-  worksheetWith,
+  worksheetByToken,
 } from '../state/assignments.ts';
 
 type AttemptsRecord =
@@ -44,7 +50,7 @@ interface Attempts {
     readonly people: number;
   };
   internalCommands:
-    | (Attempting & {
+    | (AttemptStart & {
         readonly type: 'attempt';
         readonly token: string;
         readonly room: string;
@@ -52,7 +58,7 @@ interface Attempts {
       })
     | { readonly type: 'score'; readonly room: string; readonly result: Result }
     /** Begins a person's worksheet, or opens it in another browser. */
-    | (Beginning & {
+    | (WorksheetStart & {
         readonly type: 'begin-worksheet';
         readonly extension?: number | undefined;
         readonly section?: Section | null;
@@ -74,7 +80,7 @@ interface Attempts {
         readonly script?: Lesson;
       }
     | { readonly type: 'scored'; readonly room: string; readonly result: Result }
-    | (Beginning & { readonly type: 'worksheet-begun' })
+    | (WorksheetStart & { readonly type: 'worksheet-begun' })
     /** `puzzle` is the id of any item of the worksheet. */
     | { readonly type: 'solved'; readonly assignment: number; readonly person: Person; readonly puzzle: PuzzleId }
     | AttemptsRecord;
@@ -89,7 +95,7 @@ declare module '../model/class.ts' {
 /** How many browsers can have one worksheet open. */
 const MOST_TOKENS = 4;
 
-export const attempts: ClassPart<Attempts> = {
+export const attemptsPart: ClassPart<Attempts> = {
   state: {
     attempts: new Map(),
     attemptRooms: new Map(),
@@ -101,8 +107,8 @@ export const attempts: ClassPart<Attempts> = {
   internalCommands: {
     attempt(state, command) {
       // A retry after a lost response carries the same token, and must not begin a second attempt.
-      if (attemptWith(state, command.token) !== null) return done();
-      const reason = againstAttempt(state, command);
+      if (attemptByToken(state, command.token) !== null) return done();
+      const reason = attemptRefusal(state, command);
       if (reason !== null) return refuse(reason);
       const { assignment, person, token, room, role, at, script, lesson } = command;
       const isKept = 'script' in (state.assignments[assignment - 1] ?? {});
@@ -128,13 +134,13 @@ export const attempts: ClassPart<Attempts> = {
     'begin-worksheet'(state, { assignment: number, person, token, at, extension, section }) {
       const assignment = assignmentIn(state, number);
       if (assignment === null || !('task' in assignment)) return { ok: false, code: 'unknown-assignment' };
-      if (worksheetWith(state, number, token) !== null) return { ok: true, events: [] };
-      if (!isTaking(assignment, at, extension, section)) return { ok: false, code: 'assignment-closed' };
+      if (worksheetByToken(state, number, token) !== null) return { ok: true, events: [] };
+      if (!isAcceptingWork(assignment, at, extension, section)) return { ok: false, code: 'assignment-closed' };
       const others = worksheetsAt(state, number).filter((sheet) => sheet.person !== person);
       if (others.length >= MOST_ATTEMPTS) return { ok: false, code: 'attempts-used' };
       return { ok: true, events: [{ type: 'worksheet-begun', assignment: number, person, token, at }] };
     },
-    'signed-out': logged,
+    'signed-out': logAsEvent,
     'homework-restarted'(state, command) {
       if (assignmentIn(state, command.assignment) === null) return refuse('unknown-assignment');
       const people = command.people.filter((who) => hasBegun(state, command.assignment, who));

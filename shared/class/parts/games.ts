@@ -4,9 +4,9 @@ import type { ClassPart } from '../model/class-part.ts';
 import type { ClassState } from '../model/class.ts';
 import { done, refuse } from '../model/decision.ts';
 import type { Scope } from '../model/evidence.ts';
-import { gamesAt, stepAt } from '../model/plan.ts';
+import { gamesAt, agendaStepAt } from '../model/plan.ts';
 import { attemptRoomsOf } from '../state/assignments.ts';
-import { findGame, type Played } from '../state/games.ts';
+import { findClassGame, type ClassGameEntry } from '../state/games.ts';
 import { playActivity } from '../state/turnout.ts';
 import { rulesOf } from '../steps/table.ts';
 import { adoptTickets } from './marks.ts';
@@ -16,7 +16,7 @@ const LISTED_GONE = 100;
 
 interface Games {
   state: {
-    readonly played: readonly Played[];
+    readonly played: readonly ClassGameEntry[];
     /** The rooms of deleted games that are too old to be listed in `played`, by session. */
     readonly expired: ReadonlyMap<string, string>;
     /** Days to keep finished games. Null: the server's setting applies. */
@@ -55,7 +55,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const games: ClassPart<Games> = {
+export const gamesPart: ClassPart<Games> = {
   state: { played: [], expired: new Map(), keepDays: null },
   commands: { keep: ({ keepDays }, { days }) => (keepDays === days ? done() : done({ type: 'kept', days })) },
   internalCommands: {
@@ -67,7 +67,7 @@ export const games: ClassPart<Games> = {
         : refuse('not-in-class');
     },
     erase(state, { session, due }) {
-      if (findGame(state, session) === null) return done();
+      if (findClassGame(state, session) === null) return done();
       return done(due ? { type: 'erased', session, due } : { type: 'erased', session });
     },
   },
@@ -114,10 +114,10 @@ function scopeOfRoom({ attempts, meeting }: ClassState, room: string): Scope {
 }
 
 /** The room number and label to store with a game. Rooms close with their meeting, so these can't be looked up later. */
-function placeInMeeting(state: ClassState, room: string): Partial<Played> {
+function placeInMeeting(state: ClassState, room: string): Partial<ClassGameEntry> {
   const { rooms, plan } = state;
   if (!rooms.includes(room)) return {};
-  const label = rulesOf(stepAt(plan, gamesAt(plan))).games?.label?.(state, room);
+  const label = rulesOf(agendaStepAt(plan, gamesAt(plan))).games?.label?.(state, room);
   const activity = playActivity(plan);
   return { roomNumber: rooms.indexOf(room) + 1, ...label, ...(activity && { activity }) };
 }

@@ -7,7 +7,7 @@ import { allClassPuzzles } from '../../learning/puzzles/puzzles.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import { withEntry } from '../collections.ts';
 import { solvableItems } from '../course-work.ts';
-import { homeworkColumn } from '../marks/gradebook.ts';
+import { homeworkColumnId } from '../marks/gradebook.ts';
 import type { ClassPart } from '../model/class-part.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
@@ -18,19 +18,19 @@ import {
   withoutQuestions,
   type Assignment,
   type AssignmentTerms,
-  type Draft,
+  type HomeworkDraft,
   type Homework,
-  type StoredDraft,
-  type WrittenTask,
+  type SavedHomeworkDraft,
+  type TaskInput,
 } from '../model/homework.ts';
-import type { Schemed } from '../model/marks.ts';
+import type { SchemeField } from '../model/marks.ts';
 import type { MeetingKey } from '../model/meetings.ts';
-import { keyedOwn } from '../model/questions.ts';
+import { keyOwnQuestion } from '../model/questions.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
 import { assignmentIn, draftIn, homeworkCount } from '../state/assignments.ts';
 import { findMeeting, meetingsIn, meetingSummaries, positionIn } from '../state/meeting-list.ts';
 import { rulesOf } from '../steps/table.ts';
-import { countColumn } from './marks.ts';
+import { decideCountColumn } from './marks.ts';
 
 interface Assignments {
   state: {
@@ -38,7 +38,7 @@ interface Assignments {
     readonly lessons: ReadonlyMap<string, Lesson>;
     /** The first one is number 1. */
     readonly assignments: readonly Assignment[];
-    readonly drafts?: readonly StoredDraft[];
+    readonly drafts?: readonly SavedHomeworkDraft[];
     /** The highest id that a draft has had. */
     readonly lastDraft?: number;
     /** When a copied class is to hold its first meeting, in milliseconds since 1970. Its drafts' deadlines assume that. */
@@ -48,7 +48,7 @@ interface Assignments {
     /** Saves this lesson in the class. It replaces any lesson with the same id. */
     | { readonly type: 'keep-lesson'; readonly lesson: Lesson }
     | { readonly type: 'drop-lesson'; readonly lesson: string }
-    | { readonly type: 'save-draft'; readonly homework: Draft; readonly replaces?: number }
+    | { readonly type: 'save-draft'; readonly homework: HomeworkDraft; readonly replaces?: number }
     | { readonly type: 'drop-draft'; readonly draft: number }
     | (Assigning & {
         /** It is played without help. `own`: it is one of the class's lessons. */
@@ -57,7 +57,7 @@ interface Assignments {
         /** Stands in for the built-in lesson. The server adds it for a version-1 client. */
         readonly script?: Lesson | undefined;
       })
-    | (Assigning & { readonly task: WrittenTask })
+    | (Assigning & { readonly task: TaskInput })
     /** Sets whether attempts may start, and the deadline in milliseconds since 1970. */
     | {
         readonly type: 'set-assignment';
@@ -75,7 +75,7 @@ interface Assignments {
     /** Replaces any lesson with the same id. */
     | { readonly type: 'lesson-kept'; readonly lesson: Lesson }
     | { readonly type: 'lesson-dropped'; readonly lesson: string }
-    | (StoredDraft & { readonly type: 'draft-saved'; readonly replaces?: number })
+    | (SavedHomeworkDraft & { readonly type: 'draft-saved'; readonly replaces?: number })
     | { readonly type: 'draft-dropped'; readonly draft: number }
     | { readonly type: 'start-set'; readonly at: number }
     /** Assignments are counted from 1. */
@@ -86,7 +86,7 @@ interface Assignments {
         readonly until: number | null;
         readonly records?: readonly string[];
         readonly required?: true;
-        readonly scheme?: Schemed['scheme'];
+        readonly scheme?: SchemeField['scheme'];
         readonly meeting?: MeetingKey;
       })
     | {
@@ -100,7 +100,7 @@ interface Assignments {
 }
 
 /** Assigns a lesson or a worksheet. */
-interface Assigning extends Schemed {
+interface Assigning extends SchemeField {
   readonly type: 'assign';
   readonly title: string | null;
   readonly until: number | null;
@@ -121,7 +121,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const homework: ClassPart<Assignments> = {
+export const homeworkPart: ClassPart<Assignments> = {
   state: { lessons: new Map(), assignments: [] },
   commands: {
     'keep-lesson'(state, { lesson }) {
@@ -165,7 +165,7 @@ export const homework: ClassPart<Assignments> = {
           ...(countedBy === 'instructor' && { required: true }),
           ...(scheme && { scheme }),
         },
-        ...countColumn(state, { type: 'count-column', column: homeworkColumn(assignment), on: !leftOut }),
+        ...decideCountColumn(state, { type: 'count-column', column: homeworkColumnId(assignment), on: !leftOut }),
       );
     },
     'set-assignment'(state, command) {
@@ -256,7 +256,7 @@ export function withTerms(
 function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assigning): ClassDecision | null {
   if (after === undefined || draftIn(state, draft) !== undefined) return null;
   const meetings = meetingSummaries(state);
-  const followsMeeting = (one: Pick<Draft, 'meeting'>): boolean =>
+  const followsMeeting = (one: Pick<HomeworkDraft, 'meeting'>): boolean =>
     positionIn(meetings, one.meeting) === positionIn(meetings, meeting);
   const since = state.assignments.slice(after).filter(({ gone, records }) => !gone && !records);
   // The title identifies homework that has been moved to another meeting.
@@ -265,7 +265,7 @@ function ifOvertaken(state: ClassState, { after, draft, meeting, title }: Assign
 }
 
 /** A new draft inherits the old one's meeting unless it names its own, and the copy of a deleted lesson if it still uses it. */
-function inheriting<Next extends Draft>(next: Next, replaced: Draft | undefined): Next {
+function inheriting<Next extends HomeworkDraft>(next: Next, replaced: HomeworkDraft | undefined): Next {
   const copy = replaced && 'copy' in replaced ? replaced.copy : undefined;
   return {
     ...(replaced?.meeting !== undefined && { meeting: replaced.meeting }),
@@ -275,7 +275,7 @@ function inheriting<Next extends Draft>(next: Next, replaced: Draft | undefined)
 }
 
 /** The homework as students would get it, or the reason why the class can't have it. */
-function admit(protocols: ClassProtocols, state: ClassState, draft: Draft, replaces: number | undefined) {
+function admit(protocols: ClassProtocols, state: ClassState, draft: HomeworkDraft, replaces: number | undefined) {
   if (replaces !== undefined && draftIn(state, replaces) === undefined) return 'changed-meanwhile';
   const homework = homeworkOf(protocols, state, draft);
   if (homework === null) return 'unknown-lesson';
@@ -290,7 +290,7 @@ export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingK
     [positionIn(meetings, one), other],
     [positionIn(meetings, other), one],
   ]);
-  const targetOf = ({ meeting }: Pick<Draft, 'meeting'>) => targets.get(positionIn(meetings, meeting));
+  const targetOf = ({ meeting }: Pick<HomeworkDraft, 'meeting'>) => targets.get(positionIn(meetings, meeting));
   const drafts = (state.drafts ?? []).filter(({ homework }) => targetOf(homework) !== undefined);
   return [
     ...state.assignments.flatMap((terms, i): ClassEvent[] => {
@@ -314,9 +314,9 @@ function isOffered(protocols: ClassProtocols, homework: Homework): boolean {
   return items.every((id) => offered.includes(id)) && concepts.every((one) => allConcepts(protocols).includes(one));
 }
 
-function taskToAssign(outline: Outline, task: WrittenTask): Homework {
+function taskToAssign(outline: Outline, task: TaskInput): Homework {
   if (task.kind !== 'own') return { task, uniform: true };
-  const questions = task.questions.map((question) => keyedOwn(outline, question));
+  const questions = task.questions.map((question) => keyOwnQuestion(outline, question));
   return { task: withoutQuestions(task), questions, uniform: true };
 }
 
@@ -324,7 +324,7 @@ function taskToAssign(outline: Outline, task: WrittenTask): Homework {
 export function homeworkOf(
   protocols: ClassProtocols,
   state: ClassState,
-  draft: Draft & { readonly script?: Lesson | undefined },
+  draft: HomeworkDraft & { readonly script?: Lesson | undefined },
 ): Homework | null {
   if ('task' in draft) return taskToAssign(meetingProtocol(protocols, state).outline, draft.task);
   const { lesson: id, own, copy, script } = draft;

@@ -1,8 +1,8 @@
 /** The evidence behind the marks, what counts, the rules by which a meeting is marked, and the choices in the gradebook. */
 import { sameName } from '../../engine/room/names.ts';
 import { mapped, withEntry, withItem, without } from '../collections.ts';
-import { offering } from '../marks/counting.ts';
-import { logged, type ClassPart } from '../model/class-part.ts';
+import { offerActivity } from '../marks/counting.ts';
+import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import {
@@ -14,30 +14,30 @@ import {
   type ActivityCounted,
   type BattleScored,
   type EvidenceEvent,
-  type Participated,
+  type ParticipatedEvent,
   type Portfolio,
   type Scope,
 } from '../model/evidence.ts';
 import {
   MOST_UPLOADS,
-  NO_MARKING,
-  uploadColumn,
+  NEW_GRADEBOOK_STATE,
+  uploadColumnId,
   uploadsIn,
   type ColumnId,
   type LegacyGrades,
-  type Marking,
+  type GradebookState,
   type MarkKind,
-  type Meeting,
+  type SittingResult,
   type Participation,
-  type Schemed,
-  type Upload,
+  type SchemeField,
+  type UploadHeading,
 } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
-import { offeringTicket } from '../questions/quiz.ts';
+import { recordTicketOffer } from '../questions/quiz.ts';
 import { hasLegacyGrades, hasSittingBegun, sessionsIn } from '../state/games.ts';
 import { isGradedByTicket, schemeOf, sittingOf, sittingsOf } from '../state/sittings.ts';
-import { isCounted, isGame, isPlay, withMissed, withoutOffers } from '../state/turnout.ts';
-import { countingAt, rulesOf, filedWork } from '../steps/table.ts';
+import { isParticipationMarked, isGame, isPlayActivity, withMissedWork, withoutActivity } from '../state/turnout.ts';
+import { countingAt, rulesOf, fullPortfolio } from '../steps/table.ts';
 
 type MarksRecord =
   /** The instructor leaves a missed activity out of one student's participation, or counts it again. */
@@ -58,9 +58,9 @@ interface Marks {
     readonly portfolio: Portfolio;
     /** The scopes with work on a shelf, each with the length of the log when its shelf was written. No event changes this. */
     readonly shelves: ReadonlyMap<string, number>;
-    readonly marking: Marking;
+    readonly marking: GradebookState;
     /** Who took part in this sitting's `play` activities. The portfolio has these only while their activity counts. */
-    readonly turnout?: readonly Participated[] | undefined;
+    readonly turnout?: readonly ParticipatedEvent[] | undefined;
     /** The activities that this sitting has left, each with the students who were expected at it. */
     readonly closed?: ReadonlyMap<Activity, readonly Student[]> | undefined;
   };
@@ -77,17 +77,17 @@ interface Marks {
         readonly found: readonly (EvidenceEvent | ActivityCounted | BattleScored)[];
       }
     | { readonly type: 'add-upload'; readonly title: string; readonly outOf?: number }
-    | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<Upload, 'id'>> }
+    | { readonly type: 'set-upload'; readonly column: ColumnId; readonly changes: Partial<Omit<UploadHeading, 'id'>> }
     | MarksRecord;
   events:
     /** The class has left an activity, at which it expected these students. */
     | { readonly type: 'activity-closed'; readonly activity: Activity; readonly who: readonly Student[] }
     | { readonly type: 'counting-begun' }
-    | (Schemed & { readonly type: 'scheme-set' })
+    | (SchemeField & { readonly type: 'scheme-set' })
     | { readonly type: 'tickets-graded'; readonly from: number }
     | { readonly type: 'graded-by'; readonly mark: MarkKind }
     | { readonly type: 'column-counted'; readonly column: ColumnId; readonly on: boolean }
-    | { readonly type: 'upload-set'; readonly upload: Upload }
+    | { readonly type: 'upload-set'; readonly upload: UploadHeading }
     | { readonly type: 'marked'; readonly session: string }
     | ActivityCounted
     | EvidenceEvent
@@ -100,11 +100,11 @@ declare module '../model/class.ts' {
   }
 }
 
-export const marks: ClassPart<Marks> = {
-  state: { portfolio: new Map(), shelves: new Map(), marking: NO_MARKING },
+export const marksPart: ClassPart<Marks> = {
+  state: { portfolio: new Map(), shelves: new Map(), marking: NEW_GRADEBOOK_STATE },
   commands: {
     'grade-by': ({ marking }, { mark }) => (marking.gradeBy === mark ? done() : done({ type: 'graded-by', mark })),
-    'count-column': (state, command) => done(...countColumn(state, command)),
+    'count-column': (state, command) => done(...decideCountColumn(state, command)),
     'count-activity'(state, { activity: named, on }, { protocol: { outline }, now, policy: { countsEarlier } }) {
       const { meeting, term, plan, closed = [] } = state;
       const current = countingAt(state, now);
@@ -116,9 +116,12 @@ export const marks: ClassPart<Marks> = {
       const counted = { type: 'activity-counted', meeting, activity, on } as const;
       const who = earlier?.[1] ?? rulesOf(plan.steps[plan.at]).activity?.expected(state) ?? [];
       // For a step of games, `turnout` already records who missed it.
-      if (!on || who.length === 0 || isPlay(activity)) return done(counted);
+      if (!on || who.length === 0 || isPlayActivity(activity)) return done(counted);
       const isLeftTicket = earlier !== undefined && activity === 'ticket';
-      return done(counted, ...(isLeftTicket ? offeringTicket(outline, state, who) : offering(state, activity, who)));
+      return done(
+        counted,
+        ...(isLeftTicket ? recordTicketOffer(outline, state, who) : offerActivity(state, activity, who)),
+      );
     },
   },
   internalCommands: {
@@ -130,7 +133,7 @@ export const marks: ClassPart<Marks> = {
       if (state.deleted.has(command.who)) return refuse('unknown-student');
       return command.meeting < state.meeting && !command.mark ? refuse('changed-meanwhile') : done(command);
     },
-    'legacy-graded': logged,
+    'legacy-graded': logAsEvent,
   },
   events: {
     'activity-closed'({ closed }, { activity, who }) {
@@ -146,10 +149,10 @@ export const marks: ClassPart<Marks> = {
     'graded-by': ({ marking }, { mark }) => ({ marking: { ...marking, gradeBy: mark } }),
     'column-counted'({ marking }, { column, on }) {
       const others = marking.leftOut.filter((one) => one !== column);
-      return { marking: changed({ ...marking, leftOut: on ? others : [...others, column] }) };
+      return { marking: withChangeCounted({ ...marking, leftOut: on ? others : [...others, column] }) };
     },
     'upload-set': ({ marking }, { upload }) => ({
-      marking: changed({ ...marking, uploads: withItem(marking.uploads ?? [], upload) }),
+      marking: withChangeCounted({ ...marking, uploads: withItem(marking.uploads ?? [], upload) }),
     }),
     marked({ marking }, { session }) {
       const game = marking.games.get(session);
@@ -160,8 +163,8 @@ export const marks: ClassPart<Marks> = {
       const counted = { ...term.counted, [meeting]: { ...term.counted?.[meeting], [activity]: on } };
       const kept = turnout.filter((one) => one.activity === activity);
       return {
-        portfolio: on ? kept.reduce(evolvePortfolio, portfolio) : withoutOffers(portfolio, event),
-        marking: changed(marking),
+        portfolio: on ? kept.reduce(evolvePortfolio, portfolio) : withoutActivity(portfolio, event),
+        marking: withChangeCounted(marking),
         term: { ...term, counted },
       };
     },
@@ -181,7 +184,7 @@ export const marks: ClassPart<Marks> = {
       return {
         portfolio: withEntry(portfolio, scopeKey({ meeting }), excused),
         term: { ...term, ended },
-        marking: changed(marking),
+        marking: withChangeCounted(marking),
       };
     },
     'legacy-graded': ({ term }, { grades }) => ({ term: { ...term, legacyGrades: term.legacyGrades ?? grades } }),
@@ -189,18 +192,19 @@ export const marks: ClassPart<Marks> = {
   follows: {
     played: ({ marking }, { session, scope }) => (scope ? { marking: withGame(marking, session, scope, false) } : {}),
     // The gradebook shows the topic, so pages must fetch it again.
-    'topic-set': ({ marking }, { meeting }) => (typeof meeting === 'string' ? {} : { marking: changed(marking) }),
+    'topic-set': ({ marking }, { meeting }) =>
+      typeof meeting === 'string' ? {} : { marking: withChangeCounted(marking) },
     // The dashboard's grid shows which question a student has reached, so pages must fetch it again.
-    skipped: ({ marking }) => ({ marking: changed(marking) }),
+    skipped: ({ marking }) => ({ marking: withChangeCounted(marking) }),
     stepped: (_, { afresh }) => (afresh ? { closed: undefined } : {}),
     'meeting-ended': (state) => ({
-      portfolio: filedWork({ ...state, portfolio: withMissed(state) }),
+      portfolio: fullPortfolio({ ...state, portfolio: withMissedWork(state) }),
       turnout: undefined,
       closed: undefined,
     }),
     'homework-restarted': ({ portfolio, marking }, { assignment, people }) => ({
       portfolio: withEntry(portfolio, scopeKey({ assignment }), without(workIn(portfolio, { assignment }), people)),
-      marking: changed(marking),
+      marking: withChangeCounted(marking),
     }),
     deleted: ({ portfolio, turnout, closed }, { who }) => ({
       portfolio: mapped(portfolio, (work) => without(work, who)),
@@ -210,21 +214,25 @@ export const marks: ClassPart<Marks> = {
   },
 };
 
-export const changed = (marking: Marking): Marking => ({ ...marking, changes: marking.changes + 1 });
+export const withChangeCounted = (marking: GradebookState): GradebookState => ({
+  ...marking,
+  changes: marking.changes + 1,
+});
 
-function withGame(marking: Marking, session: string, scope: Scope, marked: boolean): Marking {
+function withGame(marking: GradebookState, session: string, scope: Scope, marked: boolean): GradebookState {
   return { ...marking, games: withEntry(marking.games, session, { scope, marked }) };
 }
 
 function withEvidence(state: ClassState, event: EvidenceEvent): Partial<ClassState> {
   // A game may end after one of its players was deleted.
   if ([event.who].flat().every((who) => state.deleted.has(who))) return {};
-  const isTurnout = event.type === 'participated' && isPlay(event.activity);
+  const isTurnout = event.type === 'participated' && isPlayActivity(event.activity);
   const isCurrent = scopeKey(event.scope) === scopeKey({ meeting: state.meeting });
   return {
     ...(isTurnout && isCurrent && { turnout: [...(state.turnout ?? []), event] }),
-    portfolio: isTurnout && !isCounted(state, event) ? state.portfolio : evolvePortfolio(state.portfolio, event),
-    marking: changed(state.marking),
+    portfolio:
+      isTurnout && !isParticipationMarked(state, event) ? state.portfolio : evolvePortfolio(state.portfolio, event),
+    marking: withChangeCounted(state.marking),
   };
 }
 
@@ -247,14 +255,14 @@ export function evolvePortfolio(portfolio: Portfolio, event: EvidenceEvent): Por
   return withEntry(portfolio, scopeKey(event.scope), all);
 }
 
-export function countColumn({ marking }: ClassState, command: CommandOf<'count-column'>): readonly ClassEvent[] {
+export function decideCountColumn({ marking }: ClassState, command: CommandOf<'count-column'>): readonly ClassEvent[] {
   return marking.leftOut.includes(command.column) === command.on ? [{ ...command, type: 'column-counted' }] : [];
 }
 
 /** Titles must differ, because they name the columns in Moodle and Canvas. */
 export function decideUpload({ marking }: ClassState, command: CommandOf<'add-upload' | 'set-upload'>): ClassDecision {
   const uploads = uploadsIn(marking);
-  const set = (upload: Upload): ClassDecision =>
+  const set = (upload: UploadHeading): ClassDecision =>
     uploads.some(({ id, title }) => id !== upload.id && sameName(title, upload.title))
       ? refuse('column-exists')
       : done({ type: 'upload-set', upload });
@@ -266,7 +274,7 @@ export function decideUpload({ marking }: ClassState, command: CommandOf<'add-up
   if (number > MOST_UPLOADS) return refuse('too-many-columns');
   const { title, outOf } = command;
   return set({
-    id: uploadColumn(number),
+    id: uploadColumnId(number),
     title,
     weight: 1,
     missingIsZero: false,
@@ -290,14 +298,14 @@ export function beginCounting(state: ClassState): readonly ClassEvent[] {
 }
 
 /** The current meeting's marking scheme once a step is taken. A meeting that any section has begun keeps its scheme. */
-export function schemeAfter(state: ClassState, { scheme }: Schemed): Schemed {
-  const isHeld = ({ began, marks }: Meeting): boolean => began !== null || Object.keys(marks).length > 0;
+export function schemeAfter(state: ClassState, { scheme }: SchemeField): SchemeField {
+  const isHeld = ({ began, marks }: SittingResult): boolean => began !== null || Object.keys(marks).length > 0;
   const earlier = sittingsOf(state, sittingOf(state).meeting).flatMap((sitting) => state.term.ended[sitting - 1] ?? []);
   if (hasSittingBegun(state) || earlier.some(isHeld)) return schemeOf(state, { meeting: state.meeting });
   return scheme ? { scheme } : {};
 }
 
-export function setScheme(state: ClassState, asked: Schemed): readonly ClassEvent[] {
+export function setScheme(state: ClassState, asked: SchemeField): readonly ClassEvent[] {
   const next = schemeAfter(state, asked);
   return next.scheme === schemeOf(state, { meeting: state.meeting }).scheme ? [] : [{ type: 'scheme-set', ...next }];
 }

@@ -2,10 +2,10 @@
 import type { ClassPart } from '../model/class-part.ts';
 import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
-import { uploadColumn } from '../model/marks.ts';
-import type { Material, Weights } from '../model/material.ts';
+import { uploadColumnId } from '../model/marks.ts';
+import type { Material, GradingSettings } from '../model/material.ts';
 import type { MeetingKey } from '../model/meetings.ts';
-import { FIRST_STEPS, preparedPlans, withIds, type Step, type StoredStep } from '../model/plan.ts';
+import { FALLBACK_STEPS, presetAgendas, withIds, type MeetingStep, type StoredStep } from '../model/plan.ts';
 import { digestOf, digestOfTopics } from '../plan-edits.ts';
 import { withoutId } from '../plan-file.ts';
 import { meetingProtocol, type ClassProtocols } from '../protocol.ts';
@@ -30,7 +30,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const material: ClassPart<AddedMaterial> = {
+export const materialPart: ClassPart<AddedMaterial> = {
   commands: {
     'add-material'(state, command, { protocols, decide, after }) {
       if (command.seen !== undefined && command.seen !== digestOfTopics(meetingSummaries(state)))
@@ -63,7 +63,7 @@ function* changesFor(
   const idOf = (i: number): string => `added-${state.planEdits ?? 0}-${i}`;
   const keyOf = (i: number): MeetingKey => (i === 0 && replacesFirst ? 1 : idOf(i));
   for (const [i, { topic, protocol, steps: bare }] of meetings.entries()) {
-    const steps = withIds(bare) as readonly Step[];
+    const steps = withIds(bare) as readonly MeetingStep[];
     if (keyOf(i) === 1) {
       yield { type: 'set-steps', protocol, steps };
       yield { type: 'set-topic', meeting: 1, topic };
@@ -82,11 +82,11 @@ function* changesFor(
   if (weights !== undefined) yield* weighing(weights, state.marking.uploads?.length ?? 0);
 }
 
-function* weighing({ gradeBy, leftOutMeetings, columns }: Weights, earlierColumns: number): Generator<Change> {
+function* weighing({ gradeBy, leftOutMeetings, columns }: GradingSettings, earlierColumns: number): Generator<Change> {
   yield { type: 'grade-by', mark: gradeBy };
   for (const meeting of leftOutMeetings) yield { type: 'count-column', column: `meeting_${meeting}`, on: false };
   for (const [i, { leftOut, ...changes }] of columns.entries()) {
-    const column = uploadColumn(earlierColumns + i + 1);
+    const column = uploadColumnId(earlierColumns + i + 1);
     yield (now) => decideUpload(now, { type: 'add-upload', title: changes.title });
     yield (now) => decideUpload(now, { type: 'set-upload', column, changes });
     yield { type: 'count-column', column, on: !leftOut };
@@ -101,8 +101,8 @@ function isUntouched(protocols: ClassProtocols, state: ClassState): boolean {
   const contentOf = (steps: readonly StoredStep[]): string =>
     digestOf(steps.map((step) => ({ ...withoutId(step), sets: undefined })));
   const prepared = [
-    FIRST_STEPS,
-    ...[0, 1].flatMap((earlier) => preparedPlans(meetingProtocol(protocols, state).outline, earlier)),
+    FALLBACK_STEPS,
+    ...[0, 1].flatMap((earlier) => presetAgendas(meetingProtocol(protocols, state).outline, earlier)),
   ];
   return prepared.map(contentOf).includes(contentOf(state.plan.steps));
 }

@@ -10,22 +10,22 @@ import {
   MOST_MEETINGS,
   type DateChange,
   type MeetingKey,
-  type MeetingPlan,
+  type MeetingAgenda,
   type MeetingSummary,
   type PreparedMeeting,
   type Schedule,
 } from '../model/meetings.ts';
-import { withIds, type Plan, type Step, type StoredStep } from '../model/plan.ts';
+import { withIds, type Agenda, type MeetingStep, type StoredStep } from '../model/plan.ts';
 import { digestOf } from '../plan-edits.ts';
 import { findMeeting, meetingsIn, meetingSummaries, positionIn, withKnownDay } from '../state/meeting-list.ts';
 import { sittingOf } from '../state/sittings.ts';
-import { misfitIn } from '../steps/table.ts';
+import { firstStepRefusal } from '../steps/table.ts';
 
 interface MeetingList {
   state: {
     readonly name?: string | undefined;
     /** The latest plan of each meeting that the class has left. For the current meeting, `plan` applies instead. */
-    readonly plans?: ReadonlyMap<number, Plan['steps']>;
+    readonly plans?: ReadonlyMap<number, Agenda['steps']>;
     /** By number, each meeting's topic and the id under which it was prepared. */
     readonly labels?: ReadonlyMap<number, { readonly id?: string; readonly topic: string | null }>;
     /** The meetings that the class has yet to reach, in order. */
@@ -56,7 +56,7 @@ interface MeetingList {
     /** Replaces the prepared meeting with this id, or else goes at the end. */
     | (PreparedMeeting & { readonly type: 'meeting-prepared' })
     /** The plan of a numbered meeting other than the current one. */
-    | { readonly type: 'meeting-revised'; readonly meeting: number; readonly steps: readonly Step[] }
+    | { readonly type: 'meeting-revised'; readonly meeting: number; readonly steps: readonly MeetingStep[] }
     | { readonly type: 'meeting-moved'; readonly meeting: string; readonly before: string | null }
     | { readonly type: 'meeting-removed'; readonly meeting: string };
 }
@@ -67,7 +67,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const meetingList: ClassPart<MeetingList> = {
+export const meetingListPart: ClassPart<MeetingList> = {
   state: {},
   commands: {
     'name-class': (state, { name, seen }) => rename(state.name ?? null, name, seen, { type: 'class-named', name }),
@@ -184,9 +184,9 @@ function rename(
   return seen === undefined || seen === current ? done(event) : refuse('changed-meanwhile');
 }
 
-function ifFitting(protocols: Outlined, plan: MeetingPlan, event: ClassEvent): ClassDecision {
+function ifFitting(protocols: Outlined, plan: MeetingAgenda, event: ClassEvent): ClassDecision {
   const protocol = findProtocol(selectableProtocols(protocols), plan);
-  const fault = protocol === undefined ? 'not-offered' : misfitIn(protocol.outline, plan.steps);
+  const fault = protocol === undefined ? 'not-offered' : firstStepRefusal(protocol.outline, plan.steps);
   return fault ? refuse(fault) : done(event);
 }
 

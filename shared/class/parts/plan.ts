@@ -1,36 +1,36 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { Dice } from '../../engine/game/dice.ts';
-import { hasLasted } from '../marks/counting.ts';
+import { hasLastedEnough } from '../marks/counting.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassEvent, ClassState, CommandOf, EventOf } from '../model/class.ts';
 import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
 import { workIn } from '../model/evidence.ts';
-import type { Schemed } from '../model/marks.ts';
+import type { SchemeField } from '../model/marks.ts';
 import type { MeetingKey } from '../model/meetings.ts';
 import {
-  FIRST_STEPS,
+  FALLBACK_STEPS,
   gamesAt,
-  isPaused,
+  areGamesPaused,
   minutesOf,
-  newPlan,
-  PLAN_LIMITS,
-  stepAt,
+  newAgenda,
+  AGENDA_LIMITS,
+  agendaStepAt,
   stepId,
-  type Games,
-  type HeldScene,
-  type Plan,
-  type Step,
+  type GamesStatus,
+  type PinnedScreen,
+  type Agenda,
+  type MeetingStep,
   type StoredStep,
 } from '../model/plan.ts';
-import { endWaiting, growCompanies, newRound, replaceBots, roomsToSeat, seat } from '../seats.ts';
+import { endWaiting, growRoomGames, nextRoundIfPlayed, replaceBots, roomsToSeat, seatStudents } from '../seats.ts';
 import { isVotingStep } from '../state/discussion.ts';
 import { sessionsIn } from '../state/games.ts';
 import { isCurrentMeeting } from '../state/meeting-list.ts';
-import { withShownPlans } from '../state/shown-plan.ts';
+import { withShownAgendas } from '../state/shown-plan.ts';
 import { schemeOf } from '../state/sittings.ts';
 import { playActivity } from '../state/turnout.ts';
-import { ACTIVITIES, rulesOf } from '../steps/table.ts';
+import { ACTIVITY_RULES, rulesOf } from '../steps/table.ts';
 import { traitsOf } from '../steps/traits.ts';
 import { adoptTickets, beginCounting, setScheme } from './marks.ts';
 import { isStale, reviseMeeting } from './meeting-list.ts';
@@ -39,7 +39,7 @@ import { newSeed } from '../../engine/room/campaign.ts';
 
 interface Planning {
   state: {
-    readonly plan: Plan;
+    readonly plan: Agenda;
     /** The server's downtime during this sitting, in milliseconds since 1970. `to` is null until the class is loaded again. */
     readonly standstills?: readonly { readonly from: number; readonly to: number | null }[] | undefined;
   };
@@ -48,7 +48,7 @@ interface Planning {
      * Does nothing unless the class is at `from`, so a repeated request takes one step. Going to the same step starts its
      * next games. Only the step that begins a meeting sets its `scheme`.
      */
-    | (Schemed & {
+    | (SchemeField & {
         readonly type: 'go';
         /** If the step is a march, each room shows its first night's picture before it starts. */
         readonly preview?: true;
@@ -63,7 +63,7 @@ interface Planning {
         readonly type: 'set-steps';
         /** Without it, the current meeting. */
         readonly meeting?: MeetingKey;
-        readonly steps: readonly Step[];
+        readonly steps: readonly MeetingStep[];
         readonly protocol?: string;
         /** The digest of the steps that were edited. If the class has others by now, the command is refused. */
         readonly replaces?: string;
@@ -71,16 +71,16 @@ interface Planning {
     /** While it is on, and until the next step, no room starts its next night. */
     | { readonly type: 'hold-nights'; readonly on: boolean }
     /** Holds a scene on the projector. Null: the projector follows the plan again. */
-    | { readonly type: 'hold-wall'; readonly scene: HeldScene | null };
+    | { readonly type: 'hold-wall'; readonly scene: PinnedScreen | null };
   events:
     /** The whole plan. `step`: the current step's new index. */
-    | (Pick<Plan, 'steps' | 'idle' | 'startedAs'> & {
+    | (Pick<Agenda, 'steps' | 'idle' | 'startedAs'> & {
         readonly type: 'planned';
         readonly step?: number;
         readonly slide?: number;
       })
     /** The class goes to this step. `at`: when, in milliseconds since 1970. */
-    | (Pick<Plan, 'campaign' | 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused'> & {
+    | (Pick<Agenda, 'campaign' | 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused'> & {
         readonly type: 'stepped';
         readonly step: number;
         readonly at: number;
@@ -94,7 +94,7 @@ interface Planning {
     | { readonly type: 'server-resumed'; readonly at: number }
     | { readonly type: 'nights-held'; readonly on: boolean }
     | { readonly type: 'recess-set'; readonly on: boolean }
-    | { readonly type: 'wall-held'; readonly scene: Plan['held'] };
+    | { readonly type: 'wall-held'; readonly scene: Agenda['held'] };
 }
 
 declare module '../model/class.ts' {
@@ -103,12 +103,12 @@ declare module '../model/class.ts' {
   }
 }
 
-export const plan: ClassPart<Planning> = {
-  state: { plan: newPlan(FIRST_STEPS) },
+export const agendaPart: ClassPart<Planning> = {
+  state: { plan: newAgenda(FALLBACK_STEPS) },
   commands: {
     go(state, command, context) {
       if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
-      const change = changeFor(state, command, context);
+      const change = stepChangeFor(state, command, context);
       return change === null ? done() : done(...takeStep(state, change, context));
     },
     slide({ plan }, { slide, beat = 0 }) {
@@ -118,7 +118,7 @@ export const plan: ClassPart<Planning> = {
     },
     'set-steps'(stored, command, context) {
       // The edit was made to the plan as pages see it, so compare it with that form.
-      const state = withShownPlans(stored);
+      const state = withShownAgendas(stored);
       const { meeting, steps } = command;
       if (meeting !== undefined && !isCurrentMeeting(state, meeting))
         return reviseMeeting(context.protocols, state, meeting, command);
@@ -149,7 +149,7 @@ export const plan: ClassPart<Planning> = {
   },
   follows: {
     'meeting-ended': ({ plan, round, standstills }, { steps }) => ({
-      plan: newPlan(steps, round + 1, plan.steps),
+      plan: newAgenda(steps, round + 1, plan.steps),
       ...(standstills && { standstills: undefined }),
     }),
   },
@@ -163,15 +163,15 @@ function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep)
   return Object.fromEntries(fields) as StoredStep;
 }
 
-function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Plan {
-  if (event.afresh) return newPlan(plan.steps, round, plan.previous);
+function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Agenda {
+  if (event.afresh) return newAgenda(plan.steps, round, plan.previous);
   const { step: at, slide = 0, at: since, campaign, roads, preview, idle, paused } = event;
   // A step doesn't count as finished if the instructor passes through it with no students present.
   const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
   const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
   const startedAs = keepsGames ? plan.startedAs : event.startedAs;
   return {
-    ...newPlan(plan.steps, round, plan.previous),
+    ...newAgenda(plan.steps, round, plan.previous),
     ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
     ...{ at, slide, since, finished: [...new Set([...plan.finished, ...left])] },
     ...(campaign && { campaign }),
@@ -184,7 +184,7 @@ function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'
 }
 
 /** A change of step, before the waiting students are seated. */
-export interface StepChange extends Schemed {
+export interface StepChange extends SchemeField {
   readonly prepare: (state: ClassState) => readonly ClassEvent[];
   readonly seats: (state: ClassState) => boolean;
   /** New games begin in every room, so anybody may change seats. */
@@ -196,13 +196,13 @@ const hasGames = (step: StoredStep | undefined): boolean => traitsOf(step).games
 
 const slidesOf = (step: StoredStep | undefined): number => (step && rulesOf(step).slides?.(step)) ?? 0;
 
-export function gamesOf(plan: Plan): Games {
-  if (isPaused(plan)) return 'paused';
+export function gamesOf(plan: Agenda): GamesStatus {
+  if (areGamesPaused(plan)) return 'paused';
   return hasGames(plan.steps[gamesAt(plan)]) ? 'on' : 'none';
 }
 
 /** The id of the step whose games are on or paused. */
-export function gamesStep(plan: Plan): string | null {
+export function gameStepId(plan: Agenda): string | null {
   return gamesOf(plan) === 'none' ? null : stepId(plan, gamesAt(plan));
 }
 
@@ -210,24 +210,24 @@ export function gamesStep(plan: Plan): string | null {
  * What a `go` command does to the games, or null for nothing. Going back pauses them, so that nothing is lost. Returning
  * to a finished step starts none, because a game cut short again would lower the students' participation.
  */
-export function effectOf(plan: Plan, { from, to }: CommandOf<'go'>, isPlaying: boolean) {
+export function effectOnGames(plan: Agenda, { from, to }: CommandOf<'go'>, isPlaying: boolean) {
   const { steps, at, finished } = plan;
   if (from !== at || !(to in steps)) return null;
   const running = gamesOf(plan) === 'none' ? -1 : gamesAt(plan);
-  if (to === running && isPaused(plan)) return 'resume';
+  if (to === running && areGamesPaused(plan)) return 'resume';
   if (to === at) return hasGames(steps[at]) && !(running === at && isPlaying) ? 'start' : null;
   if (to < running) return 'pause';
   return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
 }
 
 /** The change of step that a `go` command makes. Null if it does nothing. */
-export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Deciding): StepChange | null {
+export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: Deciding): StepChange | null {
   const { protocol, policy, playing, inTurn } = context;
   const { plan, rooms } = state;
-  const effect = effectOf(plan, go, playing.size > 0);
+  const effect = effectOnGames(plan, go, playing.size > 0);
   const planned = plan.steps[go.to];
   if (effect === null || planned === undefined) return null;
-  const step = effect === 'start' ? policy.shown(planned) : (stepAt(plan, go.to) ?? planned);
+  const step = effect === 'start' ? policy.shown(planned) : (agendaStepAt(plan, go.to) ?? planned);
   const { outline } = protocol;
   const { games } = rulesOf(step);
   const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
@@ -238,7 +238,7 @@ export function changeFor(state: ClassState, go: CommandOf<'go'>, context: Decid
         ? inTurn(
             before,
             (now) => games.prepare(now, step, context),
-            (now) => newRound(outline, now),
+            (now) => nextRoundIfPlayed(outline, now),
           )
         : [],
     // Students may have come, or lost their seats, while the games were paused.
@@ -271,7 +271,7 @@ function roadsOf({ plan, link, meeting }: ClassState): string {
 function isUntouched(outline: Outline, state: ClassState): boolean {
   const scope = { meeting: state.meeting };
   const hasWork = sessionsIn(state, scope).length + workIn(state.portfolio, scope).size > 0;
-  return !hasWork && !ACTIVITIES.some((activity) => activity.isBegun?.(outline, state));
+  return !hasWork && !ACTIVITY_RULES.some((activity) => activity.isBegun?.(outline, state));
 }
 
 /** The number of new rooms that it takes to seat the waiting students at this change. */
@@ -294,8 +294,8 @@ export function takeStep(state: ClassState, change: StepChange, context: Decidin
     (now) => rulesOf(now.plan.steps[change.stepped.step]).approach?.(now, change.stepped.step, context) ?? [],
     endWaiting,
     change.prepare,
-    (now) => (change.seats(now) ? eventsOf(seat(protocol.outline, now, false, context)) : []),
-    (now) => (change.startsGames ? growCompanies(protocol.outline, now) : []),
+    (now) => (change.seats(now) ? eventsOf(seatStudents(protocol.outline, now, false, context)) : []),
+    (now) => (change.startsGames ? growRoomGames(protocol.outline, now) : []),
     (now) => (change.startsGames ? replaceBots(protocol.outline, now) : []),
     () => [{ type: 'stepped', ...change.stepped, at: context.now }],
     (now) => enterStep(protocol.outline, now),
@@ -306,7 +306,7 @@ export function leaveStep(outline: Outline, state: ClassState, now: number): rea
   const { plan, rooms, students } = state;
   const closed = rulesOf(plan.steps[plan.at]).activity?.close(outline, state, now) ?? [];
   const hadGames =
-    gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLasted(state, plan, now);
+    gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLastedEnough(state, plan, now);
   // Each room has its own games, at its own pace, so a latecomer is counted as missing one activity for the whole step.
   return hadGames && schemeOf(state, { meeting: state.meeting }).scheme
     ? [...closed, { type: 'activity-closed', activity: `game ${stepId(plan)}`, who: [...students.keys()] }]
@@ -319,7 +319,11 @@ function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
 }
 
 /** Replaces the plan's steps. The class stays at its current step, which the edit may move, but remove only if it is the first. */
-export function setSteps(state: ClassState, steps: readonly Step[], { protocol, inTurn }: Deciding): ClassDecision {
+export function setSteps(
+  state: ClassState,
+  steps: readonly MeetingStep[],
+  { protocol, inTurn }: Deciding,
+): ClassDecision {
   const { plan } = state;
   const found = steps.findIndex(
     ({ kind }, at) => stepId({ steps, at }) === stepId(plan) && kind === plan.steps[plan.at]?.kind,
@@ -338,7 +342,7 @@ export function setSteps(state: ClassState, steps: readonly Step[], { protocol, 
 }
 
 /** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first battles or missions. */
-export function repeatedPlan(last: readonly StoredStep[]): readonly StoredStep[] {
+export function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {
   const rest = last.flatMap((step) => {
     const rules = rulesOf(step);
     return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
@@ -346,6 +350,6 @@ export function repeatedPlan(last: readonly StoredStep[]): readonly StoredStep[]
   if (rest.length === 0) return last;
   const first = rest.find((step) => ['battles', 'nights'].includes(traitsOf(step).games ?? ''));
   const freed = minutesOf(last) - minutesOf(rest);
-  const longer = (minutes: number | null) => minutes && Math.min(PLAN_LIMITS.minutes, minutes + freed);
+  const longer = (minutes: number | null) => minutes && Math.min(AGENDA_LIMITS.minutes, minutes + freed);
   return rest.map((one) => (one === first ? { ...one, minutes: longer(one.minutes) } : one));
 }

@@ -7,19 +7,19 @@ import { mapped, withEntry, without } from '../collections.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
-import type { Leftovers, SeatPlace, Student } from '../model/people.ts';
+import type { LeftoverPolicy, SeatPlace, Student } from '../model/people.ts';
 import type { StoredStep } from '../model/plan.ts';
-import { moveByHand, seat, swap } from '../seats.ts';
+import { moveByHand, seatStudents, swapStudents } from '../seats.ts';
 import { attemptRoomsOf } from '../state/assignments.ts';
 import { hasSittingBegun, outlineInPlay } from '../state/games.ts';
 import { seatsIn } from '../state/seating.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
-import { misfitIn } from '../steps/table.ts';
+import { firstStepRefusal } from '../steps/table.ts';
 
 export interface ClassSettings {
   /** The default settings for every room of the class. */
   readonly room: RoomSettings;
-  readonly leftovers: Leftovers;
+  readonly leftovers: LeftoverPolicy;
 }
 
 interface Rooms {
@@ -63,7 +63,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const rooms: ClassPart<Rooms> = {
+export const roomsPart: ClassPart<Rooms> = {
   state: {
     settings: { room: { armies: 0, ...COMMON_DEFAULTS }, leftovers: 'bots' },
     rooms: [],
@@ -72,10 +72,10 @@ export const rooms: ClassPart<Rooms> = {
   },
   commands: {
     settle: (state, { settings }, context) => settle(state, settings, context),
-    seat: (state, { all }, context) => seat(context.protocol.outline, state, all, context),
+    seat: (state, { all }, context) => seatStudents(context.protocol.outline, state, all, context),
     move: (state, { student, place }, { protocols }) =>
       moveByHand(outlineInPlay(protocols, state), state, student, place),
-    swap: (state, { students }) => swap(state, students),
+    swap: (state, { students }) => swapStudents(state, students),
     close({ rooms }, { room }, { playing }) {
       if (playing.has(room)) return refuse('game-on');
       return rooms.includes(room) ? done({ type: 'unroomed', room }) : refuse('not-in-class');
@@ -139,7 +139,7 @@ function settle(
   if (protocolIdOf(settings.room) === protocolIdOf(state.settings.room)) return done(settled);
   const hasBegun = hasSittingBegun(state) || ticketSittings(state, sittingOf(state).meeting).length > 0;
   if (hasBegun) return refuse('meeting-begun');
-  const misfit = misfitIn(next.outline, steps);
+  const misfit = firstStepRefusal(next.outline, steps);
   if (misfit) return refuse(misfit);
   return done(...state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })), settled);
 }
@@ -154,7 +154,7 @@ export function withProtocol(
   if (!planned.ok) return planned;
   const { outline } = context.protocol;
   if (protocol === undefined || protocol === outline.id) {
-    const misfit = misfitIn(outline, steps);
+    const misfit = firstStepRefusal(outline, steps);
     return misfit ? refuse(misfit) : planned;
   }
   const next = findProtocol(selectableProtocols(context.protocols), { protocol });

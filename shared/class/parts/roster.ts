@@ -5,14 +5,14 @@
  */
 import type { Outline } from '../../engine/game/outline.ts';
 import { mapped, withEntry, without, withoutEntry } from '../collections.ts';
-import { logged, type ClassPart } from '../model/class-part.ts';
+import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassState } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
-import type { Enrolled, Student } from '../model/people.ts';
-import { gamesAt, stepAt } from '../model/plan.ts';
+import type { EnrolledStudent, Student } from '../model/people.ts';
+import { gamesAt, agendaStepAt } from '../model/plan.ts';
 import { meetingProtocol } from '../protocol.ts';
-import { deleting, leaving } from '../seats.ts';
-import { everyStudent, isStudent, studentWith, teacherWith } from '../state/students.ts';
+import { deletePeople, withdrawStudent } from '../seats.ts';
+import { everyStudent, isStudent, studentByToken, teacherByToken } from '../state/students.ts';
 import { rulesOf } from '../steps/table.ts';
 
 type RosterRecord =
@@ -25,7 +25,7 @@ type RosterRecord =
 interface Roster {
   state: {
     /** Everyone who has come to the current meeting, in order of arrival. */
-    readonly students: ReadonlyMap<Student, Enrolled>;
+    readonly students: ReadonlyMap<Student, EnrolledStudent>;
     /** The students of earlier meetings who have not come to this one, with the hashes of their tokens. */
     readonly absent: ReadonlyMap<Student, string>;
     /** The students who have left, and whether each has asked to be deleted. */
@@ -86,7 +86,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const roster: ClassPart<Roster> = {
+export const rosterPart: ClassPart<Roster> = {
   state: {
     students: new Map(),
     absent: new Map(),
@@ -106,12 +106,12 @@ export const roster: ClassPart<Roster> = {
     },
     remove(state, { student }, { peopleOf }) {
       if (!isStudent(state, student)) return refuse('unknown-student');
-      return done(...deleting(state, [student, ...(peopleOf?.(student) ?? [])]));
+      return done(...deletePeople(state, [student, ...(peopleOf?.(student) ?? [])]));
     },
     dismiss: (state, { student }) =>
-      isStudent(state, student) ? done(...leaving(state, student, false)) : refuse('unknown-student'),
+      isStudent(state, student) ? done(...withdrawStudent(state, student, false)) : refuse('unknown-student'),
   },
-  studentCommands: { leave: (state, { keep }, { by }) => done(...leaving(state, by, keep !== true)) },
+  studentCommands: { leave: (state, { keep }, { by }) => done(...withdrawStudent(state, by, keep !== true)) },
   internalCommands: {
     arrive(state, { token, student, isInvited }, { protocols, mostStudents: most }) {
       if (state.locked && !isInvited) return refuse('class-locked');
@@ -134,13 +134,13 @@ export const roster: ClassPart<Roster> = {
       const current = everyStudent(state).get(student);
       if (current === undefined) return refuse('unknown-student');
       if (current === token) return done();
-      if (teacherWith(state, token) !== null || studentWith(state, token) !== null) return refuse('claim-over');
+      if (teacherByToken(state, token) !== null || studentByToken(state, token) !== null) return refuse('claim-over');
       return done({ type: 'rekeyed', student, token });
     },
     list: ({ listedOnly }, { only }) => (listedOnly === only ? done() : done({ type: 'listed', only })),
-    'went-home': logged,
-    'deletion-declined': logged,
-    deleted: (state, { who }) => done(...deleting(state, who)),
+    'went-home': logAsEvent,
+    'deletion-declined': logAsEvent,
+    deleted: (state, { who }) => done(...deletePeople(state, who)),
   },
   events: {
     locked: (_, { on }) => ({ locked: on }),
@@ -174,7 +174,7 @@ export const roster: ClassPart<Roster> = {
 /** If the rooms are playing, their step finds the student a place. */
 function arrive(outline: Outline, state: ClassState, token: string, student: Student): ClassDecision {
   const { plan } = state;
-  const place = rulesOf(stepAt(plan, gamesAt(plan))).games?.latecomer(outline, state, student) ?? null;
+  const place = rulesOf(agendaStepAt(plan, gamesAt(plan))).games?.latecomer(outline, state, student) ?? null;
   return done({ type: 'arrived', student, token }, ...(place ? [{ type: 'placed', student, place } as const] : []));
 }
 

@@ -70,7 +70,7 @@ declare module '../model/class.ts' {
 
 const NO_SECTIONS: SectionLookup = { all: [], find: () => null };
 
-export const sections: ClassPart<Sections> = {
+export const sectionsPart: ClassPart<Sections> = {
   state: {},
   commands: {
     'add-section'(_, command, { sections: { all } = NO_SECTIONS }) {
@@ -78,11 +78,11 @@ export const sections: ClassPart<Sections> = {
       return all.length >= MOST_SECTIONS ? refuse('too-many-sections') : done({ ...command, type: 'section-added' });
     },
     'rename-section'(_, command, context) {
-      if (isUnknown(command.section, context)) return refuse('unknown-section');
+      if (isUnknownSection(command.section, context)) return refuse('unknown-section');
       return command.to === command.section ? done() : done({ ...command, type: 'section-renamed' });
     },
     'move-to-section'(_, command, context) {
-      if (isUnknown(command.section, context)) return refuse('unknown-section');
+      if (isUnknownSection(command.section, context)) return refuse('unknown-section');
       const { find } = context.sections ?? NO_SECTIONS;
       const { section } = command;
       const students = command.records.flatMap((record) => find(record) ?? []);
@@ -93,7 +93,7 @@ export const sections: ClassPart<Sections> = {
       return moving.length === 0 ? done() : done({ type: 'moved-to-section', records, released, section });
     },
     'label-sitting'(state, command, context) {
-      if (isUnknown(command.section, context)) return refuse('unknown-section');
+      if (isUnknownSection(command.section, context)) return refuse('unknown-section');
       const { find } = context.sections ?? NO_SECTIONS;
       if (command.ended && command.sitting < state.meeting) {
         const { sitting, section } = command;
@@ -102,7 +102,7 @@ export const sections: ClassPart<Sections> = {
           : done({ type: 'sitting-corrected', sitting, section });
       }
       if (command.sitting !== state.meeting) return refuse('changed-meanwhile');
-      const confirmed = confirmation(command.section, context);
+      const confirmed = confirmWholeClass(command.section, context);
       if (confirmed.length > 0 && state.confirmedSitting !== state.meeting) return done(...confirmed);
       if (command.section === sittingOf(state).section) return done();
       const labelled = { type: 'sitting-labelled', section: command.section } as const;
@@ -113,7 +113,7 @@ export const sections: ClassPart<Sections> = {
       return students.length === 0 ? done(labelled) : done(labelled, { type: 'went-home', students });
     },
     'set-section-deadline'(state, { assignment, section, until, seen }, context) {
-      if (isUnknown(section, context)) return refuse('unknown-section');
+      if (isUnknownSection(section, context)) return refuse('unknown-section');
       const terms = assignmentIn(state, assignment);
       if (terms === null) return refuse('unknown-assignment');
       const current = terms.deadlines?.find((one) => one.section === section)?.until ?? null;
@@ -152,12 +152,12 @@ export const sections: ClassPart<Sections> = {
   },
 };
 
-export function isUnknown(section: Section | null, { sections = NO_SECTIONS }: DecisionContext): boolean {
+export function isUnknownSection(section: Section | null, { sections = NO_SECTIONS }: DecisionContext): boolean {
   return section !== null && !sections.all.includes(section);
 }
 
 /** Records that the whole class was chosen, if there were sections to choose from. */
-export function confirmation(
+export function confirmWholeClass(
   section: Section | null,
   { sections = NO_SECTIONS }: DecisionContext,
 ): readonly ClassEvent[] {

@@ -1,11 +1,11 @@
 /** Opening a class, and the credentials of those who teach it. */
 import { withItem } from '../collections.ts';
-import { logged, type ClassPart } from '../model/class-part.ts';
+import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassEvent } from '../model/class.ts';
 import { done } from '../model/decision.ts';
 import type { StoredStep } from '../model/plan.ts';
 import type { Colleague } from '../model/team.ts';
-import { teacherWith } from '../state/students.ts';
+import { teacherByToken } from '../state/students.ts';
 import { adoptTickets } from './marks.ts';
 import type { ClassSettings } from './rooms.ts';
 
@@ -70,7 +70,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const team: ClassPart<Team> = {
+export const teamPart: ClassPart<Team> = {
   state: { code: '', link: '', passphrase: '', rehearsal: null },
   commands: {
     'end-rehearsal': ({ rehearsal }) =>
@@ -84,10 +84,10 @@ export const team: ClassPart<Team> = {
       return done(opened, ...rehearsed, ...planned, ...adoptTickets(state));
     },
     relink: (_, { link }) => done({ type: 'relinked', link }),
-    'add-link': (state, { link }) => (teacherWith(state, link) ? done() : done({ type: 'link-added', link })),
-    'passphrase-set': logged,
-    'colleague-set': logged,
-    visited: logged,
+    'add-link': (state, { link }) => (teacherByToken(state, link) ? done() : done({ type: 'link-added', link })),
+    'passphrase-set': logAsEvent,
+    'colleague-set': logAsEvent,
+    visited: logAsEvent,
   },
   events: {
     opened: (_, { code, link, passphrase, settings }) => ({ code, link, passphrase, settings }),

@@ -5,20 +5,20 @@ import { currentMarks } from '../marks/scope-marks.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { done, refuse } from '../model/decision.ts';
-import { NO_TERM, type Meeting, type Term } from '../model/marks.ts';
+import { NO_TERM, type SittingResult, type Term } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
-import { withIds, type Step, type StoredStep } from '../model/plan.ts';
+import { withIds, type MeetingStep, type StoredStep } from '../model/plan.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import { hasSittingBegun } from '../state/games.ts';
 import { findMeeting, isCurrentMeeting, meetingsIn, meetingSummaries } from '../state/meeting-list.ts';
-import { withShownPlans } from '../state/shown-plan.ts';
+import { withShownAgendas } from '../state/shown-plan.ts';
 import { lastMeeting, sittingOf, sittingsIn } from '../state/sittings.ts';
 import { swapHomework } from './homework.ts';
 import { adoptTickets } from './marks.ts';
 import { isStale } from './meeting-list.ts';
 import { leaveStep, setSteps } from './plan.ts';
 import { withProtocol } from './rooms.ts';
-import { confirmation, isUnknown } from './sections.ts';
+import { confirmWholeClass, isUnknownSection } from './sections.ts';
 
 interface Sittings {
   state: {
@@ -53,7 +53,7 @@ interface Sittings {
   events: {
     readonly type: 'meeting-ended';
     readonly meeting: number;
-    readonly marks: Meeting['marks'];
+    readonly marks: SittingResult['marks'];
     readonly unmarked?: readonly Student[];
     readonly steps: readonly StoredStep[];
     /** Missing in a class that holds each meeting once. */
@@ -69,7 +69,7 @@ declare module '../model/class.ts' {
   }
 }
 
-export const term: ClassPart<Sittings> = {
+export const termPart: ClassPart<Sittings> = {
   state: { meeting: 1, term: NO_TERM },
   commands: {
     'next-meeting'(state, { from, recess }, context) {
@@ -84,19 +84,19 @@ export const term: ClassPart<Sittings> = {
         const isHeld = since.some((one) => one.meeting === meeting && one.section === section);
         return isHeld ? done() : refuse('changed-meanwhile');
       }
-      if (isUnknown(section, context)) return refuse('unknown-section');
+      if (isUnknownSection(section, context)) return refuse('unknown-section');
       if (meeting > lastMeeting(state) + 1) return refuse('not-offered');
       if (command.section === undefined || meeting !== current.meeting || hasSittingBegun(state))
         return done(
           ...endSitting(state, { meeting, section }, context),
-          ...(command.section === undefined ? [] : confirmation(section, context)),
+          ...(command.section === undefined ? [] : confirmWholeClass(section, context)),
           ...beginRecess(command.recess),
         );
       const labelled = context.decide(state, { type: 'label-sitting', sitting: from, section });
       return labelled.ok && state.plan.recess ? done(...labelled.events, { type: 'recess-set', on: false }) : labelled;
     },
     'swap-meeting'(stored, command, context) {
-      const state = withShownPlans(stored);
+      const state = withShownAgendas(stored);
       const { plan, upcoming } = state;
       const prepared = upcoming?.find(({ id }) => id === command.meeting);
       const current = findMeeting(meetingSummaries(state), command.current);
@@ -112,7 +112,13 @@ export const term: ClassPart<Sittings> = {
       return done(
         ...taken.events,
         { type: 'topic-set', meeting: command.current, topic: prepared.topic },
-        { type: 'meeting-prepared', id: prepared.id, topic, protocol, steps: withIds(plan.steps) as readonly Step[] },
+        {
+          type: 'meeting-prepared',
+          id: prepared.id,
+          topic,
+          protocol,
+          steps: withIds(plan.steps) as readonly MeetingStep[],
+        },
         ...swapHomework(state, current.key, prepared.id),
       );
     },

@@ -11,7 +11,7 @@ const CORE_WEIGHT = 3;
  * Each round has every core concept and then the next third of the others. `turn` counts from 0 and shifts those others,
  * so that short sets cover them all over a term.
  */
-export function blueprint(
+export function conceptBlueprint(
   protocols: Outlined,
   concepts: readonly Concept[],
   size: number,
@@ -30,14 +30,14 @@ export function blueprint(
   return rounds.flat().slice(0, size);
 }
 
-/** Like `blueprint`, but replaces the last repeats with concepts that would be missing, if the set has room for all. */
+/** Like `conceptBlueprint`, but replaces the last repeats with concepts that would be missing, if the set has room for all. */
 export function coveringBlueprint(
   protocols: Outlined,
   concepts: readonly Concept[],
   size: number,
   turn: number,
 ): readonly Concept[] {
-  const planned = blueprint(protocols, concepts, size, turn);
+  const planned = conceptBlueprint(protocols, concepts, size, turn);
   const missing = [...new Set(concepts)].filter((concept) => !planned.includes(concept));
   const repeats = [...planned.keys()].filter((i) => planned.findIndex((one) => one === planned[i]) < i);
   if (missing.length === 0 || repeats.length < missing.length) return planned;
@@ -57,7 +57,7 @@ const RIGHT_MOVES = 1;
  * Concepts without evidence come first, and then the one whose diagnosis is least certain. The `last` concept is not
  * repeated if there is another, because its explanation is still fresh. The seed breaks ties.
  */
-export function nextConcept(
+export function nextAdaptiveConcept(
   concepts: readonly Concept[],
   evidence: readonly Evidence[],
   last: Concept | undefined,

@@ -17,9 +17,9 @@ import {
   currentDiscussion,
   discussionsOfMeeting,
   filmView,
-  isWatching,
+  isWatchingFilm,
   stageBefore,
-  tallyOf,
+  tallyVotes,
 } from '../state/discussion.ts';
 import type { RankedSubject } from './instructive-moments.ts';
 
@@ -50,7 +50,7 @@ export interface StudentDiscussion extends DiscussionView {
   readonly watching: boolean;
 }
 
-export interface DeskDiscussion extends DiscussionView {
+export interface DashboardDiscussion extends DiscussionView {
   /** The stage that Back leads to. */
   readonly previous: DiscussionStage | null;
   /** Students have seen the answer, although it is hidden again. */
@@ -71,7 +71,7 @@ export interface DiscussionNotes extends Subject {
   }[];
 }
 
-export const isOnRoad = (origin: Pick<Origin, 'session'> | null): boolean =>
+export const isFromMarch = (origin: Pick<Origin, 'session'> | null): boolean =>
   splitInstanceId(origin?.session ?? '').instance !== null;
 
 function viewOf({ number, stage, question, origin, first, second, table }: Discussion): DiscussionView {
@@ -80,15 +80,15 @@ function viewOf({ number, stage, question, origin, first, second, table }: Discu
     stage,
     question: withoutKey(question),
     played: origin?.similar === false,
-    ...(isOnRoad(origin) && { onRoad: true as const }),
+    ...(isFromMarch(origin) && { onRoad: true as const }),
   };
   if (stage !== 'revealed') return { ...view, outcome: null };
   return {
     ...view,
     outcome: {
       question,
-      first: tallyOf(first),
-      second: tallyOf(second),
+      first: tallyVotes(first),
+      second: tallyVotes(second),
       origin: origin && anonymous(origin),
       ...(table && { table }),
     },
@@ -103,11 +103,11 @@ export function studentDiscussion(state: ClassState, student: Student): StudentD
   const discussion = currentDiscussion(state);
   if (discussion === null) return null;
   const { first, second } = discussion;
-  const watching = isWatching(state, discussion);
+  const watching = isWatchingFilm(state, discussion);
   return { ...viewOf(discussion), first: first.get(student) ?? null, second: second.get(student) ?? null, watching };
 }
 
-export function deskDiscussion(state: ClassState): DeskDiscussion | null {
+export function dashboardDiscussion(state: ClassState): DashboardDiscussion | null {
   const discussion = currentDiscussion(state);
   if (discussion === null) return null;
   return {

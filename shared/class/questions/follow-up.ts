@@ -5,7 +5,7 @@ import { newQuestion, type Question } from '../../learning/questions/question.ts
 import type { ClassState } from '../model/class.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { traitsOf } from '../steps/traits.ts';
-import { puzzleOf } from '../state/puzzle-work.ts';
+import { stepPuzzleOf } from '../state/puzzle-work.ts';
 
 const MOST_DRAWS = 200;
 
@@ -15,7 +15,7 @@ export function refutedBefore(outline: Outline, state: ClassState, index = state
   const at = earlier
     .map(traitsOf)
     .findLastIndex(({ hasPuzzle, votes, games }) => hasPuzzle || votes === 'shortlist' || games !== null);
-  return traitsOf(earlier[at]).hasPuzzle ? outline.refutes?.[puzzleOf(outline, state, at)] : undefined;
+  return traitsOf(earlier[at]).hasPuzzle ? outline.refutes?.[stepPuzzleOf(outline, state, at)] : undefined;
 }
 
 /** The concepts of the votes after later puzzles. An extra question now shouldn't give those puzzles away. */

@@ -6,11 +6,11 @@ import { conceptsOf, conceptOfRule, type Concept } from '../../learning/question
 import { newQuestion, type Question } from '../../learning/questions/question.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { memo } from '../collections.ts';
-import type { Film, Origin, Subject } from '../model/discussion.ts';
+import type { GameFilm, Origin, Subject } from '../model/discussion.ts';
 import type { MoveSource } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import { isOwn } from '../model/questions.ts';
-import type { Turn, Upset } from '../part.ts';
+import type { MoveInGame, AgreementFailure } from '../part.ts';
 import type { ClassProtocol, PlayedProtocol } from '../protocol.ts';
 
 export interface FinishedGame {
@@ -25,29 +25,29 @@ export interface FinishedGame {
   readonly stopped: readonly { readonly student: Student; readonly source: MoveSource }[];
 }
 
-export interface Candidate extends Turn {
+export interface CandidateMoment extends MoveInGame {
   readonly game: FinishedGame;
   readonly what: Origin['what'];
   /** Null for a bot. */
   readonly student: Student | null;
   /** Set if this move made the game's agreement fail. */
-  readonly upset?: Upset['kind'];
+  readonly upset?: AgreementFailure['kind'];
 }
 
 /** A subject, with the reasons for its rank. */
 export interface RankedSubject extends Subject {
-  readonly upset: Upset['kind'] | null;
+  readonly upset: AgreementFailure['kind'] | null;
   /** How many students made a mistake on the same concept. */
   readonly erring: number;
 }
 
 /** Every decision in the game. */
-export function candidatesIn(protocol: PlayedProtocol, game: FinishedGame): readonly Candidate[] {
+export function candidateMomentsIn(protocol: PlayedProtocol, game: FinishedGame): readonly CandidateMoment[] {
   const { header, events, verdict, students } = game;
   const { marking, discussing } = protocol.teaching;
   const seatings = events.filter((event) => event.type === 'seated');
   const played = withUpset(discussing.turnsIn(header, events), discussing.upsetIn(header, events, verdict)).map(
-    (turn): Candidate => {
+    (turn): CandidateMoment => {
       const { seq, seat, rule, alone } = turn;
       const seated = seatings.findLast((event) => event.seat === seat && event.seq <= seq);
       const student = students.get((seated && personSeated(seated)) ?? '') ?? null;
@@ -57,7 +57,7 @@ export function candidatesIn(protocol: PlayedProtocol, game: FinishedGame): read
       return { ...turn, game, what, student };
     },
   );
-  const stopped = game.stopped.flatMap(({ student, source: { seq, seat, command: move, rule } }): Candidate[] =>
+  const stopped = game.stopped.flatMap(({ student, source: { seq, seat, command: move, rule } }): CandidateMoment[] =>
     rule === null || !discussing.isMistake(rule)
       ? []
       : [{ game, seq, seat, move, rule, what: 'stopped', student, interest: 2 }],
@@ -66,7 +66,10 @@ export function candidatesIn(protocol: PlayedProtocol, game: FinishedGame): read
 }
 
 /** Marks the decisive turns, and gives them the rule that the referee blames. */
-function withUpset(turns: readonly Turn[], upset: Upset | null): readonly (Turn & Pick<Candidate, 'upset'>)[] {
+function withUpset(
+  turns: readonly MoveInGame[],
+  upset: AgreementFailure | null,
+): readonly (MoveInGame & Pick<CandidateMoment, 'upset'>)[] {
   if (upset === null) return turns;
   const blamed = new Map(
     upset.causes.map(({ seq, seat, rule }) => {
@@ -89,25 +92,25 @@ const TRIES = 8;
 
 const TIERS = { split: 4, upset: 3, alone: 2, broken: 2, stopped: 2, staged: 1, correct: 0 } as const;
 
-function tierOf({ upset, what }: Candidate): number {
+function tierOf({ upset, what }: CandidateMoment): number {
   return TIERS[upset === undefined ? what : upset === 'split' ? upset : 'upset'];
 }
 
 /** Gives each question its own seed, so that a shortlist's correct answers aren't all at the same option letter. */
 type Seeds = (name: string) => string;
 
-export interface Found extends RankedSubject {
+export interface MomentQuestion extends RankedSubject {
   readonly question: Question;
-  readonly candidate: Candidate;
+  readonly candidate: CandidateMoment;
 }
 
 /**
  * The best moments that have not been discussed, at least `fewest` of them. Games whose agreement failed come first,
  * then students' mistakes, mistakes made on purpose, correct moves and generated positions.
  */
-export function mostInstructive(
+export function pickBestMoments(
   protocol: ClassProtocol,
-  tried: readonly Found[],
+  tried: readonly MomentQuestion[],
   earlier: readonly Subject[],
   seedFor: Seeds,
 
@@ -124,16 +127,17 @@ export function mostInstructive(
       upset !== null || (origin?.similar ? !discussed.has(question.concept) : !asked.has(gistOf(question))),
   );
 
-  const list: Found[] = [];
+  const list: MomentQuestion[] = [];
   const isNewConcept = ({ question }: Subject) => list.every((one) => one.question.concept !== question.concept);
-  const isNewRoom = ({ candidate }: Found) => list.every((one) => one.candidate.game.room !== candidate.game.room);
-  const isMistake = ({ candidate }: Found) => tierOf(candidate) > TIERS.correct;
-  const isRepeat = (one: Found) =>
+  const isNewRoom = ({ candidate }: MomentQuestion) =>
+    list.every((one) => one.candidate.game.room !== candidate.game.room);
+  const isMistake = ({ candidate }: MomentQuestion) => tierOf(candidate) > TIERS.correct;
+  const isRepeat = (one: MomentQuestion) =>
     list.some(({ question, candidate }) =>
       one.upset === null ? gistOf(question) === gistOf(one.question) : candidate.game === one.candidate.game,
     ) ||
     (one.upset === null && one.origin?.similar === true && !isNewConcept(one));
-  const meritsOf = (one: Found): readonly number[] => [
+  const meritsOf = (one: MomentQuestion): readonly number[] => [
     tierOf(one.candidate),
     Number(one.upset !== null && one.candidate.rule !== null),
     Number(one.upset !== null && one.candidate.student !== null),
@@ -144,7 +148,7 @@ export function mostInstructive(
     Number(isNewRoom(one)),
     one.candidate.interest,
   ];
-  const fill = (size: number, fits: (one: Found) => boolean): void => {
+  const fill = (size: number, fits: (one: MomentQuestion) => boolean): void => {
     while (list.length < size) {
       const [best] = found
         .filter((one) => fits(one) && !isRepeat(one))
@@ -187,29 +191,29 @@ function descending(a: readonly number[], b: readonly number[]): number {
 }
 
 /** Tries a few moves of every kind, from as many rooms as possible. It is lazy, so the caller can pause between tries. */
-export function* questionsOn(
+export function* momentQuestions(
   protocol: PlayedProtocol,
-  candidates: readonly Candidate[],
+  candidates: readonly CandidateMoment[],
   earlier: readonly Subject[],
   seedFor: Seeds,
-): Generator<Found> {
+): Generator<MomentQuestion> {
   const erring = new Map<Concept, Set<Student>>();
   for (const { rule, student, what } of candidates) {
     if (rule === null || student === null || what === 'staged') continue;
     const concept = conceptOfRule([protocol], rule);
     erring.set(concept, (erring.get(concept) ?? new Set<Student>()).add(student));
   }
-  const isFresh = ({ game, seq, seat }: Candidate): boolean =>
+  const isFresh = ({ game, seq, seat }: CandidateMoment): boolean =>
     earlier.every(({ origin }) => origin?.session !== game.session || origin.seq !== seq || origin.seat !== seat);
   // A game leads the list only once.
   const shown = new Set(earlier.map(({ origin }) => origin?.session));
   const counts = new Map<string, number>();
   const count = (key: string): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
-  const kindOf = ({ upset, what, rule, move, interest, student }: Candidate): string =>
+  const kindOf = ({ upset, what, rule, move, interest, student }: CandidateMoment): string =>
     [upset, what, rule, move.type, interest, student === null].join();
   const toTry = candidates
     .filter(isFresh)
-    .map(({ upset, ...rest }): Candidate =>
+    .map(({ upset, ...rest }): CandidateMoment =>
       upset === undefined || shown.has(rest.game.session) ? rest : { ...rest, upset },
     )
     .map((candidate) => ({ candidate, nth: count(`${kindOf(candidate)} ${candidate.game.room}`) }))
@@ -228,10 +232,10 @@ export function* questionsOn(
 /** A mistake or an upset whose own position makes no fair question gets the nearest one that is fair. */
 function subjectOf(
   protocol: PlayedProtocol,
-  candidate: Candidate,
+  candidate: CandidateMoment,
   seedFor: Seeds,
-  sameGame: () => readonly Candidate[],
-): Pick<Found, 'question' | 'origin'> | null {
+  sameGame: () => readonly CandidateMoment[],
+): Pick<MomentQuestion, 'question' | 'origin'> | null {
   const { game, rule, seq, upset } = candidate;
   const { questionBefore, questionLike, fallbacks } = protocol.teaching.discussing;
   const concept = rule === null ? null : conceptOfRule([protocol], rule);
@@ -253,7 +257,7 @@ function subjectOf(
   };
 }
 
-function originOf({ game, seq, seat, what, rule, student }: Candidate, similar: boolean): Origin {
+function originOf({ game, seq, seat, what, rule, student }: CandidateMoment, similar: boolean): Origin {
   const at = game.events[seq - 1]?.at ?? 0;
   return { session: game.session, seq, at, seat, what, rule, students: student === null ? [] : [student], similar };
 }
@@ -274,7 +278,7 @@ interface Point {
 }
 
 /** Splits the turning points at the move. Only letters are shown before the reveal, so earlier points without any are left out. */
-export function filmAround({ seq, what }: Pick<Origin, 'seq' | 'what'>, points: readonly Point[]): Film {
+export function filmAround({ seq, what }: Pick<Origin, 'seq' | 'what'>, points: readonly Point[]): GameFilm {
   const where = (fits: (point: Point) => boolean) => points.flatMap((point, i) => (fits(point) ? [i] : []));
   const isInStory = what !== 'stopped' && points.some((point) => point.seq === seq + 1);
   return {

@@ -1,7 +1,7 @@
 /** The rules of homework that goes on until each concept is mastered. */
 import type { Concept } from '../../learning/questions/concepts.ts';
 import type { Evidence } from '../model/evidence.ts';
-import type { Posed } from '../model/questions.ts';
+import type { QuizEntry } from '../model/questions.ts';
 
 /** Bounds the log. The limit is per day, because anybody could use up a limit on the whole homework under a classmate's name. */
 const MOST_A_DAY = 100;
@@ -47,7 +47,7 @@ export function conceptAfter({ inARow, runs }: Mastery, last: Concept | undefine
  */
 export function waitAfterMistake(
   { runs }: Mastery,
-  posed: readonly Posed[],
+  posed: readonly QuizEntry[],
   answers: readonly Evidence[],
   now: number,
 ): number {
@@ -59,6 +59,6 @@ export function waitAfterMistake(
 }
 
 /** The milliseconds until the student is back under the daily limit of questions. */
-export function waitForTomorrow(posed: readonly Posed[], now: number): number {
+export function waitForTomorrow(posed: readonly QuizEntry[], now: number): number {
   return Math.max(0, (posed.at(-MOST_A_DAY)?.at ?? -Infinity) + DAY_MS - now);
 }

@@ -8,14 +8,14 @@ import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
 import { generateQuestion, newSeed, type Question, type QuestionSources } from '../../learning/questions/question.ts';
 import { memo } from '../collections.ts';
-import { closing, offering } from '../marks/counting.ts';
+import { closeActivity, offerActivity } from '../marks/counting.ts';
 import {
   rightOptions,
   withoutKey,
   type ClassQuestion,
-  type Generated,
+  type QuestionSeed,
   type KeyedOwn,
-  type Posed,
+  type QuizEntry,
   type PosedClassQuestion,
   type QuizCommand,
 } from '../model/questions.ts';
@@ -23,14 +23,14 @@ import { done, type ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { answerEvidence, isUnanswered, optionOf, workIn, type Evidence, type Scope } from '../model/evidence.ts';
 import { MOST_SET_QUESTIONS } from '../model/homework.ts';
-import type { Schemed } from '../model/marks.ts';
+import type { SchemeField } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
-import { EXTRA_TIME_MS } from '../model/plan.ts';
+import { TICKET_GRACE_MS } from '../model/plan.ts';
 import { isGradedByTicket, schemeOf, sittingOf, timeSince } from '../state/sittings.ts';
-import { blueprint, coveringBlueprint, nextConcept } from './blueprint.ts';
+import { conceptBlueprint, coveringBlueprint, nextAdaptiveConcept } from './blueprint.ts';
 import { conceptAfter, type Mastery } from './mastery.ts';
-import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
-import { traitsAt } from '../steps/traits.ts';
+import { ownResults, ticketContents, type OwnQuestionResult } from './ticket-contents.ts';
+import { currentTraits } from '../steps/traits.ts';
 
 /** How many seeds are tried to find a question about a new situation, and how many to find any question that isn't a repeat. */
 const TRIES = { situation: 12, question: 100 };
@@ -67,7 +67,7 @@ export interface QuizQuestion {
   readonly answer: string | null;
 }
 
-export interface QuizView extends Schemed {
+export interface QuizView extends SchemeField {
   readonly purpose: Quiz['purpose'];
   readonly size: number;
   readonly answered: number;
@@ -90,7 +90,7 @@ export interface TicketView {
   readonly finishing: number;
   /** Somebody has answered, so changes to the plan no longer affect the ticket. */
   readonly fixed: boolean;
-  readonly own: readonly OwnResult[];
+  readonly own: readonly OwnQuestionResult[];
   /** The concepts with wrong answers, most missed first, each with its commonest misconception. */
   readonly revisit: readonly {
     readonly concept: Concept;
@@ -111,7 +111,7 @@ export function quizAtStep(
   now: number,
   aliases: readonly string[] = [],
 ): Quiz | null {
-  const traits = traitsAt(state.plan);
+  const traits = currentTraits(state.plan);
   if (traits.games === 'nights' && !state.plan.campaign)
     return {
       ...ticketOf(outline, state, student),
@@ -120,12 +120,12 @@ export function quizAtStep(
       own: [],
       blueprint: null,
     };
-  const ticket = ticketOf(outline, state, ticketHolder(outline, state, student, aliases));
+  const ticket = ticketOf(outline, state, ticketPseudonym(outline, state, student, aliases));
   if (traits.ticket === 'open') return ticket;
   const isExtraTime =
     traits.ticket === 'finishing' &&
     state.plan.slide === 0 &&
-    timeSince(state, state.plan.since ?? 0, now) < EXTRA_TIME_MS;
+    timeSince(state, state.plan.since ?? 0, now) < TICKET_GRACE_MS;
   if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
   return isFinishing(outline, state, ticket) ? ticket : null;
 }
@@ -139,7 +139,7 @@ function isFinishing(outline: Outline, state: ClassState, ticket: Quiz): boolean
 }
 
 /** The pseudonym under which a student has got furthest in this meeting's ticket. */
-export function ticketHolder(
+export function ticketPseudonym(
   outline: Outline,
   state: ClassState,
   student: Student,
@@ -163,11 +163,11 @@ export function decideQuiz(
   if (quiz === null) return { ok: false, code: 'not-offered' };
   const posed = posedIn(state, quiz);
   if (command.type === 'pose')
-    return done(...(passedIn(state, quiz) < posed.length ? [] : posing(protocols, state, quiz)));
+    return done(...(answeredOrSkippedCount(state, quiz) < posed.length ? [] : posing(protocols, state, quiz)));
   const index = posed.findIndex((_, i) => questionId(quiz, i) === command.question);
   const asked = posed[index];
   if (asked === undefined) return { ok: false, code: 'not-offered' };
-  if (answerTo(state, quiz, asked) !== undefined) return done();
+  if (quizAnswerTo(state, quiz, asked) !== undefined) return done();
   if (command.type === 'skip') {
     if (quiz.purpose === 'prediction' || quiz.mastery) return { ok: false, code: 'not-offered' };
     return asked.skipped
@@ -206,7 +206,7 @@ function fixing(
 }
 
 /** Null if the question has no such option. */
-function evidenceFor(protocols: QuestionSources, quiz: Quiz, asked: Posed, option: string): Evidence | null {
+function evidenceFor(protocols: QuestionSources, quiz: Quiz, asked: QuizEntry, option: string): Evidence | null {
   const question = questionIn(protocols, quiz, asked);
   if (question?.options.some(({ id }) => id === option) !== true) return null;
   if ('seed' in asked) return answerEvidence(questionOf(protocols, asked), asked.concept, asked.seed, option);
@@ -218,11 +218,11 @@ export function closeTicket(outline: Outline, state: ClassState, now: number): r
   const who = [...state.students.keys()];
   const anybodyTookPart = who.some((student) => answersTo(state, ticketOf(outline, state, student)).length > 0);
   const current = { activity: 'ticket', since: state.plan.since } as const;
-  return closing(state, current, now, { who, anybodyTookPart }, offeringTicket(outline, state, who));
+  return closeActivity(state, current, now, { who, anybodyTookPart }, recordTicketOffer(outline, state, who));
 }
 
 /** In a ticket that counts, a student who answered nothing has missed the first question that they were shown. */
-export function offeringTicket(outline: Outline, state: ClassState, who: readonly Student[]): readonly ClassEvent[] {
+export function recordTicketOffer(outline: Outline, state: ClassState, who: readonly Student[]): readonly ClassEvent[] {
   const tickets = who.map((student) => ticketOf(outline, state, student));
   const isAnswered = tickets.some((quiz) => answersTo(state, quiz).length > 0);
   const scope = { meeting: state.meeting };
@@ -242,7 +242,7 @@ export function offeringTicket(outline: Outline, state: ClassState, who: readonl
     return evidence.length === 0 ? [] : [{ type: 'observed', scope, who: quiz.who, evidence }];
   });
   const fixed = isAnswered ? [] : tickets.slice(0, 1).flatMap((quiz) => fixing(state, quiz));
-  return [...fixed, ...unanswered, ...offering(state, 'ticket', who)];
+  return [...fixed, ...unanswered, ...offerActivity(state, 'ticket', who)];
 }
 
 const SHOWN = memo<readonly (ClassQuestion | undefined)[]>();
@@ -265,7 +265,7 @@ export function quizView(protocols: QuestionSources, state: ClassState, quiz: Qu
   function shown(index: number): QuizQuestion | null {
     const [one, question] = [posed[index], questions[index]];
     if (one === undefined || question === undefined) return null;
-    const answer = optionOf(answerTo(state, quiz, one));
+    const answer = optionOf(quizAnswerTo(state, quiz, one));
     return { id: questionId(quiz, index), question: answer === null ? withoutKey(question) : question, answer };
   }
   const skipped = posed.flatMap((one, i) => {
@@ -296,7 +296,7 @@ function countTickets(outline: Outline, state: ClassState): TicketView {
     return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
   });
   const { size, own, fixed } = ticketContents(outline, state);
-  const unfinished = tickets.filter((quiz) => passedIn(state, quiz) < size);
+  const unfinished = tickets.filter((quiz) => answeredOrSkippedCount(state, quiz) < size);
   return {
     students: tickets.length,
     finished: tickets.length - unfinished.length,
@@ -311,7 +311,7 @@ export function ticketOf(outline: Outline, state: ClassState, student: Student):
   const { meeting } = state;
   const { size, own, concepts: named } = ticketContents(outline, state);
   const isFocused = named.length > 0;
-  const [concepts, spread] = isFocused ? [named, coveringBlueprint] : [conceptsOf(outline), blueprint];
+  const [concepts, spread] = isFocused ? [named, coveringBlueprint] : [conceptsOf(outline), conceptBlueprint];
   return {
     purpose: 'ticket',
     scope: { meeting },
@@ -335,15 +335,15 @@ function questionId(quiz: Quiz, index: number): string {
   return `${quizId(quiz)}-${index + 1}`;
 }
 
-export function posedIn({ quizzes }: ClassState, quiz: Quiz): readonly Posed[] {
+export function posedIn({ quizzes }: ClassState, quiz: Quiz): readonly QuizEntry[] {
   return quizzes.get(quizId(quiz)) ?? [];
 }
 
-function generatedIn(posed: readonly Posed[]): readonly Generated[] {
+function generatedIn(posed: readonly QuizEntry[]): readonly QuestionSeed[] {
   return posed.filter((one) => 'seed' in one);
 }
 
-export function questionIn(protocols: QuestionSources, { own }: Quiz, posed: Posed): ClassQuestion | undefined {
+export function questionIn(protocols: QuestionSources, { own }: Quiz, posed: QuizEntry): ClassQuestion | undefined {
   return 'own' in posed ? own[posed.own] : questionOf(protocols, posed);
 }
 
@@ -369,7 +369,7 @@ export function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
 
 const ANSWERS = memo<readonly Evidence[]>();
 
-export function answerTo(state: ClassState, quiz: Quiz, posed: Posed): Evidence | undefined {
+export function quizAnswerTo(state: ClassState, quiz: Quiz, posed: QuizEntry): Evidence | undefined {
   return answersTo(state, quiz).find(({ source }) =>
     'own' in posed
       ? source.kind === 'own' && source.index === posed.own
@@ -378,14 +378,14 @@ export function answerTo(state: ClassState, quiz: Quiz, posed: Posed): Evidence 
 }
 
 /** How many questions the student has answered or skipped. */
-export function passedIn(state: ClassState, quiz: Quiz): number {
+export function answeredOrSkippedCount(state: ClassState, quiz: Quiz): number {
   const posed = posedIn(state, quiz);
   const last = posed.at(-1);
-  return posed.length - Number(last !== undefined && !last.skipped && answerTo(state, quiz, last) === undefined);
+  return posed.length - Number(last !== undefined && !last.skipped && quizAnswerTo(state, quiz, last) === undefined);
 }
 
 /** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
-function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: readonly Generated[]): Generated {
+function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: readonly QuestionSeed[]): QuestionSeed {
   const seed = hashOf(`${state.link} ${questionId(quiz, posed.length)}`);
   const last = posed.at(-1)?.concept;
   const planned = quiz.mastery ? conceptAfter(quiz.mastery, last) : quiz.blueprint?.(protocols)[posed.length];
@@ -404,7 +404,7 @@ function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: 
 const RECENT = new Map<string, Question>();
 const MOST_RECENT = 1000;
 
-function questionOf(protocols: QuestionSources, { concept, seed }: Generated): Question {
+function questionOf(protocols: QuestionSources, { concept, seed }: QuestionSeed): Question {
   const key = `${concept} ${seed}`;
   const question = RECENT.get(key) ?? generateQuestion(protocols, concept, seed);
   const [oldest = ''] = RECENT.set(key, question).keys();
@@ -416,9 +416,9 @@ function questionOf(protocols: QuestionSources, { concept, seed }: Generated): Q
 type Likeness = Readonly<Record<keyof typeof TRIES, string>>;
 
 /** Caches the hashes. Each new question is compared with all earlier ones, which would otherwise be generated again each time. */
-const LIKENESSES = new WeakMap<Generated, Likeness>();
+const LIKENESSES = new WeakMap<QuestionSeed, Likeness>();
 
-function likenessOf(protocols: QuestionSources, posed: Generated): Likeness {
+function likenessOf(protocols: QuestionSources, posed: QuestionSeed): Likeness {
   const known = LIKENESSES.get(posed);
   if (known !== undefined) return known;
   const { prompt, position, key, explanation } = questionOf(protocols, posed);
@@ -441,5 +441,5 @@ function conceptInDoubt(state: ClassState, quiz: Quiz, last: Concept | undefined
     'meeting' in quiz.scope
       ? meeting(state.meeting)
       : [...meeting(state.meeting - 1), ...meeting(state.meeting), ...evidenceIn(state, quiz.scope, quiz.who)];
-  return nextConcept(quiz.concepts, evidence, last, seed);
+  return nextAdaptiveConcept(quiz.concepts, evidence, last, seed);
 }

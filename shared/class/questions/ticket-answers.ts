@@ -4,9 +4,9 @@ import type { Concept } from '../../learning/questions/concepts.ts';
 import type { QuestionSources } from '../../learning/questions/question.ts';
 import { optionOf } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
-import type { ClassQuestion, Posed } from '../model/questions.ts';
+import type { ClassQuestion, QuizEntry } from '../model/questions.ts';
 import type { ClassState } from '../model/class.ts';
-import { answerTo, passedIn, posedIn, questionIn, ticketOf } from './quiz.ts';
+import { quizAnswerTo, answeredOrSkippedCount, posedIn, questionIn, ticketOf } from './quiz.ts';
 
 /** A row has one of these characters for each column, which keeps a large class's grid small on the wire. */
 export const TICKET_CELLS = { right: 'r', wrong: 'w', working: '?', blank: '-' } as const;
@@ -46,8 +46,8 @@ export function ticketGrid(
   const tickets = [...holders].map(([student, holder]) => {
     const quiz = ticketOf(outline, state, holder);
     const posed = posedIn(state, quiz);
-    const answers = posed.map((one) => answerTo(state, quiz, one));
-    return { student, places: placesOf(posed), answers, passed: passedIn(state, quiz) };
+    const answers = posed.map((one) => quizAnswerTo(state, quiz, one));
+    return { student, places: placesOf(posed), answers, passed: answeredOrSkippedCount(state, quiz) };
   });
   // A ticket from an earlier release has no blueprint, and picks its concepts for each student.
   const generated = [...(planned ?? []), ...tickets.flatMap(({ places }) => places.filter((one) => 'concept' in one))];
@@ -76,7 +76,7 @@ export function ticketGrid(
 }
 
 /** The question in one column of a student's row. Null if they haven't been shown it. */
-export function askedAt(
+export function ticketQuestionAt(
   protocols: QuestionSources,
   outline: Outline,
   state: ClassState,
@@ -87,10 +87,10 @@ export function askedAt(
   const posed = posedIn(state, quiz);
   const asked = posed[placesOf(posed).findIndex((place) => keyOf(place) === keyOf(column))];
   const question = asked && questionIn(protocols, quiz, asked);
-  return asked && question ? { question, answer: optionOf(answerTo(state, quiz, asked)) } : null;
+  return asked && question ? { question, answer: optionOf(quizAnswerTo(state, quiz, asked)) } : null;
 }
 
-function placesOf(posed: readonly (Posed | { readonly concept: Concept })[]): readonly Place[] {
+function placesOf(posed: readonly (QuizEntry | { readonly concept: Concept })[]): readonly Place[] {
   const counts = new Map<Concept, number>();
   return posed.map((one) => {
     if ('own' in one) return { own: one.own };

@@ -4,11 +4,11 @@ import { conceptsOf, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import type { Evidence } from '../model/evidence.ts';
 import type { StoredStep } from '../model/plan.ts';
-import { keyedOwn, type KeyedOwn } from '../model/questions.ts';
+import { keyOwnQuestion, type KeyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/class.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';
 import { traitsOf } from '../steps/traits.ts';
-import { blueprint } from './blueprint.ts';
+import { conceptBlueprint } from './blueprint.ts';
 
 /** An exit ticket has two more generated questions than its step has minutes, within these bounds. */
 const GENERATED = { least: 5, most: 8 };
@@ -42,7 +42,7 @@ export function ticketContents(outline: Outline, state: ClassState): TicketConte
 export function conceptsTaught(outline: Outline, steps: readonly StoredStep[], meeting: number): readonly Concept[] {
   const { size, own, concepts } = plannedTicket(outline, steps);
   if (concepts.length > 0) return concepts;
-  const asked = blueprint(
+  const asked = conceptBlueprint(
     [{ outline }],
     conceptsOf(outline),
     Math.max(GENERATED.least, size - own.length),
@@ -52,12 +52,15 @@ export function conceptsTaught(outline: Outline, steps: readonly StoredStep[], m
 }
 
 /** An instructor's question, with the number of answers for every option that got any. */
-export interface OwnResult {
+export interface OwnQuestionResult {
   readonly question: KeyedOwn;
   readonly tally: Readonly<Record<string, number>>;
 }
 
-export function ownResults(questions: readonly KeyedOwn[], evidence: readonly Evidence[]): readonly OwnResult[] {
+export function ownResults(
+  questions: readonly KeyedOwn[],
+  evidence: readonly Evidence[],
+): readonly OwnQuestionResult[] {
   return questions.map((question, index) => {
     const tally: Record<string, number> = {};
     for (const { source } of evidence)
@@ -67,7 +70,7 @@ export function ownResults(questions: readonly KeyedOwn[], evidence: readonly Ev
 }
 
 /** How many students picked one of these options. */
-export function pickedAmong(tally: OwnResult['tally'], options: readonly string[]): number {
+export function countPicks(tally: OwnQuestionResult['tally'], options: readonly string[]): number {
   return options.reduce((sum, id) => sum + (tally[id] ?? 0), 0);
 }
 
@@ -75,7 +78,7 @@ export function pickedAmong(tally: OwnResult['tally'], options: readonly string[
 function plannedTicket(outline: Outline, steps: readonly StoredStep[]): TicketContents {
   const tickets = steps.filter((step) => traitsOf(step).ticket === 'open');
   const written = tickets.flatMap((step) => ('questions' in step ? step.questions : []));
-  const all = written.map((question) => keyedOwn(outline, question));
+  const all = written.map((question) => keyOwnQuestion(outline, question));
   const own = [...new Map(all.map((one) => [JSON.stringify([one.text, one.options]), one])).values()];
   const [first] = tickets;
   const named = first && 'concepts' in first ? first.concepts : undefined;

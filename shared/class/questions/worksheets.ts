@@ -8,7 +8,7 @@ import type { QuestionSources } from '../../learning/questions/question.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
 import {
   contentsOf,
-  inARowOf,
+  requiredStreakOf,
   type Attempt,
   type CheckedCommand,
   type Task,
@@ -21,7 +21,7 @@ import { workIn } from '../model/evidence.ts';
 import type { Student } from '../model/people.ts';
 import type { ClassProtocols } from '../protocol.ts';
 import { ownQuestionsIn } from '../state/answer-keys.ts';
-import { assignmentIn, isTaking, isUniform } from '../state/assignments.ts';
+import { assignmentIn, isAcceptingWork, hasSharedBlueprint } from '../state/assignments.ts';
 import { coveringBlueprint } from './blueprint.ts';
 import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Mastery } from './mastery.ts';
 import { answersTo, decideQuiz, posedIn, quizView, type Quiz, type QuizQuestion, type QuizView } from './quiz.ts';
@@ -55,7 +55,7 @@ export function decideWorksheet(
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || !sheet) return { ok: false, code: 'unknown-assignment' };
-  if (!isTaking(assignment, now, extension, section)) return { ok: false, code: 'assignment-closed' };
+  if (!isAcceptingWork(assignment, now, extension, section)) return { ok: false, code: 'assignment-closed' };
   const { task } = assignment;
   // A shelved worksheet is finished, and its questions are no longer in the state.
   if (workIn(state.portfolio, { assignment: number }).get(person)?.shelved) return { ok: true, events: [] };
@@ -175,7 +175,7 @@ function quizOf(
 ): Quiz | null {
   const { concepts, count } = contentsOf(task);
   if (count === 0) return null;
-  const inARow = inARowOf(task);
+  const inARow = requiredStreakOf(task);
   const answers = workIn(state.portfolio, { assignment }).get(person)?.evidence ?? [];
   const mastery = inARow === undefined ? undefined : masteryOf(concepts, inARow, answers);
   return {
@@ -187,7 +187,7 @@ function quizOf(
     size: mastery ? answers.length + questionsLeft(mastery) : count,
     ...(mastery && { mastery }),
     own: ownQuestionsIn(state, { assignment }),
-    blueprint: isUniform(state, assignment)
+    blueprint: hasSharedBlueprint(state, assignment)
       ? (protocols) => coveringBlueprint(protocols, concepts, count, assignment)
       : null,
   };

@@ -9,14 +9,14 @@ import { memo } from '../collections.ts';
 import { workIn } from '../model/evidence.ts';
 import {
   contentsOf,
-  IN_A_ROW,
+  STREAK_LIMITS,
   MOST_ATTEMPTS,
   MOST_SET_QUESTIONS,
   type Assignment,
   type AssignmentTerms,
   type Attempt,
-  type Attempting,
-  type Draft,
+  type AttemptStart,
+  type HomeworkDraft,
   type Task,
   type Worksheet,
 } from '../model/homework.ts';
@@ -33,13 +33,13 @@ export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind:
 /** Homework that goes on until it is mastered. A student who makes no mistake gets no more questions than in one attempt. */
 export function masterySet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
   const each = Math.floor(questionSet(concepts).count / concepts.length);
-  const inARow = Math.min(IN_A_ROW.most, Math.max(IN_A_ROW.least, each));
+  const inARow = Math.min(STREAK_LIMITS.most, Math.max(STREAK_LIMITS.least, each));
   return { kind: 'questions', concepts, count: Math.min(MOST_SET_QUESTIONS, inARow * concepts.length), inARow };
 }
 
 type Assigning = Pick<ClassState, 'assignments' | 'attempts' | 'worksheets'>;
 
-export function draftIn({ drafts = [] }: ClassState, id: number | undefined): Draft | undefined {
+export function draftIn({ drafts = [] }: ClassState, id: number | undefined): HomeworkDraft | undefined {
   return drafts.find((one) => one.id === id)?.homework;
 }
 
@@ -116,29 +116,29 @@ function findPeople(state: Assigning): ReadonlySet<Person> {
   return seen;
 }
 
-export function attemptWith({ attempts }: Assigning, tokenHash: string): Attempt | null {
+export function attemptByToken({ attempts }: Assigning, tokenHash: string): Attempt | null {
   for (const attempt of attempts.values()) if (attempt.token === tokenHash) return attempt;
   return null;
 }
 
 /** Whether a student may still work on the assignment. An extension holds even after the assignment was closed by hand. */
-export function isTaking(
+export function isAcceptingWork(
   terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>,
   now: number,
   extension = 0,
   section: Section | null = null,
 ): boolean {
-  return now < extension || (terms.open && now < (dueFor(terms, section) ?? Infinity));
+  return now < extension || (terms.open && now < (deadlineFor(terms, section) ?? Infinity));
 }
 
 /** Whether any section may still work on it. */
-export function isOpen(terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>, now: number): boolean {
+export function isAssignmentOpen(terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>, now: number): boolean {
   const sections = terms.deadlines?.map(({ section }) => section) ?? [];
-  return [null, ...sections].some((section) => isTaking(terms, now, 0, section));
+  return [null, ...sections].some((section) => isAcceptingWork(terms, now, 0, section));
 }
 
 /** The section's own deadline, or else the class's. */
-export function dueFor(
+export function deadlineFor(
   { until, deadlines }: Pick<AssignmentTerms, 'until' | 'deadlines'>,
   section: Section | null,
 ): number | null {
@@ -146,14 +146,14 @@ export function dueFor(
 }
 
 /** The reason to refuse this attempt, or null. */
-export function againstAttempt(
+export function attemptRefusal(
   state: Assigning,
-  { assignment: number, role, lesson, at, extension, section }: Attempting,
+  { assignment: number, role, lesson, at, extension, section }: AttemptStart,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
   const assignment = assignmentIn(state, number);
   const seats = assignment && seatsAt(assignment, lesson);
   if (assignment === null || seats === null) return 'unknown-assignment';
-  if (!isTaking(assignment, at, extension, section)) return 'assignment-closed';
+  if (!isAcceptingWork(assignment, at, extension, section)) return 'assignment-closed';
   if (!seats.includes(role)) return 'no-such-seat';
   return attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
 }
@@ -171,7 +171,11 @@ function seatsAt(assignment: Assignment, lesson: string | undefined): readonly R
  * Picks the attempt to evict from a full assignment. Candidates are unfinished, or their player did nothing. The one
  * whose room has been empty longest is picked. `leftFor`: how long a room has been empty.
  */
-export function spareAttempt(state: Assigning, assignment: number, leftFor: (room: string) => number): Attempt | null {
+export function attemptToEvict(
+  state: Assigning,
+  assignment: number,
+  leftFor: (room: string) => number,
+): Attempt | null {
   let spare: Attempt | null = null;
   let longest = 0;
   for (const attempt of attemptsAt(state, assignment)) {
@@ -186,11 +190,11 @@ export function worksheetsAt({ worksheets }: ClassState, assignment: number): re
   return [...(worksheets.get(assignment)?.values() ?? [])];
 }
 
-export function worksheetWith(state: ClassState, assignment: number, tokenHash: string): Worksheet | null {
+export function worksheetByToken(state: ClassState, assignment: number, tokenHash: string): Worksheet | null {
   return worksheetsAt(state, assignment).find(({ tokens }) => tokens.includes(tokenHash)) ?? null;
 }
 
-export function isUniform(state: ClassState, number: number): boolean {
+export function hasSharedBlueprint(state: ClassState, number: number): boolean {
   const assignment = assignmentIn(state, number);
   return assignment !== null && 'uniform' in assignment;
 }

@@ -13,10 +13,10 @@ import {
 import { stepId } from '../model/plan.ts';
 import type { ClassState } from '../model/class.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
-import { traitsAt } from '../steps/traits.ts';
+import { currentTraits } from '../steps/traits.ts';
 
-export const isDiscussStep = ({ plan }: ClassState): boolean => traitsAt(plan).votes === 'shortlist';
-export const isVotingStep = ({ plan }: ClassState): boolean => traitsAt(plan).votes !== null;
+export const isDiscussStep = ({ plan }: ClassState): boolean => currentTraits(plan).votes === 'shortlist';
+export const isVotingStep = ({ plan }: ClassState): boolean => currentTraits(plan).votes !== null;
 
 export function discussionsOfMeeting({ discussions, meeting }: ClassState): readonly Discussion[] {
   return discussions.filter((discussion) => discussion.meeting === meeting);
@@ -24,7 +24,7 @@ export function discussionsOfMeeting({ discussions, meeting }: ClassState): read
 
 const TALLIES = memo<VoteTally>();
 
-export function tallyOf(votes: Votes): VoteTally {
+export function tallyVotes(votes: Votes): VoteTally {
   return TALLIES([votes], () => {
     const tally: Record<string, number> = {};
     for (const option of votes.values()) tally[option] = (tally[option] ?? 0) + 1;
@@ -35,7 +35,8 @@ export function tallyOf(votes: Votes): VoteTally {
 /** The results of every discussion so far, by number. */
 export function talliesIn(state: ClassState): ReadonlyMap<number, Tallies> {
   return discussionsOfMeeting(state).reduce(
-    (all, { number, first, second }) => withEntry(all, number, { first: tallyOf(first), second: tallyOf(second) }),
+    (all, { number, first, second }) =>
+      withEntry(all, number, { first: tallyVotes(first), second: tallyVotes(second) }),
     state.tallies ?? new Map<number, Tallies>(),
   );
 }
@@ -74,7 +75,7 @@ export function filmView({ played }: ClassState, { film, origin, stage, shot = n
 }
 
 /** The class is watching the film that leads up to the question, so the phones don't offer the vote yet. */
-export function isWatching(state: ClassState, discussion: Discussion): boolean {
+export function isWatchingFilm(state: ClassState, discussion: Discussion): boolean {
   return discussion.stage === 'first-vote' && (filmView(state, discussion)?.shot ?? null) !== null;
 }
 
@@ -87,7 +88,7 @@ export function highlightedMoment({ highlight, meeting, plan }: ClassState): str
 }
 
 /** The round of voting that is open at this stage. */
-export function roundOf(stage: DiscussionStage): 'first' | 'second' | null {
+export function votingRoundOf(stage: DiscussionStage): 'first' | 'second' | null {
   return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
 }
 

@@ -1,16 +1,16 @@
 /** The games that a class has played, and what each counts towards. */
 import { scopeKey, type Activity, type Scope } from '../model/evidence.ts';
-import type { Marking } from '../model/marks.ts';
+import type { GradebookState } from '../model/marks.ts';
 import type { ClassState } from '../model/class.ts';
 import { campaignOutline, type Outlined, type Outline } from '../../engine/game/outline.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
-import { gamesIn } from '../steps/traits.ts';
+import { gameKindIn } from '../steps/traits.ts';
 
 export const KEEP_DAYS = [7, 30, 90, 365] as const;
 
 export type KeepDays = (typeof KEEP_DAYS)[number];
 
-export interface Played {
+export interface ClassGameEntry {
   readonly round: number;
   readonly room: string;
   readonly session: string;
@@ -32,7 +32,7 @@ export interface Played {
 }
 
 /** Finds a game of this class by session id. Null if it is unknown or deleted. */
-export function findGame({ played }: ClassState, session: string): Played | null {
+export function findClassGame({ played }: ClassState, session: string): ClassGameEntry | null {
   return played.find((one) => one.session === session && !one.gone) ?? null;
 }
 
@@ -49,7 +49,7 @@ export function hasUnstoredGrades(state: ClassState): boolean {
 }
 
 /** The games of an earlier release belong to the first meeting. */
-export function scopeOfGame({ games }: Marking, { session, assignment }: Played): Scope {
+export function scopeOfGame({ games }: GradebookState, { session, assignment }: ClassGameEntry): Scope {
   return games.get(session)?.scope ?? (assignment === undefined ? { meeting: 1 } : { assignment });
 }
 
@@ -66,7 +66,7 @@ export function hasSittingBegun(state: ClassState): boolean {
 /** What the rooms play at the moment: the meeting's protocol or, during missions, its campaign. */
 export function outlineInPlay(protocols: Outlined, state: ClassState): Outline {
   const { outline } = protocolIn(protocols, state.settings.room);
-  return gamesIn(state.plan) === 'nights' && state.plan.roads !== undefined
+  return gameKindIn(state.plan) === 'nights' && state.plan.roads !== undefined
     ? campaignOutline(protocols, outline)
     : outline;
 }

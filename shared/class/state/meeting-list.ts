@@ -1,7 +1,7 @@
 /** Every meeting of a class: past, current and prepared. */
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import { grouped } from '../collections.ts';
-import type { DateChange, MeetingDate, MeetingKey, MeetingPlan, MeetingSummary } from '../model/meetings.ts';
+import type { DateChange, MeetingDate, MeetingKey, MeetingAgenda, MeetingSummary } from '../model/meetings.ts';
 import type { StoredStep } from '../model/plan.ts';
 import type { ClassState } from '../model/class.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
@@ -25,7 +25,7 @@ export function meetingSummaries(state: ClassState): readonly MeetingSummary[] {
   return [...numbered, ...prepared].map((one, i) => (schedule?.[i]?.length ? { ...one, dates: schedule[i] } : one));
 }
 
-export type ListedMeeting = MeetingSummary & MeetingPlan<StoredStep>;
+export type ListedMeeting = MeetingSummary & MeetingAgenda<StoredStep>;
 
 /** Every meeting with its latest plan, as it is stored. */
 export function meetingsIn(state: ClassState): readonly ListedMeeting[] {

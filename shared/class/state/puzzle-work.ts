@@ -17,14 +17,14 @@ export function defaultPuzzle(outline: Outline, state: ClassState, sitting = sta
   return puzzles[earlier.length % puzzles.length];
 }
 
-export function puzzleOf(outline: Outline, state: ClassState, at = state.plan.at): PuzzleId {
+export function stepPuzzleOf(outline: Outline, state: ClassState, at = state.plan.at): PuzzleId {
   const puzzle = namedPuzzle({ ...state.plan, at }) ?? defaultPuzzle(outline, state);
   if (puzzle === undefined) throw new RangeError(`${outline.id} has no puzzle for a warm-up`);
   return puzzle;
 }
 
 /** Undefined unless the activity is a warm-up. */
-export function puzzleIn(
+export function activityPuzzleOf(
   protocols: Outlined,
   state: ClassState,
   sitting: number,

@@ -5,23 +5,23 @@ import { nextInRing, rotationRing } from '../../engine/room/rotation.ts';
 import { seatingFor } from '../../engine/room/seating.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { memo } from '../collections.ts';
-import type { Leftovers, SeatPlace, Student } from '../model/people.ts';
+import type { LeftoverPolicy, SeatPlace, Student } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
 
 export interface SeatingRules {
   readonly seats: readonly Seat[];
   /** How to handle the extra students when their number is not a multiple of a room's seats. */
-  readonly leftovers: Leftovers;
+  readonly leftovers: LeftoverPolicy;
 }
 
 /** A room, and the seats in it at which no student sits, officers first. */
-export interface Board {
+export interface RoomVacancies {
   readonly room: string;
   readonly free: readonly Seat[];
 }
 
 /** The number of new rooms that the students need after the free seats in `boards` are filled. */
-export function newRooms(students: number, boards: readonly Board[], rules: SeatingRules): number {
+export function newRoomsNeeded(students: number, boards: readonly RoomVacancies[], rules: SeatingRules): number {
   const [seats, leftovers] = [rules.seats.length, rules.leftovers];
   const over = students - boards.reduce((sum, { free }) => sum + free.length, 0);
   if (over <= 0) return 0;
@@ -35,9 +35,9 @@ export function newRooms(students: number, boards: readonly Board[], rules: Seat
  * by room, or watch. Students are taken in the given order, so shuffle them for random seating. There must be at least
  * one room.
  */
-export function spread(
+export function spreadOverRooms(
   students: readonly Student[],
-  boards: readonly Board[],
+  boards: readonly RoomVacancies[],
   { seats, leftovers }: SeatingRules,
 ): ReadonlyMap<Student, SeatPlace> {
   const free = boards.map((board) => ({ room: board.room, seats: [...board.free] }));
@@ -64,17 +64,21 @@ export function spread(
 /** One room's students. */
 export type RoomPlaces = ReadonlyMap<Student, SeatPlace>;
 
-export function holders(places: RoomPlaces, seat: SeatPlace['seat'], role: SeatPlace['role']): readonly Student[] {
+export function studentsOnSeat(
+  places: RoomPlaces,
+  seat: SeatPlace['seat'],
+  role: SeatPlace['role'],
+): readonly Student[] {
   return [...places].filter(([, place]) => place.seat === seat && place.role === role).map(([student]) => student);
 }
 
 /** Where two share a seat, the partner moves on and the player stays behind as a partner, so all take turns. */
-export function rotated(outline: Outline, armies: number, places: RoomPlaces): RoomPlaces {
+export function rotatePlaces(outline: Outline, armies: number, places: RoomPlaces): RoomPlaces {
   const ring = rotationRing(outline, armies);
   const next = new Map(places);
   for (const [player, place] of places) {
     if (place.role !== 'player' || place.seat === null) continue;
-    const [partner] = holders(places, place.seat, 'partner');
+    const [partner] = studentsOnSeat(places, place.seat, 'partner');
     next.set(partner ?? player, { ...place, seat: nextInRing(place.seat, ring) });
     if (partner !== undefined) next.set(player, { ...place, role: 'partner' });
   }
@@ -82,12 +86,12 @@ export function rotated(outline: Outline, armies: number, places: RoomPlaces): R
 }
 
 /** Whether each room's game is sized to the number of its students. Otherwise, as in a lesson, all rooms have the same seats. */
-export function isSeatedByCompany(outline: Outline, settings: RoomSettings): boolean {
+export function isSizedToGroup(outline: Outline, settings: RoomSettings): boolean {
   return settings.lesson === undefined && outline.seating !== undefined;
 }
 
 /** The number of students in a room. At the `usual` size there is no red army, so everybody plays. Leftovers raise it to `most`. */
-export const COMPANY = { usual: 4, most: 6 };
+export const GROUP_SIZE = { usual: 4, most: 6 };
 
 /** Fewer latecomers than this join the existing rooms, instead of getting a new room that would be mostly bots. */
 export const FEWEST_IN_NEW_ROOM = 3;
@@ -97,7 +101,7 @@ type Placed = Iterable<{ readonly place: SeatPlace | null }>;
 
 /** The settings of one of a class's rooms. `students` are those of the whole class. */
 export function settingsIn(outline: Outline, settings: RoomSettings, students: Placed, room: string): RoomSettings {
-  if (!isSeatedByCompany(outline, settings)) return settings;
+  if (!isSizedToGroup(outline, settings)) return settings;
   const places = [...students].flatMap(({ place }) => (place?.room === room ? [place] : []));
   const seated = places.map(({ seat }) => (seat === null ? 0 : armyOf(seat)));
   return { ...settings, armies: Math.max(seatingFor(outline, places.length)?.armies ?? 0, ...seated) };
@@ -111,7 +115,7 @@ export function seatsIn(outline: Outline, settings: RoomSettings, students: Plac
  * Seats a room's students in the game that fits their number. Those who have a place in it keep it, or with `rotate` move
  * on to the next one. If there are too many people, the last ones become players' partners.
  */
-export function seatCompany(
+export function seatGroup(
   outline: Outline,
   room: string,
   company: ReadonlyMap<Student, SeatPlace | null>,

@@ -2,7 +2,7 @@
  * The log treats each sitting as a meeting of its own, so `ClassState.meeting` and stored scopes count sittings. People and
  * requests count meetings. The two numbers are the same until a meeting is held twice.
  */
-import type { MarkPair, Schemed } from '../model/marks.ts';
+import type { MarkPair, SchemeField } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
 import type { Section, Sitting } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
@@ -38,7 +38,7 @@ export function isGradedByTicket({ term: { ticketsFrom } }: ClassState, meeting:
 }
 
 /** The marking scheme of a sitting or a homework, as a field to pass on. */
-export function schemeOf(state: ClassState, scope: Scope): Schemed {
+export function schemeOf(state: ClassState, scope: Scope): SchemeField {
   const { scheme } =
     ('meeting' in scope
       ? state.term.schemes?.[sittingOf(state, scope.meeting).meeting]

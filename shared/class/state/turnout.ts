@@ -10,39 +10,39 @@ import {
   workIn,
   type Activity,
   type ActivityCounted,
-  type Participated,
+  type ParticipatedEvent,
   type Portfolio,
   type Scope,
   type Work,
 } from '../model/evidence.ts';
-import { gamesAt, stepAt, stepId, type Plan } from '../model/plan.ts';
+import { gamesAt, agendaStepAt, stepId, type Agenda } from '../model/plan.ts';
 import type { ClassState } from '../model/class.ts';
 import { traitsOf } from '../steps/traits.ts';
 import { schemeOf } from './sittings.ts';
 
 /** Null unless the games of this step count as one activity. By default, it is the step whose games are running. */
-export function playActivity(plan: Plan, at = gamesAt(plan)): Activity | null {
-  const step = stepAt(plan, at);
+export function playActivity(plan: Agenda, at = gamesAt(plan)): Activity | null {
+  const step = agendaStepAt(plan, at);
   return traitsOf(step).games === 'battles' || (step && 'optional' in step) ? `play ${stepId(plan, at)}` : null;
 }
 
-export const isPlay = (activity: Activity): boolean => activity.startsWith('play ');
+export const isPlayActivity = (activity: Activity): boolean => activity.startsWith('play ');
 export const isGame = (activity: Activity): boolean => activity.startsWith('game ');
 
 /** Whether this participation is marked. A `play` activity must be counted by the instructor, except under the legacy rule. */
-export function isCounted({ term }: ClassState, { scope, activity }: Participated): boolean {
+export function isParticipationMarked({ term }: ClassState, { scope, activity }: ParticipatedEvent): boolean {
   const counted = 'meeting' in scope ? term.counted?.[scope.meeting] : undefined;
-  return !isPlay(activity) || counted === undefined || counted[activity] === true;
+  return !isPlayActivity(activity) || counted === undefined || counted[activity] === true;
 }
 
 /**
  * Takes an activity that no longer counts out of the marks of those who missed it, or of everybody if it is a `play`. A student
  * who was offered nothing else is left without marks, as before the offer.
  */
-export function withoutOffers(portfolio: Portfolio, { meeting, activity }: ActivityCounted): Portfolio {
+export function withoutActivity(portfolio: Portfolio, { meeting, activity }: ActivityCounted): Portfolio {
   const everyone = [...workIn(portfolio, { meeting })].flatMap(([who, work]) => {
     const rest = Object.entries(work.activities).filter(
-      ([one, done]) => one !== activity || (done === true && !isPlay(activity)),
+      ([one, done]) => one !== activity || (done === true && !isPlayActivity(activity)),
     );
     return rest.length === 0 && work.evidence.every(isUnanswered)
       ? []
@@ -69,7 +69,7 @@ export function markedWork(state: ClassState, scope: Scope, who: string): Work {
 }
 
 /** Files what each student has missed in the current sitting with their other work. */
-export function withMissed(state: ClassState): Portfolio {
+export function withMissedWork(state: ClassState): Portfolio {
   const scope = { meeting: state.meeting };
   if (!schemeOf(state, scope).scheme) return state.portfolio;
   const everyone = [...workIn(state.portfolio, scope).keys()].map(

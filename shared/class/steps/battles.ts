@@ -10,28 +10,28 @@ import { defaultSettings, type RoomSettings } from '../../engine/room/settings.t
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { Activity, BattleScored } from '../model/evidence.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { isPaused, stepAt, stepId, type BattlesStep } from '../model/plan.ts';
-import { holders, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
-import { playing } from './playing.ts';
+import { areGamesPaused, agendaStepAt, stepId, type BattlesStep } from '../model/plan.ts';
+import { studentsOnSeat, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
+import { playActivityRules } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { gamesIn } from './traits.ts';
+import { gameKindIn } from './traits.ts';
 import { memo, withEntry } from '../collections.ts';
 import type { ClassPart } from '../model/class-part.ts';
 
 interface Battles {
   state: {
     /** Each room's current battle in this sitting, by the room's code. */
-    readonly battles?: ReadonlyMap<string, BattleSet> | undefined;
+    readonly battles?: ReadonlyMap<string, NextBattleEvent> | undefined;
     /** The class's score in each step of this sitting. It outlasts the rooms. */
     readonly scores?: ReadonlyMap<Activity, BattleScore> | undefined;
     /** This sitting's battles note which rules each student keeps, and the referee and the discussion make use of that. */
     readonly tracksRules?: true | undefined;
   };
-  events: BattleSet | BattleScored;
+  events: NextBattleEvent | BattleScored;
 }
 
 /** The room is seated for its next battle, and starts it as long as its last game is still `after`. */
-export interface BattleSet {
+export interface NextBattleEvent {
   readonly type: 'battle-set';
   readonly room: string;
   /** The room's battles are counted from 1, through all steps. */
@@ -64,9 +64,9 @@ export const battlesPart: ClassPart<Battles> = {
 
 const flag = v.exactOptional(v.literal(true));
 
-export const battles: StepRules<BattlesStep> = {
+export const battlesStepRules: StepRules<BattlesStep> = {
   schema: () => stepSchema('battles', { story: flag, optional: flag, sets: flag }),
-  activity: playing,
+  activity: playActivityRules,
   games: {
     // The story and the red army are written for the usual armies, and an earlier step may have had others.
     prepare: ({ settings, students }, _step, { protocol: { outline } }) => [
@@ -90,21 +90,21 @@ export const battles: StepRules<BattlesStep> = {
 
 /** Whether the class is at a step of battles, and its rooms may start their next ones. */
 export function startsBattles({ plan }: ClassState): boolean {
-  return gamesIn(plan) === 'battles' && !isPaused(plan) && plan.nightsHeld !== true;
+  return gameKindIn(plan) === 'battles' && !areGamesPaused(plan) && plan.nightsHeld !== true;
 }
 
-export const playsSets = ({ plan }: ClassState): boolean => 'sets' in (stepAt(plan) ?? {});
+export const playsSets = ({ plan }: ClassState): boolean => 'sets' in (agendaStepAt(plan) ?? {});
 
 /** The story's scenes come first, if the step has them. */
 export function settingsOfBattle(outline: Outline, { plan }: ClassState, earlier: number): RoomSettings {
-  const step = stepAt(plan) ?? {};
+  const step = agendaStepAt(plan) ?? {};
   const scene = 'story' in step ? outline.story?.scenes[earlier] : undefined;
   return scene === undefined ? battleSettings(outline, 'sets' in step) : storySettings(outline, scene);
 }
 
 /** Whether the next battle begins a later set. Players then keep their roles, and so meet each trick from the other side. */
 function followsSet({ story }: Outline, { plan }: ClassState, earlier: number): boolean {
-  const step = stepAt(plan) ?? {};
+  const step = agendaStepAt(plan) ?? {};
   const fought = earlier - ('story' in step ? (story?.scenes.length ?? 0) : 0);
   return 'sets' in step && fought > 0 && fought % TRICKS.length === 0;
 }
@@ -120,7 +120,7 @@ function partsOf(outline: Outline, state: ClassState, earlier: number): readonly
 }
 
 /** The room's latest battle, unless it belongs to an earlier step. */
-export function currentBattle(state: ClassState, room: string): BattleSet | undefined {
+export function currentBattle(state: ClassState, room: string): NextBattleEvent | undefined {
   const last = state.battles?.get(room);
   return last?.step === stepId(state.plan) ? last : undefined;
 }
@@ -139,7 +139,7 @@ const seatsTaken = (places: RoomPlaces): Seat[] =>
   [...places.values()].flatMap(({ role, seat }) => (role === 'player' && seat !== null ? seat : []));
 
 /** What the host knows about the students, and the class's log doesn't. */
-export interface Attendance {
+export interface LiveAttendance {
   readonly whereabouts: (student: Student) => 'here' | 'away' | 'gone';
   /** The student is connected, or was seen to leave a moment ago. */
   readonly isAround: (student: Student) => boolean;
@@ -167,7 +167,7 @@ const byFewest = (a: RoomSeats, b: RoomSeats): number => a.taken.length - b.take
 function seatAmong(
   students: readonly Student[],
   rooms: readonly RoomSeats[],
-  mayTake: Attendance['mayTake'],
+  mayTake: LiveAttendance['mayTake'],
   order = byFewest,
 ): ReadonlyMap<Student, SeatPlace> {
   const places = new Map<Student, SeatPlace>();
@@ -192,10 +192,10 @@ function seatAmong(
 export function seatWaiting(
   outline: Outline,
   state: ClassState,
-  { isAround, mayTake }: Attendance,
+  { isAround, mayTake }: LiveAttendance,
   fresh: readonly string[],
 ): { readonly events: readonly ClassEvent[]; readonly lacking: number } {
-  if (gamesIn(state.plan) !== 'battles' || isPaused(state.plan)) return { events: [], lacking: 0 };
+  if (gameKindIn(state.plan) !== 'battles' || areGamesPaused(state.plan)) return { events: [], lacking: 0 };
   const waiting = [...state.students].flatMap(([student, { place, byHand }]) =>
     (place === null || isOnlooker(place)) && !byHand && isAround(student) ? [student] : [],
   );
@@ -222,13 +222,13 @@ function regroup(
   outline: Outline,
   state: ClassState,
   room: string,
-  { isPlaying, mayTake }: Attendance,
+  { isPlaying, mayTake }: LiveAttendance,
 ): ReadonlyMap<Student, SeatPlace> {
   const companies = state.rooms.flatMap((code) => {
     const places = placesIn(state, code);
     const people = [...places].filter(([student, { role }]) => role === 'player' && isPlaying(student, code));
     const movable = people.flatMap(([student, { seat }]) =>
-      state.students.get(student)?.byHand || holders(places, seat, 'partner').length > 0 ? [] : student,
+      state.students.get(student)?.byHand || studentsOnSeat(places, seat, 'partner').length > 0 ? [] : student,
     );
     return people.length === 0 ? [] : { ...seatsOf(outline, state, code), size: people.length, movable };
   });
@@ -255,8 +255,8 @@ function regroup(
 export function decideNextBattle(
   outline: Outline,
   state: ClassState,
-  { room, after }: Pick<BattleSet, 'room' | 'after'>,
-  attendance: Attendance,
+  { room, after }: Pick<NextBattleEvent, 'room' | 'after'>,
+  attendance: LiveAttendance,
 ): readonly ClassEvent[] {
   const [last, before] = [currentBattle(state, room), placesIn(state, room)];
   if (!startsBattles(state) || last?.after === after) return [];
@@ -285,7 +285,7 @@ export function decideNextBattle(
   }
   const moves = [...before].flatMap(([student, place]): ClassEvent[] => {
     // A partner whom the instructor has placed follows their player.
-    const [player] = place.role === 'partner' ? holders(before, place.seat, 'player') : [student];
+    const [player] = place.role === 'partner' ? studentsOnSeat(before, place.seat, 'player') : [student];
     const seat = seats.get(player ?? '');
     if (place.seat === null || seat === place.seat) return [];
     if (seat === undefined) return [placed(student, leavers.get(student) ?? null)];

@@ -1,13 +1,13 @@
 /** The briefing: the protocol's built-in slides. */
 import * as v from 'valibot';
 import { SLIDES, type BriefStep } from '../model/plan.ts';
-import { notesText, stepSchema, type StepRules } from './step-rules.ts';
+import { stepNotesSchema, stepSchema, type StepRules } from './step-rules.ts';
 
-export const brief: StepRules<BriefStep> = {
+export const briefStepRules: StepRules<BriefStep> = {
   schema: () =>
     stepSchema('brief', {
       campaign: v.exactOptional(v.literal(true)),
-      slideNotes: v.exactOptional(v.strictObject(v.entriesFromList(SLIDES, v.exactOptional(notesText)))),
+      slideNotes: v.exactOptional(v.strictObject(v.entriesFromList(SLIDES, v.exactOptional(stepNotesSchema)))),
     }),
   // A campaign's briefing has fewer slides, but an older dashboard treats it as the usual briefing.
   slides: () => SLIDES.length,

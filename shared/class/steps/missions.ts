@@ -6,17 +6,17 @@ import { CAMPAIGN_PACES, newSeed, MIN_PLAYERS_FOR_RED, nightOf } from '../../eng
 import { defaultSettings } from '../../engine/room/settings.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { isPaused, stepId, type MissionsStep } from '../model/plan.ts';
+import { areGamesPaused, stepId, type MissionsStep } from '../model/plan.ts';
 import {
   botSeatsIn,
-  COMPANY,
-  holders,
+  GROUP_SIZE,
+  studentsOnSeat,
   isOnlooker,
-  isSeatedByCompany,
+  isSizedToGroup,
   leftOver,
   placesIn,
-  rotated,
-  seatCompany,
+  rotatePlaces,
+  seatGroup,
   FEWEST_IN_NEW_ROOM,
   waitingIn,
   type RoomPlaces,
@@ -24,17 +24,17 @@ import {
 import { outlineInPlay } from '../state/games.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { Dice } from '../../engine/game/dice.ts';
-import { gamesIn } from './traits.ts';
-import { playing } from './playing.ts';
+import { gameKindIn } from './traits.ts';
+import { playActivityRules } from './playing.ts';
 import { withEntry } from '../collections.ts';
-import { newRound } from '../seats.ts';
+import { nextRoundIfPlayed } from '../seats.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import { done } from '../model/decision.ts';
 
 interface Missions {
   state: {
     /** Each room's current mission, by the room's code. */
-    readonly missions: ReadonlyMap<string, MissionSet>;
+    readonly missions: ReadonlyMap<string, NextMissionEvent>;
   };
   /** A room is ready for its next mission. `present`: the students who have the class open. */
   internalCommands: {
@@ -43,11 +43,11 @@ interface Missions {
     readonly after: string | null;
     readonly present: readonly Student[];
   };
-  events: MissionSet;
+  events: NextMissionEvent;
 }
 
 /** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
-export interface MissionSet {
+export interface NextMissionEvent {
   readonly type: 'mission-set';
   readonly room: string;
   readonly number: number;
@@ -78,7 +78,7 @@ export const missionsPart: ClassPart<Missions> = {
   trim: ({ missions, rooms }) => ({ missions: new Map([...missions].filter(([room]) => rooms.includes(room))) }),
 };
 
-export const missions: StepRules<MissionsStep> = {
+export const missionsStepRules: StepRules<MissionsStep> = {
   schema: (protocols) => {
     const most = Math.max(...protocols.map(({ outline }) => outline.nights?.length ?? 1));
     return stepSchema('missions', {
@@ -90,7 +90,7 @@ export const missions: StepRules<MissionsStep> = {
   // Each room rotates its own seats, and takes in latecomers, as its next night starts.
   games: { prepare, seats: needsRooms, latecomer: latecomerPlace, label },
   // Unless the step is optional, each night is an activity of its own.
-  activity: playing,
+  activity: playActivityRules,
 };
 
 function prepare(state: ClassState, _step: unknown, context: Deciding): readonly ClassEvent[] {
@@ -98,7 +98,7 @@ function prepare(state: ClassState, _step: unknown, context: Deciding): readonly
   return inTurn(
     state,
     (now) => withoutLesson(protocol.outline, now),
-    (now) => newRound(protocol.outline, now),
+    (now) => nextRoundIfPlayed(protocol.outline, now),
     (now) => (policy.marches ? fitArmies(protocol.outline, protocols, now) : []),
   );
 }
@@ -127,11 +127,11 @@ function label({ missions }: ClassState, room: string): { night: number } | unde
 const MOST_EXTRA = 2;
 
 export function isOnMissions({ plan }: ClassState): boolean {
-  return gamesIn(plan) === 'nights';
+  return gameKindIn(plan) === 'nights';
 }
 
 export function startsNights(state: ClassState): boolean {
-  return isOnMissions(state) && !isPaused(state.plan) && state.plan.nightsHeld !== true;
+  return isOnMissions(state) && !areGamesPaused(state.plan) && state.plan.nightsHeld !== true;
 }
 
 /** Whether the students who wait for a seat at the start of missions get rooms of their own. */
@@ -203,13 +203,13 @@ function commanderAmong(places: RoomPlaces, present: readonly Student[]): Studen
   const officers = here.filter(([, { seat }]) => seat !== null && isProposer(seat));
   const [student] =
     here.find(([, { role }]) => role !== 'player') ??
-    officers.findLast(([, { seat }]) => holders(places, seat, 'partner').length === 0) ??
+    officers.findLast(([, { seat }]) => studentsOnSeat(places, seat, 'partner').length === 0) ??
     [];
   return student;
 }
 
 /** The room's drafted commander, with the place to which they return: a free seat, or else beside a player. */
-export function returnOfDrafted(
+export function commanderToReseat(
   outline: Outline,
   state: ClassState,
   room: string,
@@ -230,18 +230,18 @@ function nextPlaces(
   rotate: boolean,
 ): RoomPlaces {
   const { room: settings } = state.settings;
-  if (!isSeatedByCompany(outline, settings)) {
+  if (!isSizedToGroup(outline, settings)) {
     const places = withLatecomers(outline, state, room, present);
-    return rotate ? rotated(outline, settings.armies, places) : places;
+    return rotate ? rotatePlaces(outline, settings.armies, places) : places;
   }
   const company = new Map<Student, SeatPlace | null>(placesIn(state, room));
   for (const student of waitingIn(state)) {
-    if (company.size < COMPANY.most && present.includes(student)) company.set(student, null);
+    if (company.size < GROUP_SIZE.most && present.includes(student)) company.set(student, null);
   }
   for (const student of leftOverElsewhere(state, room, present)) {
     if (company.size < outline.seats(outline.armies.least).length) company.set(student, null);
   }
-  return seatCompany(outline, room, company, rotate);
+  return seatGroup(outline, room, company, rotate);
 }
 
 /** The onlookers in other rooms who could play here. Rooms with other missions are skipped, as they may have older clients. */
@@ -258,9 +258,9 @@ function leftOverElsewhere(state: ClassState, room: string, present: readonly St
 /** Gives the free seats to those in the room who have none, then to waiting students, and then to other rooms' onlookers. */
 function withLatecomers(outline: Outline, state: ClassState, room: string, present: readonly Student[]): RoomPlaces {
   const places = placesIn(state, room);
-  const back = returnOfDrafted(outline, state, room);
+  const back = commanderToReseat(outline, state, room);
   if (back !== null) places.set(back.student, back.place);
-  for (const student of outline.noRedSeat ? holders(places, null, 'red') : []) {
+  for (const student of outline.noRedSeat ? studentsOnSeat(places, null, 'red') : []) {
     places.set(student, leastShared(places) ?? { room, seat: null, role: 'watcher' });
   }
   const free = freeSeats(outline, state, places);
@@ -285,12 +285,12 @@ function withLatecomers(outline: Outline, state: ClassState, room: string, prese
 }
 
 function freeSeats(outline: Outline, { settings: { room } }: ClassState, places: RoomPlaces): Seat[] {
-  return outline.seats(room.armies).filter((seat) => holders(places, seat, 'player').length === 0);
+  return outline.seats(room.armies).filter((seat) => studentsOnSeat(places, seat, 'player').length === 0);
 }
 
 /** A place beside the player who has the fewest partners. Null in a room without players. */
 function leastShared(places: RoomPlaces): SeatPlace | null {
-  const partners = ({ seat }: SeatPlace): number => holders(places, seat, 'partner').length;
+  const partners = ({ seat }: SeatPlace): number => studentsOnSeat(places, seat, 'partner').length;
   const [place] = [...places.values()]
     .filter(({ role }) => role === 'player')
     .sort((a, b) => partners(a) - partners(b));
@@ -303,5 +303,5 @@ function freeSeatCount(outline: Outline, state: ClassState): number {
 }
 
 function usualSize(outline: Outline, { settings: { room } }: ClassState): number {
-  return isSeatedByCompany(outline, room) ? COMPANY.usual : outline.seats(room.armies).length;
+  return isSizedToGroup(outline, room) ? GROUP_SIZE.usual : outline.seats(room.armies).length;
 }

@@ -7,12 +7,12 @@ import { lessonId } from '../../learning/lessons/schema.ts';
 import { lessonRoomSettings } from '../../learning/lessons/settings-of.ts';
 import { anySettingsSchema } from '../../engine/room/settings-schema.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
-import { botSeatFor, move, newRound } from '../seats.ts';
+import { botSeatFor, move, nextRoundIfPlayed } from '../seats.ts';
 import { eventsOf } from '../model/decision.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { PlayStep } from '../model/plan.ts';
 import type { ClassProtocol } from '../protocol.ts';
-import { returnOfDrafted } from './missions.ts';
+import { commanderToReseat } from './missions.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 
 export const play: StepRules<PlayStep> = {
@@ -26,9 +26,9 @@ export const play: StepRules<PlayStep> = {
     prepare: (state, step, { protocol, policy, inTurn }) =>
       inTurn(
         state,
-        (now) => undraft(protocol.outline, now),
-        (now) => newRound(protocol.outline, now, policy),
-        (now) => settleFor(protocol, now, step),
+        (now) => reseatCommanders(protocol.outline, now),
+        (now) => nextRoundIfPlayed(protocol.outline, now, policy),
+        (now) => applyStepSettings(protocol, now, step),
       ),
     seats: () => true,
     latecomer: botSeatFor,
@@ -37,15 +37,15 @@ export const play: StepRules<PlayStep> = {
 };
 
 /** Reseats the students who still command the red army because the missions ended on the night for which they were drafted. */
-export function undraft(outline: Outline, state: ClassState): readonly ClassEvent[] {
+export function reseatCommanders(outline: Outline, state: ClassState): readonly ClassEvent[] {
   return state.rooms.flatMap((room) => {
-    const back = returnOfDrafted(outline, state, room);
+    const back = commanderToReseat(outline, state, room);
     return back === null ? [] : eventsOf(move(outline, state, back.student, back.place));
   });
 }
 
 /** Gives the rooms the step's settings, unless they have them already or those belong to another protocol. */
-export function settleFor(protocol: ClassProtocol, state: ClassState, step: PlayStep): readonly ClassEvent[] {
+export function applyStepSettings(protocol: ClassProtocol, state: ClassState, step: PlayStep): readonly ClassEvent[] {
   const room = step.settings ?? lessonSettings(protocol, state, step.lesson);
   const fits = room !== null && protocolIdOf(room) === protocolIdOf(state.settings.room);
   return fits ? [{ type: 'settled', settings: { ...state.settings, room } }] : [];

@@ -1,5 +1,5 @@
 /** The activity of a step whose games count as one. `GameMarker` logs who took part as each game ends. */
-import { closing, type OpenActivity } from '../marks/counting.ts';
+import { closeActivity, type OpenActivity } from '../marks/counting.ts';
 import type { ClassState } from '../model/class.ts';
 import { playActivity } from '../state/turnout.ts';
 import { gamesAt } from '../model/plan.ts';
@@ -12,13 +12,13 @@ function open({ plan }: ClassState): OpenActivity | null {
   return activity && { activity, since: isTimed ? plan.since : null };
 }
 
-export const playing: ActivityRules = {
+export const playActivityRules: ActivityRules = {
   kind: 'play',
   open,
   // Nobody is expected in advance: a student misses this activity only by leaving a due move unmade.
   expected: () => [],
   close: (_outline, state, now) =>
-    closing(state, open(state), now, { who: [...state.students.keys()], anybodyTookPart: false }, []),
+    closeActivity(state, open(state), now, { who: [...state.students.keys()], anybodyTookPart: false }, []),
   answeredBy: () => [],
   describe: () => ({ kind: 'play' }),
 };

@@ -5,7 +5,7 @@ import { stepSchema, type StepRules } from './step-rules.ts';
 
 const slide = v.pipe(v.string(), v.maxLength(SLIDE_LIMITS.text));
 
-export const slides: StepRules<SlidesStep> = {
+export const slidesStepRules: StepRules<SlidesStep> = {
   schema: () =>
     stepSchema('slides', {
       slides: v.pipe(v.array(slide), v.minLength(1), v.maxLength(SLIDE_LIMITS.slides)),

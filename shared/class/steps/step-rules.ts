@@ -5,14 +5,14 @@ import type { Named } from '../../engine/game/protocol-id.ts';
 import { number, wholeNumber } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassEvent, ClassState, StudentCommand, ClassCommand } from '../model/class.ts';
-import { PLAN_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/plan.ts';
+import { AGENDA_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/plan.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import type { OpenActivity } from '../marks/counting.ts';
 import type { Activity, ActivityDetail, StepActivity, Work, Portfolio } from '../model/evidence.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
 import type { Deciding } from '../model/class-part.ts';
-import type { Played } from '../state/games.ts';
+import type { ClassGameEntry } from '../state/games.ts';
 
 /** How something that students answer gets into their marks. Games are marked from their records instead. */
 export interface ActivityRules {
@@ -58,7 +58,7 @@ export interface StepRules<Step> {
     /** The place of a student who arrives during the games. Null if they have to wait. */
     latecomer(outline: Outline, state: ClassState, student: Student): SeatPlace | null;
     /** What a game that begins in this room is called. */
-    label?(state: ClassState, room: string): Pick<Played, 'night' | 'battle'> | undefined;
+    label?(state: ClassState, room: string): Pick<ClassGameEntry, 'night' | 'battle'> | undefined;
   };
   /** Called just before the class goes to the step at this index. */
   approach?(state: ClassState, at: number, context: Deciding): readonly ClassEvent[];
@@ -70,7 +70,7 @@ export interface StepRules<Step> {
   repeat?(step: Step): StoredStep | null;
 }
 
-export const notesText = v.pipe(v.string(), v.maxLength(PLAN_LIMITS.notes));
+export const stepNotesSchema = v.pipe(v.string(), v.maxLength(AGENDA_LIMITS.notes));
 
 /** The schema of a kind of step that has these fields of its own. */
 export function stepSchema<const Kind extends string, const Fields extends v.ObjectEntries>(
@@ -79,17 +79,17 @@ export function stepSchema<const Kind extends string, const Fields extends v.Obj
 ) {
   return v.strictObject({
     kind: v.literal(kind),
-    minutes: v.nullable(v.pipe(number, v.maxValue(PLAN_LIMITS.minutes))),
-    id: v.exactOptional(v.pipe(v.string(), v.regex(/^[\w-]+$/), v.maxLength(PLAN_LIMITS.id))),
-    title: v.exactOptional(v.pipe(v.string(), v.maxLength(PLAN_LIMITS.title))),
-    notes: v.exactOptional(notesText),
+    minutes: v.nullable(v.pipe(number, v.maxValue(AGENDA_LIMITS.minutes))),
+    id: v.exactOptional(v.pipe(v.string(), v.regex(/^[\w-]+$/), v.maxLength(AGENDA_LIMITS.id))),
+    title: v.exactOptional(v.pipe(v.string(), v.maxLength(AGENDA_LIMITS.title))),
+    notes: v.exactOptional(stepNotesSchema),
     ...fields,
   });
 }
 
 const filled = (most: number) => v.pipe(v.string(), v.maxLength(most), v.regex(/\S/, 'blank'));
 
-export const ownQuestion = (protocols: Outlined): v.GenericSchema<unknown, OwnQuestion> =>
+export const ownQuestionSchema = (protocols: Outlined): v.GenericSchema<unknown, OwnQuestion> =>
   v.pipe(
     v.strictObject({
       text: filled(QUESTION_LIMITS.text),

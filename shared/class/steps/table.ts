@@ -1,34 +1,34 @@
-/** The rules of every kind of step. To add a kind, list it in `Step`; the compiler then asks for its traits, rules and views. */
+/** The rules of every kind of step. To add a kind, list it in `MeetingStep`; the compiler then asks for its traits, rules and views. */
 import * as v from 'valibot';
 import { hasSeats, type Outline } from '../../engine/game/outline.ts';
 import { classPuzzlesOf } from '../../learning/puzzles/puzzles.ts';
-import { PLAN_LIMITS, stepId, type Step, type StepKind, type StepOf, type StoredStep } from '../model/plan.ts';
-import { brief } from './brief.ts';
-import { missions, missionsPart } from './missions.ts';
+import { AGENDA_LIMITS, stepId, type MeetingStep, type StepKind, type StepOf, type StoredStep } from '../model/plan.ts';
+import { briefStepRules } from './brief.ts';
+import { missionsStepRules, missionsPart } from './missions.ts';
 import { play } from './play.ts';
-import { slides } from './slides.ts';
+import { slidesStepRules } from './slides.ts';
 import { stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
-import { end, ticket, ticketPart } from './ticket.ts';
-import { discuss, discussionPart, vote } from './vote.ts';
-import { warmUp, warmUpPart } from './warm-up.ts';
+import { endStepRules, ticketStepRules, ticketPart } from './ticket.ts';
+import { discussStepRules, discussionPart, voteStepRules } from './vote.ts';
+import { warmUpStepRules, warmUpPart } from './warm-up.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
-import { countingOf, type Counting, type OpenActivity } from '../marks/counting.ts';
+import { countingStatusOf, type CountingStatus, type OpenActivity } from '../marks/counting.ts';
 import type { ClassState } from '../model/class.ts';
 import type { Portfolio } from '../model/evidence.ts';
-import { battles, battlesPart } from './battles.ts';
+import { battlesStepRules, battlesPart } from './battles.ts';
 
 const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   arrive: { schema: () => stepSchema('arrive', {}), activity: null },
-  brief,
-  slides,
-  'warm-up': warmUp,
-  battles,
-  missions,
+  brief: briefStepRules,
+  slides: slidesStepRules,
+  'warm-up': warmUpStepRules,
+  battles: battlesStepRules,
+  missions: missionsStepRules,
   play,
-  discuss,
-  vote,
-  ticket,
-  end,
+  discuss: discussStepRules,
+  vote: voteStepRules,
+  ticket: ticketStepRules,
+  end: endStepRules,
 };
 
 /** The parts of a class that belong to kinds of step. */
@@ -43,7 +43,7 @@ export function rulesOf(step: StoredStep | undefined): Partial<StepRules<StoredS
 }
 
 /** Every kind of activity that a step can have. */
-export const ACTIVITIES: readonly ActivityRules[] = STEP_KINDS.flatMap((kind) => STEP_RULES[kind].activity ?? []);
+export const ACTIVITY_RULES: readonly ActivityRules[] = STEP_KINDS.flatMap((kind) => STEP_RULES[kind].activity ?? []);
 
 /** What the students can take part in at the current step. */
 export function openActivity(state: ClassState): OpenActivity | null {
@@ -51,35 +51,38 @@ export function openActivity(state: ClassState): OpenActivity | null {
 }
 
 /** The students' work, including the current sitting's work that is still kept in the steps' own state. */
-export const filedWork = (state: ClassState): Portfolio =>
-  ACTIVITIES.reduce((portfolio, rules) => rules.file?.({ ...state, portfolio }) ?? portfolio, state.portfolio);
+export const fullPortfolio = (state: ClassState): Portfolio =>
+  ACTIVITY_RULES.reduce((portfolio, rules) => rules.file?.({ ...state, portfolio }) ?? portfolio, state.portfolio);
 
-export const countingAt = (state: ClassState, now: number): Counting | null =>
-  countingOf(state, openActivity(state), now);
+export const countingAt = (state: ClassState, now: number): CountingStatus | null =>
+  countingStatusOf(state, openActivity(state), now);
 
 /** Why a meeting on this protocol can't have this step, if it can't. */
-export function misfitOf(outline: Outline, step: StoredStep): 'no-rooms' | 'no-battles' | 'other-puzzle' | undefined {
+export function stepRefusal(
+  outline: Outline,
+  step: StoredStep,
+): 'no-rooms' | 'no-battles' | 'other-puzzle' | undefined {
   if (rulesOf(step).games !== undefined && !hasSeats(outline)) return 'no-rooms';
   if (step.kind === 'battles' && !outline.hasCunning) return 'no-battles';
   return 'puzzle' in step && !classPuzzlesOf(outline).includes(step.puzzle) ? 'other-puzzle' : undefined;
 }
 
-export const misfitIn = (outline: Outline, steps: readonly StoredStep[]): ReturnType<typeof misfitOf> =>
-  steps.map((step) => misfitOf(outline, step)).find(Boolean);
+export const firstStepRefusal = (outline: Outline, steps: readonly StoredStep[]): ReturnType<typeof stepRefusal> =>
+  steps.map((step) => stepRefusal(outline, step)).find(Boolean);
 
 const knownKind = v.looseObject({ kind: v.picklist(STEP_KINDS) });
 
 /** The schema of a whole plan, in a request or in a file. */
-export function planSteps(protocols: SettingsSources) {
+export function agendaSchema(protocols: SettingsSources) {
   const schemas = new Map<unknown, v.GenericSchema>(
     STEP_KINDS.map((kind) => [kind, STEP_RULES[kind].schema(protocols)]),
   );
-  const step = v.lazy((input) => schemas.get((input as Partial<Step> | null | undefined)?.kind) ?? knownKind);
+  const step = v.lazy((input) => schemas.get((input as Partial<MeetingStep> | null | undefined)?.kind) ?? knownKind);
   return v.pipe(
-    v.array(step as v.GenericSchema<unknown, Step>),
+    v.array(step as v.GenericSchema<unknown, MeetingStep>),
     v.minLength(1),
-    v.maxLength(PLAN_LIMITS.steps),
+    v.maxLength(AGENDA_LIMITS.steps),
     v.check((steps) => new Set(steps.map((_, at) => stepId({ steps, at }))).size === steps.length, 'ids'),
-    v.check((steps) => JSON.stringify(steps).length <= PLAN_LIMITS.size, 'size'),
+    v.check((steps) => JSON.stringify(steps).length <= AGENDA_LIMITS.size, 'size'),
   );
 }

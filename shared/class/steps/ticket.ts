@@ -2,12 +2,12 @@
 import * as v from 'valibot';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
 import type { StepBase, TicketStep } from '../model/plan.ts';
-import { ownerOf } from '../model/evidence.ts';
-import { QUESTION_LIMITS, type KeyedOwn, type Posed, type QuizCommand, type Quizzes } from '../model/questions.ts';
+import { parseQuizId } from '../model/evidence.ts';
+import { QUESTION_LIMITS, type KeyedOwn, type QuizEntry, type QuizCommand, type Quizzes } from '../model/questions.ts';
 import { closeTicket, decideQuiz, hasSeenTicket, quizAtStep } from '../questions/quiz.ts';
-import { ownQuestion, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
+import { ownQuestionSchema, stepSchema, type ActivityRules, type StepRules } from './step-rules.ts';
 import { withEntry } from '../collections.ts';
-import type { ClassPart, FromStudent } from '../model/class-part.ts';
+import type { ClassPart, StudentContext } from '../model/class-part.ts';
 import type { ClassState } from '../model/class.ts';
 import type { ClassDecision } from '../model/decision.ts';
 
@@ -15,7 +15,7 @@ interface Tickets {
   state: { readonly quizzes: Quizzes };
   studentCommands: QuizCommand;
   events:
-    | (Posed & { readonly type: 'posed'; readonly quiz: string })
+    | (QuizEntry & { readonly type: 'posed'; readonly quiz: string })
     /** `index` counts the quiz's questions from 0. */
     | { readonly type: 'skipped'; readonly quiz: string; readonly index: number }
     | {
@@ -42,7 +42,9 @@ export const ticketPart: ClassPart<Tickets> = {
       return { quizzes: withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), timed]) };
     },
     skipped({ quizzes }, { quiz, index }) {
-      const posed = (quizzes.get(quiz) ?? []).map((one, i): Posed => (i === index ? { ...one, skipped: true } : one));
+      const posed = (quizzes.get(quiz) ?? []).map((one, i): QuizEntry =>
+        i === index ? { ...one, skipped: true } : one,
+      );
       return { quizzes: withEntry(quizzes, quiz, posed) };
     },
     'ticket-begun'({ term, meeting }, { size, concepts, questions }) {
@@ -52,10 +54,12 @@ export const ticketPart: ClassPart<Tickets> = {
       return { term: { ...term, ticketSizes, ticketQuestions, ...focus } };
     },
   },
-  trim: ({ quizzes, deleted }) => ({ quizzes: new Map([...quizzes].filter(([id]) => !deleted.has(ownerOf(id).who))) }),
+  trim: ({ quizzes, deleted }) => ({
+    quizzes: new Map([...quizzes].filter(([id]) => !deleted.has(parseQuizId(id).who))),
+  }),
 };
 
-function decideTicket(state: ClassState, command: QuizCommand, from: FromStudent): ClassDecision {
+function decideTicket(state: ClassState, command: QuizCommand, from: StudentContext): ClassDecision {
   const { protocols, protocol, by, now, aliases } = from;
   return decideQuiz(protocols, state, quizAtStep(protocol.outline, state, by, now, aliases), command);
 }
@@ -70,20 +74,20 @@ const answering: ActivityRules = {
   describe: () => ({ kind: 'ticket' }),
 };
 
-export const ticket: StepRules<TicketStep> = {
+export const ticketStepRules: StepRules<TicketStep> = {
   schema: (protocols) =>
     stepSchema('ticket', {
       concepts: v.exactOptional(
         v.pipe(v.array(v.picklist(allConcepts(protocols))), v.maxLength(allConcepts(protocols).length)),
       ),
-      questions: v.exactOptional(v.pipe(v.array(ownQuestion(protocols)), v.maxLength(QUESTION_LIMITS.inTicket))),
+      questions: v.exactOptional(v.pipe(v.array(ownQuestionSchema(protocols)), v.maxLength(QUESTION_LIMITS.inTicket))),
     }),
   activity: answering,
   // Don't repeat the questions, whose answers the students have seen, or the concepts, which were specific to that meeting.
   repeat: ({ questions: _asked, concepts: _covered, ...step }) => step,
 };
 
-export const end: StepRules<StepBase<'end'>> = {
+export const endStepRules: StepRules<StepBase<'end'>> = {
   schema: () => stepSchema('end', {}),
   // Its first slide lets students finish the ticket, and its second shows the key points regardless.
   slides: () => 2,

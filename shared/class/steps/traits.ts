@@ -2,9 +2,9 @@
  * The traits of each kind of step, read by the fold, the marks and the pages. They are separate from the rules
  * (`table.ts`), which depend on the fold and the marks. Code outside this folder checks a trait or rule, not a kind.
  */
-import { gamesAt, stepAt, type Plan, type StepKind, type StoredStep } from '../model/plan.ts';
+import { gamesAt, agendaStepAt, type Agenda, type StepKind, type StoredStep } from '../model/plan.ts';
 
-export interface Traits {
+export interface StepTraits {
   /** `single`: every room plays one game. `battles`, `nights`: each plays one after another, at its own pace. */
   readonly games: 'single' | 'battles' | 'nights' | null;
   /** Games that are still running when the step begins get their last orders. */
@@ -22,7 +22,7 @@ export interface Traits {
 }
 
 /** The students only listen. */
-const TALK: Traits = {
+const TALK: StepTraits = {
   games: null,
   callsLastOrders: false,
   introduces: false,
@@ -32,7 +32,7 @@ const TALK: Traits = {
   isWrapUp: false,
 };
 
-const TRAITS: Readonly<Record<StepKind, Traits>> = {
+const TRAITS: Readonly<Record<StepKind, StepTraits>> = {
   arrive: TALK,
   brief: { ...TALK, introduces: true },
   slides: TALK,
@@ -47,11 +47,11 @@ const TRAITS: Readonly<Record<StepKind, Traits>> = {
 };
 
 /** A retired kind has none of the traits. */
-export function traitsOf(step: Pick<StoredStep, 'kind'> | undefined): Traits {
-  return (step && (TRAITS as Partial<Record<string, Traits>>)[step.kind]) ?? TALK;
+export function traitsOf(step: Pick<StoredStep, 'kind'> | undefined): StepTraits {
+  return (step && (TRAITS as Partial<Record<string, StepTraits>>)[step.kind]) ?? TALK;
 }
 
-export const traitsAt = ({ steps, at }: Pick<Plan, 'steps' | 'at'>): Traits => traitsOf(steps[at]);
+export const currentTraits = ({ steps, at }: Pick<Agenda, 'steps' | 'at'>): StepTraits => traitsOf(steps[at]);
 
 /** The kind of the games that are running or paused. */
-export const gamesIn = (plan: Plan): Traits['games'] => traitsOf(stepAt(plan, gamesAt(plan))).games;
+export const gameKindIn = (plan: Agenda): StepTraits['games'] => traitsOf(agendaStepAt(plan, gamesAt(plan))).games;

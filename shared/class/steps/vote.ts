@@ -1,6 +1,6 @@
 /** A vote on the instructor's own question, and a discussion of moments from the games. */
 import { stepId, type StepBase, type VoteStep } from '../model/plan.ts';
-import { keyedOwn, withoutKey, type ClassQuestion } from '../model/questions.ts';
+import { keyOwnQuestion, withoutKey, type ClassQuestion } from '../model/questions.ts';
 import {
   currentDiscussion,
   discussionsOfMeeting,
@@ -10,19 +10,19 @@ import {
   isDiscussStep,
   isVotingStep,
   momentId,
-  roundOf,
+  votingRoundOf,
   stageAfter,
   stageBefore,
   talliesIn,
   wasRevealed,
 } from '../state/discussion.ts';
-import { ownQuestion, stepSchema, type ActivityRules, type StepRules, type SubjectSource } from './step-rules.ts';
-import { electorate, isInMarks, leaveVote, openVote, revealVote } from '../marks/vote-marks.ts';
+import { ownQuestionSchema, stepSchema, type ActivityRules, type StepRules, type SubjectSource } from './step-rules.ts';
+import { expectedVoters, isVoteInMarks, leaveVote, voteActivityOf, revealVote } from '../marks/vote-marks.ts';
 import { withEntry, without } from '../collections.ts';
 import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassCommand, ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from '../model/decision.ts';
-import type { Discussion, DiscussionStage, Footage, Subject, Tallies } from '../model/discussion.ts';
+import type { Discussion, DiscussionStage, GameFootage, Subject, Tallies } from '../model/discussion.ts';
 import type { Student } from '../model/people.ts';
 
 interface Discussions {
@@ -58,7 +58,7 @@ interface Discussions {
     readonly option: string;
   };
   events:
-    | (Subject & Footage & { readonly type: 'discussion-opened'; readonly since?: number })
+    | (Subject & GameFootage & { readonly type: 'discussion-opened'; readonly since?: number })
     | { readonly type: 'discussion-resumed'; readonly discussion: number; readonly since?: number }
     | { readonly type: 'shortlist-shown'; readonly moment: string | null }
     /** The instructor's question has a new key or explanation, and keeps its votes. */
@@ -113,7 +113,7 @@ export const discussionPart: ClassPart<Discussions> = {
     vote(state, vote, { by: student }) {
       const { discussion: number, option } = vote;
       const discussion = currentDiscussion(state);
-      const round = discussion?.number === number ? roundOf(discussion.stage) : null;
+      const round = discussion?.number === number ? votingRoundOf(discussion.stage) : null;
       if (discussion === null || round === null || (vote.round ?? round) !== round)
         return { ok: false, code: 'vote-closed' };
       if (!discussion.question.options.some(({ id }) => id === option)) return { ok: false, code: 'no-such-option' };
@@ -157,7 +157,7 @@ export const discussionPart: ClassPart<Discussions> = {
       }),
     'discussion-voted': (state, { student, option }) =>
       withCurrent(state, (discussion) => {
-        const round = roundOf(discussion.stage) ?? 'first';
+        const round = votingRoundOf(discussion.stage) ?? 'first';
         return { [round]: withEntry(discussion[round], student, option) };
       }),
   },
@@ -189,7 +189,7 @@ function subjectSource(state: ClassState, command: ClassCommand): SubjectSource 
   return command.type === 'discuss' && open === command.after ? 'best' : null;
 }
 
-export function opening({ subject, now: since }: DecisionContext): readonly ClassEvent[] {
+export function openDiscussion({ subject, now: since }: DecisionContext): readonly ClassEvent[] {
   if (subject === undefined) return [];
   return [
     'resume' in subject
@@ -204,7 +204,7 @@ function openQuestion(
   context: Deciding,
 ): ClassDecision {
   if (!isDiscussStep(state)) return refuse('no-discussion');
-  const opened = subjectSource(state, command) === null ? [] : opening(context);
+  const opened = subjectSource(state, command) === null ? [] : openDiscussion(context);
   const asked = 'ask' in command ? [{ type: 'shot-shown', shot: null } as const] : [];
   return opened.length === 0 ? done() : done(...leaveVote(state, context.now), ...opened, ...asked);
 }
@@ -224,11 +224,11 @@ function withCurrent(state: ClassState, change: (current: Discussion) => Partial
 
 const voting: ActivityRules = {
   kind: 'vote',
-  open: openVote,
+  open: voteActivityOf,
   expected(state) {
     const asked = currentDiscussion(state);
     // Voters are credited when the vote ends, so until then everyone would seem to have missed it.
-    return asked !== null && (wasRevealed(asked) || isInMarks(state, asked)) ? electorate(state) : [];
+    return asked !== null && (wasRevealed(asked) || isVoteInMarks(state, asked)) ? expectedVoters(state) : [];
   },
   isBegun: (_outline, state) => discussionsOfMeeting(state).some(({ first, second }) => first.size + second.size > 0),
   close: (_outline, state, now) => leaveVote(state, now),
@@ -243,17 +243,17 @@ const voting: ActivityRules = {
   },
 };
 
-export const discuss: StepRules<StepBase<'discuss'>> = {
+export const discussStepRules: StepRules<StepBase<'discuss'>> = {
   schema: () => stepSchema('discuss', {}),
   activity: voting,
   subject: subjectSource,
 };
 
-export const vote: StepRules<VoteStep> = {
-  schema: (protocols) => stepSchema('vote', { question: ownQuestion(protocols) }),
+export const voteStepRules: StepRules<VoteStep> = {
+  schema: (protocols) => stepSchema('vote', { question: ownQuestionSchema(protocols) }),
   // Votes belong to the wording that students saw. After the first vote, an edit can only correct the key, until it is revealed.
   enter: (outline, state, step) => {
-    const question = keyedOwn(outline, step.question);
+    const question = keyOwnQuestion(outline, step.question);
     const open = currentDiscussion(state);
     if (JSON.stringify(open?.question) === JSON.stringify(question)) return [];
     if (open === null || open.first.size + open.second.size === 0)

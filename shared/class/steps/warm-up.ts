@@ -8,21 +8,21 @@ import {
   solvesPuzzle,
   type PuzzleId,
 } from '../../learning/puzzles/puzzles.ts';
-import { closing, offering, type OpenActivity } from '../marks/counting.ts';
-import type { ShownAttempt, Solve, Try } from '../model/puzzle-attempts.ts';
+import { closeActivity, offerActivity, type OpenActivity } from '../marks/counting.ts';
+import type { ShownAttempt, SolveCommand, TryCommand } from '../model/puzzle-attempts.ts';
 import type { ClassDecision } from '../model/decision.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { workIn, scopeKey, type Activity, type Portfolio } from '../model/evidence.ts';
 import { contentsOf } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
-import { namedPuzzle, stepId, type Plan, type StoredStep, type WarmUpStep } from '../model/plan.ts';
+import { namedPuzzle, stepId, type Agenda, type StoredStep, type WarmUpStep } from '../model/plan.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
-import { defaultPuzzle, puzzleIn, puzzleOf } from '../state/puzzle-work.ts';
+import { defaultPuzzle, activityPuzzleOf, stepPuzzleOf } from '../state/puzzle-work.ts';
 import { meetingsIn } from '../state/meeting-list.ts';
 import { sittingOf, sittingsOf } from '../state/sittings.ts';
-import { traitsAt } from './traits.ts';
+import { currentTraits } from './traits.ts';
 import { mapped, withEntry, without } from '../collections.ts';
-import type { ClassPart, Deciding, FromStudent } from '../model/class-part.ts';
+import type { ClassPart, Deciding, StudentContext } from '../model/class-part.ts';
 
 interface WarmUps {
   state: {
@@ -34,7 +34,7 @@ interface WarmUps {
     /** Projects moves in the current puzzle. It doesn't say whose they are. */
     | { readonly type: 'show-attempt'; readonly puzzle: string; readonly attempt: ShownAttempt }
     | { readonly type: 'show-solution'; readonly on: boolean };
-  studentCommands: Solve | Try;
+  studentCommands: SolveCommand | TryCommand;
   events:
     | { readonly type: 'warmed-up'; readonly student: Student; readonly moves: readonly string[] }
     /** With neither a student nor an attempt, it clears the projector. */
@@ -94,7 +94,7 @@ function withWarmUp(state: ClassState, warmUp: WarmUp): Partial<ClassState> {
   return { namedWarmUps: new Map(state.namedWarmUps).set(puzzle, warmUp) };
 }
 
-export const warmUp: StepRules<WarmUpStep> = {
+export const warmUpStepRules: StepRules<WarmUpStep> = {
   schema: (protocols) => stepSchema('warm-up', { puzzle: v.exactOptional(v.picklist(allClassPuzzles(protocols))) }),
   approach: (state, at, { protocol, policy }) =>
     policy.skipsSetPuzzles ? nameFreshPuzzle(protocol.outline, state, at) : [],
@@ -107,7 +107,7 @@ export const warmUp: StepRules<WarmUpStep> = {
     // A warm-up's name includes its puzzle only if the plan names that.
     answeredBy: (command) => ('puzzle' in command ? [`warm-up ${command.puzzle}`, 'warm-up'] : []),
     describe(protocols, state, { sitting, activity, work }) {
-      const puzzle = puzzleIn(protocols, state, sitting, activity);
+      const puzzle = activityPuzzleOf(protocols, state, sitting, activity);
       return { kind: 'warm-up', ...(puzzle !== undefined && { puzzle, solved: activity in (work.solutions ?? {}) }) };
     },
   },
@@ -141,7 +141,7 @@ function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): reado
     [...workIn(state.portfolio, { meeting: state.meeting }).values()].some(({ activities }) => 'warm-up' in activities);
   const set = puzzlesSet(outline, state);
   const puzzle = classPuzzlesOf(outline).find((one) => !set.includes(one));
-  if (isSeen || puzzle === undefined || !set.includes(puzzleOf(outline, state, at))) return [];
+  if (isSeen || puzzle === undefined || !set.includes(stepPuzzleOf(outline, state, at))) return [];
   return [{ type: 'planned', steps: plan.steps.map((step, index) => (index === at ? { ...step, puzzle } : step)) }];
 }
 
@@ -164,7 +164,7 @@ function puzzlesSet(outline: Outline, state: ClassState): readonly string[] {
   ];
 }
 
-export function warmUpActivity(plan: Plan): Activity {
+export function warmUpActivity(plan: Agenda): Activity {
   const puzzle = namedPuzzle(plan);
   return puzzle ? `warm-up ${puzzle}` : 'warm-up';
 }
@@ -188,8 +188,8 @@ export interface OwnWarmUp {
 
 function decideWarmUp(
   state: ClassState,
-  { type, puzzle, moves }: Solve | Try,
-  { protocol, by: student }: FromStudent,
+  { type, puzzle, moves }: SolveCommand | TryCommand,
+  { protocol, by: student }: StudentContext,
 ): ClassDecision {
   if (puzzle !== openPuzzle(protocol.outline, state)) return { ok: false, code: 'not-offered' };
   if (type === 'try') {
@@ -234,7 +234,7 @@ function closeWarmUp(state: ClassState, now: number): readonly ClassEvent[] {
   const counted = term.counted?.[meeting];
   if (plan.finished.includes(stepId(plan)) && (counted === undefined || warmUpActivity(plan) in counted)) return [];
   const turnout = { who: [...students.keys()], anybodyTookPart: currentWarmUp(state).solutions.size > 0 };
-  return closing(state, openWarmUp(state), now, turnout, offering(state, warmUpActivity(plan), turnout.who));
+  return closeActivity(state, openWarmUp(state), now, turnout, offerActivity(state, warmUpActivity(plan), turnout.who));
 }
 
 export function warmUpView(
@@ -244,7 +244,7 @@ export function warmUpView(
 ): WarmUpView {
   const { solutions, shown } = currentWarmUp(state);
   return {
-    puzzle: puzzleOf(outline, state),
+    puzzle: stepPuzzleOf(outline, state),
     solved: [...solutions.keys()].filter((student) => state.students.has(student)).length,
     shown:
       shown &&
@@ -260,7 +260,7 @@ export function ownWarmUp(outline: Outline, state: ClassState, student: Student)
 
 /** Null outside the warm-up step. */
 export function openPuzzle(outline: Outline, state: ClassState): PuzzleId | null {
-  return traitsAt(state.plan).hasPuzzle ? puzzleOf(outline, state) : null;
+  return currentTraits(state.plan).hasPuzzle ? stepPuzzleOf(outline, state) : null;
 }
 
 function participation({ meeting, plan }: ClassState, student: Student): ClassEvent {

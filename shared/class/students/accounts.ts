@@ -7,7 +7,7 @@ import { recordOf, recordsIn, withRecords, type Register, type StoredRecord, typ
 import { IDENTIFIERS, type RosterEntry } from './roster.ts';
 
 /** An account that awaits the instructor's decision, as the instructor sees it. */
-export interface WaitingView extends Omit<Account, 'identifiers'> {
+export interface WaitingAccountView extends Omit<Account, 'identifiers'> {
   /** Whether `label` is vouched for. */
   readonly verified: boolean;
   /** The students on the roster who have one of its identifiers. */
@@ -40,7 +40,7 @@ export function hasAccount({ parts }: StudentRecord): boolean {
 }
 
 /** The only student whom this account fits. Null if that student has, or has had, an account: then the instructor decides. */
-export function firstMatch(register: Register, account: Account): StudentRecord | null {
+export function soleMatchingRecord(register: Register, account: Account): StudentRecord | null {
   const [record, ...others] = fitting(register, account);
   if (record === undefined || others.length > 0) return null;
   return hasAccount(record) || record.parts.some(({ untied }) => untied) ? null : record;
@@ -63,7 +63,7 @@ export function withOwnRecord(register: Register, account: Account, link: string
   return withAccount({ ...register, numbered }, { id: `r${numbered}`, pseudonyms: [], apart: true }, account, link);
 }
 
-export function waitingAs({ waiting = [] }: Register, person: string): Account | null {
+export function findWaitingAccount({ waiting = [] }: Register, person: string): Account | null {
   return waiting.find((one) => one.person === person) ?? null;
 }
 
@@ -83,7 +83,7 @@ export function withoutWaitingFor(register: Register, id: RecordId): Register {
   return withoutWaiting(register, (account) => parts.some(({ entry }) => identifies(account, entry)));
 }
 
-export function waitingViews(register: Register): readonly WaitingView[] {
+export function waitingAccountViews(register: Register): readonly WaitingAccountView[] {
   return (register.waiting ?? []).map((account) => {
     const { identifiers, ...shown } = account;
     return { ...shown, verified: identifiers.length > 0, fits: fitting(register, account).map(({ id }) => id) };

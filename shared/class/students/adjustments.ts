@@ -15,26 +15,26 @@ export interface Adjustment extends Readonly<Partial<Record<MarkKind, number>>> 
 export type Adjustments = Readonly<Record<ColumnId, Adjustment>>;
 
 /** A student's uploaded marks, as percentages. */
-export type Uploaded = Readonly<Record<ColumnId, number>>;
+export type UploadedPercents = Readonly<Record<ColumnId, number>>;
 
 /** The points behind those marks. Null where a mark doesn't depend on its column's scale, and missing where that is unknown. */
-export type Points = Readonly<Record<ColumnId, number | null>>;
+export type UploadedPoints = Readonly<Record<ColumnId, number | null>>;
 
-export const FIELDS = [...MARK_KINDS, 'excused', 'note', 'until'] as const;
-export type Field = (typeof FIELDS)[number];
+export const ADJUSTMENT_FIELDS = [...MARK_KINDS, 'excused', 'note', 'until'] as const;
+export type Field = (typeof ADJUSTMENT_FIELDS)[number];
 
 /** Null clears a field, and a missing field stays as it is. */
-export type Changes = { readonly [Name in Field]?: NonNullable<Adjustment[Name]> | null };
+export type AdjustmentChanges = { readonly [Name in Field]?: NonNullable<Adjustment[Name]> | null };
 
 export interface CellEdit {
   readonly column: ColumnId;
   /** The adjustment as its editor saw it. */
   readonly seen: Adjustment;
-  readonly changes: Changes;
+  readonly changes: AdjustmentChanges;
 }
 
 /** The part of a stored record that holds adjustments. Of several merged ones, the earlier takes precedence. */
-export interface Holder {
+export interface AdjustmentHolder {
   readonly id: RecordId;
   readonly adjustments?: Adjustments | undefined;
   /** The fields of later holders that were overridden after the merge. The holders keep their values in case it is undone. */
@@ -42,7 +42,7 @@ export interface Holder {
 }
 
 /** Two records have values for one field that can't both count. An excuse outweighs an override. */
-export interface Clash {
+export interface MergeClash {
   readonly column: ColumnId;
   readonly field: MarkKind | 'until' | 'uploaded';
   readonly counts: number | 'excused';
@@ -53,7 +53,7 @@ const keyOf = (id: RecordId, column: ColumnId, field: Field): string => `${id} $
 
 function adjustmentFrom(valueOf: (field: Field) => unknown): Adjustment {
   return Object.fromEntries(
-    FIELDS.map((field) => [field, valueOf(field) ?? null] as const).filter(([, value]) => value !== null),
+    ADJUSTMENT_FIELDS.map((field) => [field, valueOf(field) ?? null] as const).filter(([, value]) => value !== null),
   );
 }
 
@@ -70,7 +70,7 @@ function joined(first: Adjustment, second: Adjustment): Adjustment {
 }
 
 /** The adjustments that count for a student with these merged records. */
-export function combined(holders: readonly Holder[]): Adjustments {
+export function combineAdjustments(holders: readonly AdjustmentHolder[]): Adjustments {
   const all: Record<ColumnId, Adjustment> = {};
   const replaced = new Set<string>();
   for (const { id, adjustments = {}, replaces = [] } of holders) {
@@ -85,19 +85,19 @@ export function combined(holders: readonly Holder[]): Adjustments {
 
 interface Entered {
   readonly adjustments?: Adjustments;
-  readonly uploaded?: Uploaded;
+  readonly uploaded?: UploadedPercents;
 }
 
 /** What would stop counting if the second record were merged into the first. */
-export function clashesBetween(first: Entered = {}, second: Entered = {}): readonly Clash[] {
-  const uploads = Object.entries(first.uploaded ?? {}).flatMap(([column, counts]): Clash[] => {
+export function clashesBetween(first: Entered = {}, second: Entered = {}): readonly MergeClash[] {
+  const uploads = Object.entries(first.uploaded ?? {}).flatMap(([column, counts]): MergeClash[] => {
     const other = second.uploaded?.[column] ?? counts;
     return other === counts ? [] : [{ column, field: 'uploaded', counts, other }];
   });
   return [...adjustmentClashes(first.adjustments, second.adjustments), ...uploads];
 }
 
-function adjustmentClashes(first: Adjustments = {}, second: Adjustments = {}): readonly Clash[] {
+function adjustmentClashes(first: Adjustments = {}, second: Adjustments = {}): readonly MergeClash[] {
   return Object.entries(first).flatMap(([column, one]) => {
     const two = second[column];
     if (two === undefined) return [];
@@ -106,7 +106,7 @@ function adjustmentClashes(first: Adjustments = {}, second: Adjustments = {}): r
       const isMark = field !== 'until';
       const counts = isMark && both.excused ? 'excused' : both[field];
       const given = [one, two].flatMap((side) => (isMark && side.excused ? [] : (side[field] ?? [])));
-      return [...new Set(given)].flatMap((other): Clash[] =>
+      return [...new Set(given)].flatMap((other): MergeClash[] =>
         counts === undefined || other === counts ? [] : [{ column, field, counts, other }],
       );
     });
@@ -114,11 +114,11 @@ function adjustmentClashes(first: Adjustments = {}, second: Adjustments = {}): r
 }
 
 /** Makes the holder's fields in this column count instead of those that the later holders have. */
-export function replacing<One extends Holder>(
+export function withPrecedence<One extends AdjustmentHolder>(
   holder: One,
-  later: readonly Holder[],
+  later: readonly AdjustmentHolder[],
   column: ColumnId,
-  fields: readonly Field[] = FIELDS,
+  fields: readonly Field[] = ADJUSTMENT_FIELDS,
 ): One {
   const keys = later.flatMap(({ id, adjustments }) =>
     fields.filter((field) => adjustments?.[column]?.[field] !== undefined).map((field) => keyOf(id, column, field)),
@@ -127,35 +127,38 @@ export function replacing<One extends Holder>(
 }
 
 /** Drops the `replaces` entries that refer to records which are no longer merged with these holders. */
-export function onTheirOwn<One extends Holder>(holders: readonly One[]): readonly One[] {
+export function pruneReplacements<One extends AdjustmentHolder>(holders: readonly One[]): readonly One[] {
   const isOwn = (key: string): boolean => holders.some(({ id }) => key.startsWith(`${id} `));
   return holders.map((one) => ({ ...one, replaces: one.replaces?.filter(isOwn) }));
 }
 
-export function changed(adjustment: Adjustment, changes: Changes): Adjustment {
+export function changeAdjustment(adjustment: Adjustment, changes: AdjustmentChanges): Adjustment {
   return adjustmentFrom((field) => (field in changes ? changes[field] : adjustment[field]));
 }
 
 /** The changes that turn any adjustment into this one. */
-export function changesTo(adjustment: Adjustment): Changes {
-  return Object.fromEntries(FIELDS.map((field) => [field, adjustment[field] ?? null]));
+export function changesTo(adjustment: Adjustment): AdjustmentChanges {
+  return Object.fromEntries(ADJUSTMENT_FIELDS.map((field) => [field, adjustment[field] ?? null]));
 }
 
 /** Changes go to the first holder. A cell that ends up empty is cleared in all of them. */
-export function withChanges<One extends Holder>(
+export function withChanges<One extends AdjustmentHolder>(
   holders: readonly One[],
   column: ColumnId,
-  changes: Changes,
+  changes: AdjustmentChanges,
 ): readonly One[] {
   const withCell = (holder: One, cell: Adjustment): One => {
     const cells = Object.entries({ ...holder.adjustments, [column]: cell });
     return { ...holder, adjustments: Object.fromEntries(cells.filter(([, one]) => Object.keys(one).length > 0)) };
   };
   const [own, ...later] = holders;
-  const result = changed(combined(holders)[column] ?? {}, changes);
+  const result = changeAdjustment(combineAdjustments(holders)[column] ?? {}, changes);
   if (own === undefined || Object.keys(result).length === 0) return holders.map((holder) => withCell(holder, {}));
-  const fields = FIELDS.filter((field) => field in changes);
-  return [replacing(withCell(own, changed(own.adjustments?.[column] ?? {}, changes)), later, column, fields), ...later];
+  const fields = ADJUSTMENT_FIELDS.filter((field) => field in changes);
+  return [
+    withPrecedence(withCell(own, changeAdjustment(own.adjustments?.[column] ?? {}, changes)), later, column, fields),
+    ...later,
+  ];
 }
 
 /**
@@ -165,7 +168,7 @@ export function withChanges<One extends Holder>(
 export function conflictsOf(current: Adjustment, { seen, changes }: Omit<CellEdit, 'column'>): readonly Field[] {
   const isTheirs = (field: Field): boolean => current[field] !== seen[field];
   const overrides = MARK_KINDS.some((kind) => typeof changes[kind] === 'number');
-  return FIELDS.filter(isTheirs).filter((field) => {
+  return ADJUSTMENT_FIELDS.filter(isTheirs).filter((field) => {
     if (field in changes) return (changes[field] ?? undefined) !== current[field];
     if (current[field] === undefined) return false;
     return field === 'excused' ? overrides : changes.excused === true && field !== 'note' && field !== 'until';

@@ -3,7 +3,7 @@
  * trusted. It is used only to guess whose it was, and is kept for the instructor to read.
  */
 import { recordOf, withRecords, type NameOf, type Register, type StoredRecord } from './records.ts';
-import { COUNTER, PREFIX, recordsInRows, registerIn, WAITING } from './stored-records.ts';
+import { COUNTER_ROW_KEY, PREFIX, recordsInRows, registerFromRows, WAITING } from './stored-records.ts';
 import { COLLEAGUE_ID } from '../model/team.ts';
 
 export interface CheckedRows {
@@ -21,12 +21,12 @@ export function salvagedRegister(
   const owned = new Set(recordsInRows(roster.intact).flatMap((record) => record.pseudonyms));
   // The rows of earlier releases have no pseudonyms.
   const hasRecords = [...roster.intact.keys(), ...roster.damaged.keys()].some(
-    (row) => row === COUNTER || row.startsWith(PREFIX),
+    (row) => row === COUNTER_ROW_KEY || row.startsWith(PREFIX),
   );
   const strays = new Set(hasRecords ? pseudonyms.filter((who) => !owned.has(who) && nameOf(who) !== null) : []);
   if (roster.damaged.size + names.damaged.size + strays.size === 0) return null;
 
-  let register = registerIn(
+  let register = registerFromRows(
     roster.intact,
     pseudonyms.filter((who) => !strays.has(who)),
     nameOf,
@@ -42,7 +42,7 @@ export function salvagedRegister(
   };
 
   // These rows can be dropped: the counter is recomputed from the ids, and a waiting account can sign in again.
-  const rows = [...roster.damaged].filter(([row]) => row !== COUNTER && !row.startsWith(WAITING));
+  const rows = [...roster.damaged].filter(([row]) => row !== COUNTER_ROW_KEY && !row.startsWith(WAITING));
   for (const [row, text] of rows) {
     const owner = hasRecords ? null : recordOf(register, row.split('.')[0] ?? '');
     const own = [...strays].filter((who) => rows.length === 1 || text.includes(`"${who}"`));

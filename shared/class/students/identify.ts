@@ -7,10 +7,10 @@ import { grouped } from '../collections.ts';
 import { hasAccount } from './accounts.ts';
 import { clashesBetween } from './adjustments.ts';
 import {
-  dormantIn,
-  isUnused,
-  linkOf,
-  mergedInto,
+  dormantRecords,
+  isUnusedRecord,
+  personalLinkOf,
+  mergeRecordInto,
   recordsIn,
   rosterOf,
   withRecords,
@@ -74,7 +74,7 @@ export function looseKeys(name: string): readonly string[] {
 }
 
 /** What somebody says about themselves when they join a class or begin homework. */
-export interface Introduction {
+export interface SelfIdentification {
   readonly name: string;
   /** Their id, e-mail address or username. Null: they were asked for it, and have none to give. */
   readonly identifier?: string | null;
@@ -82,7 +82,7 @@ export interface Introduction {
   readonly namesake?: boolean;
 }
 
-export type Identity =
+export type IdentityMatch =
   /** Several students on the roster have this name, and an identifier must say which one this is. */
   | { readonly is: 'ambiguous' }
   /** The identifier belongs to nobody with this name. */
@@ -103,7 +103,7 @@ export type Identity =
  * Works out which student is joining. The result is shown to a stranger, so an identifier is compared only with those of
  * the roster's namesakes.
  */
-export function identify(register: Register, nameOf: NameOf, { name, identifier }: Introduction): Identity {
+export function identify(register: Register, nameOf: NameOf, { name, identifier }: SelfIdentification): IdentityMatch {
   const records = recordsIn(register);
   const roster = indexRoster(rosterOf(register));
   const holders = (entries: readonly (RosterEntry | null)[]) =>
@@ -135,7 +135,7 @@ export function withRoster(
   uploaded: readonly RosterEntry[],
   mode: UploadMode,
 ): Register {
-  const records = [...recordsIn(register), ...dormantIn(register)];
+  const records = [...recordsIn(register), ...dormantRecords(register)];
   const { roster, added, earlier } = rosterChange(rosterOf(register), uploaded, mode);
   const dropped = records.flatMap(({ listed, parts }) => (listed === null ? (parts[0].entry ?? []) : []));
   const returned = new Map([...recognise(dropped, added, 'replace')].map(([old, entry]) => [entry, old]));
@@ -148,12 +148,12 @@ export function withRoster(
   const listedIds = new Set(lines.map(({ id }) => id));
   const others = records.filter(({ id }) => !listedIds.has(id));
   // Links that were already sent must survive an upload of the wrong file. Removing the roster erases them.
-  const linked = others.filter((one) => roster.length > 0 && isUnused(one) && linkOf(one) !== null);
+  const linked = others.filter((one) => roster.length > 0 && isUnusedRecord(one) && personalLinkOf(one) !== null);
   const spared = linked.slice(0, 2 * MOST_NAMES);
   const next = withRecords(
     { ...register, numbered },
     [...lines, ...others.flatMap(({ listed, parts: [own] }) => (listed ? [{ ...own, line: undefined }] : []))],
-    others.flatMap((one) => (isUnused(one) && !spared.includes(one) ? one.parts.map(({ id }) => id) : [])),
+    others.flatMap((one) => (isUnusedRecord(one) && !spared.includes(one) ? one.parts.map(({ id }) => id) : [])),
   );
   return withEarlyComers(next, nameOf, register);
 }
@@ -180,8 +180,8 @@ function withEarlyComers(register: Register, nameOf: NameOf, before: Register): 
       if (clashesBetween(target, record).length > 0) return now;
       const [own] = record.parts;
       const [line] = target.parts;
-      const isBlank = isUnused(target) && line.link === undefined;
-      if (!isBlank) return mergedInto(now, record, target);
+      const isBlank = isUnusedRecord(target) && line.link === undefined;
+      if (!isBlank) return mergeRecordInto(now, record, target);
       // An assignment may name a record from before this upload, so its id must still lead to the student.
       const matched = withRecords(now, [{ ...own, entry, line: line.line }], [line.id]);
       return before.stored.has(line.id)

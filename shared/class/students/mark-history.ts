@@ -1,13 +1,13 @@
 /** Who has changed a student's marks, and when. The history is part of the student's record, and is deleted with it. */
 import type { ColumnId } from '../model/marks.ts';
 import type { Authorship } from '../model/team.ts';
-import { FIELDS, type Adjustment, type Changes } from './adjustments.ts';
+import { ADJUSTMENT_FIELDS, type Adjustment, type AdjustmentChanges } from './adjustments.ts';
 
 /** How many of the latest changes are kept for each cell. */
 const MOST_CHANGES = 20;
 
 /** Has the fields that were changed. A note's text is left out, so that deleting the note deletes it. */
-export interface MarkChange extends Authorship, Omit<Changes, 'note'> {
+export interface MarkChange extends Authorship, Omit<AdjustmentChanges, 'note'> {
   readonly note?: true | null;
   /** The mark that an upload gave. Null if it removed the mark. */
   readonly uploaded?: number | null;
@@ -23,7 +23,7 @@ export type MarkHistory = Readonly<Record<ColumnId, readonly MarkChange[]>>;
 
 /** Null if nothing differs. */
 export function changeBetween(before: Adjustment, after: Adjustment, author: Authorship): MarkChange | null {
-  const fields = FIELDS.filter((field) => before[field] !== after[field]);
+  const fields = ADJUSTMENT_FIELDS.filter((field) => before[field] !== after[field]);
   const shown = { ...after, note: after.note === undefined ? null : true };
   return fields.length === 0
     ? null

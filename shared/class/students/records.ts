@@ -8,24 +8,24 @@ import { grouped, memo } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
 import type { Account, RecordId } from '../model/people.ts';
 import {
-  changed,
-  combined,
-  onTheirOwn,
-  replacing,
+  changeAdjustment,
+  combineAdjustments,
+  pruneReplacements,
+  withPrecedence,
   withChanges,
   type Adjustment,
   type Adjustments,
   type CellEdit,
-  type Holder,
-  type Points,
-  type Uploaded,
+  type AdjustmentHolder,
+  type UploadedPoints,
+  type UploadedPercents,
 } from './adjustments.ts';
-import { keysOf, type RosterEntry, type StudentKey } from './roster.ts';
+import { rosterKeysOf, type RosterEntry, type StudentKey } from './roster.ts';
 import { changeBetween, withChange, type MarkChange, type MarkHistory } from './mark-history.ts';
 import type { Authorship } from '../model/team.ts';
 
 /** Merging only sets `into` and `rank`, so that undoing it restores both records exactly. */
-export interface StoredRecord extends Holder {
+export interface StoredRecord extends AdjustmentHolder {
   readonly pseudonyms: readonly string[];
   /** The roster entry. It is kept after the student leaves the roster, so that a later upload can tell them from a namesake. */
   readonly entry?: RosterEntry | undefined;
@@ -42,8 +42,8 @@ export interface StoredRecord extends Holder {
   readonly account?: Pick<Account, 'person' | 'label'> | undefined;
   /** An account was tied to an earlier link, so only the instructor can tie the next. */
   readonly untied?: true | undefined;
-  readonly uploaded?: Uploaded | undefined;
-  readonly points?: Points | undefined;
+  readonly uploaded?: UploadedPercents | undefined;
+  readonly points?: UploadedPoints | undefined;
   readonly history?: MarkHistory | undefined;
   /** What is legible of a row that was damaged beyond repair. It stays until the instructor has restored the record. */
   readonly damaged?: string | undefined;
@@ -66,7 +66,7 @@ export interface StudentRecord {
   readonly pseudonyms: readonly string[];
   readonly adjustments: Adjustments;
   /** Where merged records have a mark in the same column, the first one's counts. */
-  readonly uploaded: Uploaded;
+  readonly uploaded: UploadedPercents;
   readonly parts: readonly [own: StoredRecord, ...merged: StoredRecord[]];
 }
 
@@ -95,7 +95,7 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly damaged?: true;
   /** Only in the answer to `records`. A gradebook has them in its cells. */
   readonly adjustments?: Adjustments;
-  readonly uploaded?: Uploaded;
+  readonly uploaded?: UploadedPercents;
 }
 
 export type RecordCommand =
@@ -148,7 +148,7 @@ function indexOf(register: Register): Index {
     .filter(({ line }) => line !== undefined)
     .sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   const roster = lines.flatMap(({ entry }) => entry ?? []);
-  const keys = keysOf(roster);
+  const keys = rosterKeysOf(roster);
   const joined = (own: StoredRecord, key?: StudentKey): StudentRecord => {
     const group = groups.get(own) ?? [];
     return JOINED([own, key, group.length, ...group], () => joinParts(ranked(own, group), key));
@@ -157,11 +157,11 @@ function indexOf(register: Register): Index {
   const records = [
     ...lines.map((own, i) => joined(own, keys[i])),
     ...others
-      .filter((one) => !isUnused(one))
+      .filter((one) => !isUnusedRecord(one))
       .sort((a, b) => byArrival(a.pseudonyms[0] ?? a.id, b.pseudonyms[0] ?? b.id)),
   ];
   const owners = new Map<string, StudentRecord>();
-  const dormant = others.filter(isUnused);
+  const dormant = others.filter(isUnusedRecord);
   for (const record of [...records, ...dormant]) {
     for (const who of record.pseudonyms) owners.set(who, record);
     for (const { id } of record.parts) owners.set(id, record);
@@ -177,8 +177,8 @@ function joinParts(parts: StudentRecord['parts'], key: StudentKey | undefined): 
     id,
     listed: entry && key !== undefined ? { entry, key } : null,
     pseudonyms: parts.flatMap(({ pseudonyms }) => pseudonyms).sort(byArrival),
-    adjustments: combined(parts),
-    uploaded: parts.reduce<Uploaded>((earlier, { uploaded }) => ({ ...uploaded, ...earlier }), {}),
+    adjustments: combineAdjustments(parts),
+    uploaded: parts.reduce<UploadedPercents>((earlier, { uploaded }) => ({ ...uploaded, ...earlier }), {}),
     parts,
   };
 }
@@ -188,7 +188,7 @@ function ranked(own: StoredRecord, group: readonly StoredRecord[]): StudentRecor
   const others = group.filter((part) => part !== own).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
   const upgraded = (part: StoredRecord, later: readonly StoredRecord[]): StoredRecord => {
     const unranked = later.filter(({ rank }) => rank === undefined);
-    return Object.keys(part.adjustments ?? {}).reduce((now, column) => replacing(now, unranked, column), part);
+    return Object.keys(part.adjustments ?? {}).reduce((now, column) => withPrecedence(now, unranked, column), part);
   };
   const rest = others.map((part, i) => ({ ...upgraded(part, others.slice(i + 1)), rank: part.rank ?? 0 }));
   return [upgraded(own, others), ...rest];
@@ -204,11 +204,11 @@ export function recordsIn(register: Register): readonly StudentRecord[] {
 }
 
 /** The students who left the roster before they had any work. They are listed nowhere, but keep their links. */
-export function dormantIn(register: Register): readonly StudentRecord[] {
+export function dormantRecords(register: Register): readonly StudentRecord[] {
   return indexOf(register).dormant;
 }
 
-export function isUnused(record: StudentRecord): boolean {
+export function isUnusedRecord(record: StudentRecord): boolean {
   const { pseudonyms, adjustments, uploaded } = record;
   return pseudonyms.length === 0 && Object.keys({ ...adjustments, ...uploaded }).length === 0 && !isDamaged(record);
 }
@@ -233,13 +233,13 @@ export function recordWithLink(register: Register, link: string): StudentRecord 
 }
 
 /** The part of a merged record that has used this name. New work is stored there, so that it follows if the merge is undone. */
-export function partCalled({ parts }: StudentRecord, name: string, nameOf: NameOf): StoredRecord {
+export function recordPartNamed({ parts }: StudentRecord, name: string, nameOf: NameOf): StoredRecord {
   const isCalled = ({ entry, pseudonyms }: StoredRecord): boolean =>
     [entry?.name, ...pseudonyms.map(nameOf)].some((label) => sameName(label ?? '', name));
   return parts.find(isCalled) ?? parts[0];
 }
 
-export function linkOf({ parts }: StudentRecord): string | null {
+export function personalLinkOf({ parts }: StudentRecord): string | null {
   return parts.find(({ link }) => link !== undefined)?.link ?? null;
 }
 
@@ -314,48 +314,50 @@ export function withoutPseudonyms(
 }
 
 /** Merges two records. If one is on the roster, the other is always merged into it. */
-export function merged(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
+export function mergeRecords(register: Register, from: StudentRecord, into: StudentRecord): Register | 'both-listed' {
   if (from.id === into.id) return register;
-  if (from.listed !== null) return into.listed === null ? merged(register, into, from) : 'both-listed';
-  return mergedInto(register, from, into);
+  if (from.listed !== null) return into.listed === null ? mergeRecords(register, into, from) : 'both-listed';
+  return mergeRecordInto(register, from, into);
 }
 
-export function mergedInto(register: Register, from: StudentRecord, into: StudentRecord): Register {
-  const added = onTheirOwn(from.parts).map((part) => ({ ...part, into: part.into ?? into.id }));
-  const parts = [...onTheirOwn(into.parts), ...added].map((part, rank) => (rank === 0 ? part : { ...part, rank }));
+export function mergeRecordInto(register: Register, from: StudentRecord, into: StudentRecord): Register {
+  const added = pruneReplacements(from.parts).map((part) => ({ ...part, into: part.into ?? into.id }));
+  const parts = [...pruneReplacements(into.parts), ...added].map((part, rank) =>
+    rank === 0 ? part : { ...part, rank },
+  );
   return withRecords(register, parts);
 }
 
-export function unmerged(register: Register, id: RecordId): Register {
+export function unmergeRecord(register: Register, id: RecordId): Register {
   const part = register.stored.get(id);
   if (part?.into === undefined) return register;
   return withRecords(register, [{ ...part, into: undefined, rank: undefined, apart: true }]);
 }
 
 /** Gives a pseudonym a record of its own. If it had one before a merge, it gets that back with its adjustments. */
-export function separated(register: Register, { parts }: StudentRecord, who: string): Register {
+export function separatePseudonym(register: Register, { parts }: StudentRecord, who: string): Register {
   const isOwn = ({ id, pseudonyms }: StoredRecord): boolean =>
     pseudonyms.join() === who && parts.every(({ into }) => into !== id);
   const part = parts.slice(1).find(isOwn);
-  return part === undefined ? withPseudonym(register, who, null, true) : unmerged(register, part.id);
+  return part === undefined ? withPseudonym(register, who, null, true) : unmergeRecord(register, part.id);
 }
 
-export function adjusted(
+export function adjustCells(
   register: Register,
   { parts }: StudentRecord,
   cells: readonly Omit<CellEdit, 'seen'>[],
   author: Authorship,
 ): Register {
   const edit = (now: readonly StoredRecord[], { column, changes }: (typeof cells)[number]) => {
-    const before = combined(now)[column] ?? {};
-    const change = changeBetween(before, changed(before, changes), author);
+    const before = combineAdjustments(now)[column] ?? {};
+    const change = changeBetween(before, changeAdjustment(before, changes), author);
     return withChanges(change === null ? now : withHistory(now, column, change), column, changes);
   };
   return withRecords(register, cells.reduce(edit, parts));
 }
 
 /** Adds a change to the history of a student's cell. `handle`: a pseudonym or a record's id. */
-export function signed(register: Register, handle: string, column: ColumnId, change: MarkChange): Register {
+export function recordMarkChange(register: Register, handle: string, column: ColumnId, change: MarkChange): Register {
   return withRecords(register, withHistory(recordOf(register, handle)?.parts ?? [], column, change));
 }
 

@@ -3,7 +3,7 @@ import { grouped } from '../collections.ts';
 import type { Section } from '../model/sections.ts';
 import type { ClassState } from '../model/class.ts';
 import { nameIn, recordOf, recordsIn, rosterOf, type NameOf, type Register } from './records.ts';
-import { textOf, type RosterEntry } from './roster.ts';
+import { fingerprint, type RosterEntry } from './roster.ts';
 import { listedSection, sectionOf, sectionsIn } from './sections.ts';
 
 /** `student` is the new entry, or the old one of a student who is removed. */
@@ -55,7 +55,7 @@ function* studentChanges(state: Edited, before: Register, after: Register, nameO
     if (section !== listedSection(state, after, id)) yield { kind: 'kept', student, section };
     for (const old of earlier) {
       if (old.listed === null) yield { kind: 'matched', student, name: nameIn(old, nameOf) };
-      else if (textOf(old.listed.entry) !== textOf(student))
+      else if (fingerprint(old.listed.entry) !== fingerprint(student))
         yield { kind: 'changed', student, before: old.listed.entry };
       const from = sectionOf(state, before, old.id);
       if (from !== section && (old.listed !== null || from !== null))

@@ -28,7 +28,7 @@ export function sectionIn({ section, meetsWith }: RosterEntry): string | null {
 export const GROUP_SEPARATOR = /,? (?:and|und|et|en|och|og|[ey&/]) | ?[,;|，；、和] ?/g;
 
 /** Sets `meetsWith` on every new list of groups, because a list without it is read as an earlier release's. */
-export function meetingWith(entry: RosterEntry, meetsWith: string | null): RosterEntry {
+export function withMeetsWith(entry: RosterEntry, meetsWith: string | null): RosterEntry {
   const isPlain = meetsWith === sectionIn(entry) && (entry.section ?? '').search(GROUP_SEPARATOR) === -1;
   return isPlain ? entry : { ...entry, meetsWith };
 }
@@ -104,7 +104,7 @@ export function tidyEntry(raw: RosterEntry): RosterEntry | null {
   };
   const meetsWith = tidyText(sectionIn(raw) ?? '', LONGEST_SECTION);
   // Unlike a missing section, an explicit null clears the student's earlier one.
-  return raw.meetsWith === null ? { ...entry, meetsWith } : meetingWith(entry, meetsWith);
+  return raw.meetsWith === null ? { ...entry, meetsWith } : withMeetsWith(entry, meetsWith);
 }
 
 /** Names a roster entry on the wire, for example `id:0012` or `email:bo@x.edu`. Only the instructor sees keys. */
@@ -114,7 +114,7 @@ export type StudentKey = string;
 export const UNLISTED: StudentKey = 'none';
 
 /** Each entry's strongest identifier, or else its name. A repeated key gets a number. */
-export function keysOf(roster: readonly RosterEntry[]): readonly StudentKey[] {
+export function rosterKeysOf(roster: readonly RosterEntry[]): readonly StudentKey[] {
   const counts = new Map<string, number>();
   return roster.map((entry) => {
     const field = IDENTIFIERS.find((one) => entry[one] !== null);
@@ -183,7 +183,7 @@ export function withoutGroups({ name, family, id, email, username, canvasId }: R
   };
 }
 
-export function textOf({ name, id, email, username, canvasId, section }: RosterEntry): string {
+export function fingerprint({ name, id, email, username, canvasId, section }: RosterEntry): string {
   return JSON.stringify([name, id, email, username, canvasId, section]);
 }
 
@@ -218,7 +218,7 @@ export function recognise(
     isUnique(olds, news) && (mode === 'correct' || olds.every((a) => news.every((b) => agree(a, b) !== false)));
   const identifiers = [0, 1, 2, 3].map((i) => (entry: RosterEntry) => comparable(entry)[i] ?? null);
 
-  pairBy(textOf, (olds, news) => mode === 'add' || news.length >= olds.length);
+  pairBy(fingerprint, (olds, news) => mode === 'add' || news.length >= olds.length);
   // A list without the school's ids has Canvas's ids in their place.
   const ofCanvas = (entry: RosterEntry): string | null => comparable(entry)[1] ?? comparable(entry)[0] ?? null;
   for (const of of [...identifiers, ofCanvas])

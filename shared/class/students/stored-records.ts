@@ -4,11 +4,11 @@ import { grouped, memo } from '../collections.ts';
 import type { Account, RecordId } from '../model/people.ts';
 import { indexRoster } from './identify.ts';
 import { byArrival, type NameOf, type Register, type StoredRecord } from './records.ts';
-import { IDENTIFIERS, keysOf, type RosterEntry, type StudentKey } from './roster.ts';
+import { IDENTIFIERS, rosterKeysOf, type RosterEntry, type StudentKey } from './roster.ts';
 
 type Rows = ReadonlyMap<string, string>;
 
-export const COUNTER = 'records';
+export const COUNTER_ROW_KEY = 'records';
 export const PREFIX = 'record ';
 export const WAITING = 'waiting ';
 
@@ -18,10 +18,10 @@ const TEXTS = new WeakMap<StoredRecord, string>();
 const ROWS = memo<Rows>();
 
 /** The register's rows. They are cached, so the same register returns the same map. */
-export const rowsOf = (register: Register): Rows => ROWS([register], () => serialise(register));
+export const registerRows = (register: Register): Rows => ROWS([register], () => serialise(register));
 
 function serialise({ stored, numbered, waiting = [] }: Register): Rows {
-  const rows = new Map(numbered === 0 ? [] : [[COUNTER, String(numbered)]]);
+  const rows = new Map(numbered === 0 ? [] : [[COUNTER_ROW_KEY, String(numbered)]]);
   for (const part of stored.values()) {
     const text = TEXTS.get(part) ?? JSON.stringify(part);
     TEXTS.set(part, text);
@@ -34,8 +34,8 @@ function serialise({ stored, numbered, waiting = [] }: Register): Rows {
 const MOST_CHARACTERS = 8 * 1024 * 1024;
 
 /** Records aren't in the log, so they need a size limit of their own. It has room for a note in every cell of a term. */
-export function isFull(register: Register): boolean {
-  return [...rowsOf(register).values()].reduce((sum, { length }) => sum + length, 0) > MOST_CHARACTERS;
+export function isRegisterFull(register: Register): boolean {
+  return [...registerRows(register).values()].reduce((sum, { length }) => sum + length, 0) > MOST_CHARACTERS;
 }
 
 export function recordsInRows(rows: Rows): readonly StoredRecord[] {
@@ -49,7 +49,7 @@ export const isDamagedRecord = (text: string): boolean => text.includes('"damage
  * Reads the register from its rows. `pseudonyms`: all that appear in the log. Those without a stored record are matched
  * as release 0.3.0 matched them, so they stay in the same rows of the gradebook.
  */
-export function registerIn(rows: Rows, pseudonyms: Iterable<string>, nameOf: NameOf): Register {
+export function registerFromRows(rows: Rows, pseudonyms: Iterable<string>, nameOf: NameOf): Register {
   const known = [...recordsInRows(rows).toSorted((a, b) => byArrival(a.id, b.id)), ...earlierRoster(rows)];
   const stored = new Map(known.map((part) => [part.id, part]));
   const owned = new Set(known.flatMap((part) => part.pseudonyms));
@@ -69,7 +69,7 @@ export function registerIn(rows: Rows, pseudonyms: Iterable<string>, nameOf: Nam
   const waiting = [...rows].flatMap(([row, text]) => (row.startsWith(WAITING) ? [JSON.parse(text) as Account] : []));
   return {
     stored,
-    numbered: Math.max(Number(rows.get(COUNTER) ?? 0), ...numbers),
+    numbered: Math.max(Number(rows.get(COUNTER_ROW_KEY) ?? 0), ...numbers),
     ...(waiting.length > 0 && { waiting }),
   };
 }
@@ -88,7 +88,7 @@ function earlierRoster(rows: Rows): readonly StoredRecord[] {
 function matchesOf(strays: readonly string[], known: readonly StoredRecord[], rows: Rows, nameOf: NameOf) {
   const lines = known.filter(({ line }) => line !== undefined).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   const roster = lines.flatMap(({ entry }) => entry ?? []);
-  const byKey = new Map(keysOf(roster).map((key, i) => [key, roster[i]]));
+  const byKey = new Map(rosterKeysOf(roster).map((key, i) => [key, roster[i]]));
   const index = indexRoster(roster);
   const spelledAs = spellingIndex(roster);
   const claims = strays.map((who) => {

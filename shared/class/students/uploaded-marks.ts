@@ -5,9 +5,9 @@
 import { HIGHEST_BONUS, type ColumnId, type UploadSettings } from '../model/marks.ts';
 import type { RecordId } from '../model/people.ts';
 import type { Authorship } from '../model/team.ts';
-import type { Points } from './adjustments.ts';
+import type { UploadedPoints } from './adjustments.ts';
 import { withChange } from './mark-history.ts';
-import { adjusted, recordOf, withRecords, type Register, type StoredRecord, type StudentRecord } from './records.ts';
+import { adjustCells, recordOf, withRecords, type Register, type StoredRecord, type StudentRecord } from './records.ts';
 
 export interface UploadedMark {
   readonly record: RecordId;
@@ -16,7 +16,7 @@ export interface UploadedMark {
    * keeps the student's points, and counts them on the sheet's scale.
    */
   readonly mark: number | 'excused' | 'rescaled' | null;
-  readonly points?: Points[ColumnId];
+  readonly points?: UploadedPoints[ColumnId];
   /** The mark that the sender's preview showed as the current one. */
   readonly seen?: number | null;
 }
@@ -37,7 +37,7 @@ export type UploadCommand =
   | { readonly type: 'drop'; readonly column: ColumnId };
 
 /** Whether a student has been merged or deleted since the preview, or a colleague has uploaded another mark for them. */
-export function isStale(register: Register, column: ColumnId, marks: readonly UploadedMark[]): boolean {
+export function isStaleUpload(register: Register, column: ColumnId, marks: readonly UploadedMark[]): boolean {
   return marks.some(({ record, mark, seen }) => {
     const student = recordOf(register, record);
     if (student?.id !== record) return true;
@@ -54,14 +54,14 @@ export function withBonus(percent: number, bonus?: Bonus): number {
 }
 
 /** Infers the points of a mark stored without them: the roundest number that gives the mark, so that rounding errors don't grow. */
-export function pointsBehind(mark: number, outOf = 100): number {
+export function inferPoints(mark: number, outOf = 100): number {
   const exact = (mark * outOf) / 100;
   const candidates = [1, 2, 4, 10, 100].map((steps) => Math.round(exact * steps) / steps);
   return candidates.find((points) => percentOf(points, outOf) === mark) ?? Number(exact.toPrecision(12));
 }
 
 /** The points behind the marks that count. */
-export function pointsOf({ parts }: StudentRecord): Points {
+export function pointsOf({ parts }: StudentRecord): UploadedPoints {
   const holderOf = (column: ColumnId) => parts.find(({ uploaded }) => uploaded?.[column] !== undefined);
   return Object.fromEntries(
     parts.flatMap((part) => Object.entries(part.points ?? {}).filter(([column]) => holderOf(column) === part)),
@@ -87,7 +87,7 @@ export function withUpload(
   const rescaled = (part: StoredRecord): StoredRecord => {
     const mark = part.uploaded?.[column];
     if (mark === undefined || part.points?.[column] === null) return part;
-    const points = part.points?.[column] ?? pointsBehind(mark, from);
+    const points = part.points?.[column] ?? inferPoints(mark, from);
     return marked(part, withBonus(percentOf(points, outOf), bonus), points);
   };
   const partsAfter = ({ parts, uploaded }: StudentRecord, { mark, points }: UploadedMark): readonly StoredRecord[] => {
@@ -109,7 +109,7 @@ export function withUpload(
   const excuse = [{ column, changes: { excused: true } }] as const;
   return marks
     .flatMap(({ record, mark }) => (mark === 'excused' ? (recordOf(register, record) ?? []) : []))
-    .reduce((now, student) => adjusted(now, student, excuse, author), withRecords(register, parts));
+    .reduce((now, student) => adjustCells(now, student, excuse, author), withRecords(register, parts));
 }
 
 export function withoutColumn(register: Register, column: ColumnId): Register {

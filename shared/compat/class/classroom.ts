@@ -1,9 +1,9 @@
 /** A class that clients of every wire version can share. It translates commands on their way in, and views on their way out. */
-import type { Instruction } from '../../class/instruction.ts';
+import type { PreparedCommand } from '../../class/instruction.ts';
 import type { ClassCommand, InternalClassCommand } from '../../class/model/class.ts';
 import type { Student } from '../../class/model/people.ts';
 import { stepId } from '../../class/model/plan.ts';
-import { shownPlan } from '../../class/state/shown-plan.ts';
+import { shownAgenda } from '../../class/state/shown-plan.ts';
 import { schemeOf } from '../../class/state/sittings.ts';
 import type { Answer } from '../../host/base/stream-writer.ts';
 import type { Decision } from '../../host/class/class-log.ts';
@@ -44,7 +44,7 @@ export class MixedClassroom extends Classroom {
     step?: string,
     version = WIRE_VERSION,
   ): Promise<void> {
-    const isInTime = step === undefined || step === stepId(shownPlan(this.decided.plan));
+    const isInTime = step === undefined || step === stepId(shownAgenda(this.decided.plan));
     if (isInTime && !isRetiredCommand(command) && needsUpgrade(this.decided, command as ClassCommand, version))
       this.log.append(null, () => forLog(upgrade(this.decided)));
     this.older.callRoll();
@@ -73,7 +73,7 @@ export class MixedClassroom extends Classroom {
     return decideMixedInternal(this.protocols, this.decided, command, this.deps.limits.students, this.older.versions);
   }
 
-  protected override instructionFor(command: AnyClassCommand, version: number): Instruction {
+  protected override instructionFor(command: AnyClassCommand, version: number): PreparedCommand {
     const { protocols, older } = this;
     const instruction = anyInstruction(protocols, command, version, () => polledGames(this.#running()));
     return {

@@ -1,7 +1,7 @@
 /** The class commands that only older clients send, with their schemas. */
 import * as v from 'valibot';
 import type { ClassCommand, StudentCommand } from '../../class/model/class.ts';
-import { PLAN_LIMITS } from '../../class/model/plan.ts';
+import { AGENDA_LIMITS } from '../../class/model/plan.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
@@ -22,10 +22,10 @@ export const isRetiredCommand = (command: AnyClassCommand): command is RetiredCo
 
 const oldStep: v.GenericSchema<unknown, OldStep> = v.strictObject({
   kind: v.picklist(OLD_KINDS),
-  minutes: v.nullable(v.pipe(number, v.maxValue(PLAN_LIMITS.minutes))),
+  minutes: v.nullable(v.pipe(number, v.maxValue(AGENDA_LIMITS.minutes))),
   lesson: v.exactOptional(v.nullable(lessonId)),
 });
-export const oldSteps = v.pipe(v.array(oldStep), v.minLength(1), v.maxLength(PLAN_LIMITS.steps));
+export const oldSteps = v.pipe(v.array(oldStep), v.minLength(1), v.maxLength(AGENDA_LIMITS.steps));
 
 /** `code` validates the code of a room. */
 export function oldClassCommands(protocols: BaseProtocols, code: v.GenericSchema<unknown, string>) {

@@ -5,7 +5,7 @@
 import type { ClassState } from '../../class/model/class.ts';
 import { rosterOf, withRecords, type Register } from '../../class/students/records.ts';
 import {
-  meetingWith,
+  withMeetsWith,
   rosterChange,
   sectionIn,
   tidyEntry,
@@ -32,7 +32,7 @@ export function withFirstSections(state: Edited, register: Register): Register {
   const firstIn = firstSectionIn(state, rosterOf(register));
   const settled = [...register.stored.values()].flatMap((part) => {
     if (part.entry?.section === undefined || part.entry.meetsWith !== undefined) return [];
-    const entry = meetingWith(part.entry, firstIn(part.entry.section));
+    const entry = withMeetsWith(part.entry, firstIn(part.entry.section));
     return entry === part.entry ? [] : [{ ...part, entry }];
   });
   return settled.length === 0 ? register : withRecords(register, settled);
@@ -52,6 +52,6 @@ export function earlierUpload(
   return entries.map((entry) => {
     const old = earlier.get(entry);
     if (entry.section === undefined) return entry;
-    return meetingWith(entry, old?.section === entry.section ? sectionIn(old) : firstIn(entry.section));
+    return withMeetsWith(entry, old?.section === entry.section ? sectionIn(old) : firstIn(entry.section));
   });
 }

@@ -1,13 +1,13 @@
 /** Translates an instructor's command of any wire version into an instruction for today's host. */
-import { decideClass, deciding, POLICY } from '../../class/class.ts';
+import { decideClass, newCommandContext, POLICY } from '../../class/class.ts';
 import { withProtocol } from '../../class/parts/rooms.ts';
-import { instructionFor, type Instruction } from '../../class/instruction.ts';
-import { effectOf, repeatedPlan, roomsForStep } from '../../class/parts/plan.ts';
+import { prepareCommand, type PreparedCommand } from '../../class/instruction.ts';
+import { effectOnGames, repeatedAgenda, roomsForStep } from '../../class/parts/plan.ts';
 import { isStale } from '../../class/parts/meeting-list.ts';
 import { nextRound, placedByHand } from '../../class/seats.ts';
 import type { ClassCommand, ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
-import { isPaused, stepId, withNextPuzzles, type StoredStep } from '../../class/model/plan.ts';
+import { areGamesPaused, stepId, withNextPuzzles, type StoredStep } from '../../class/model/plan.ts';
 import type { Policy } from '../../class/model/policy.ts';
 import { digestOf } from '../../class/plan-edits.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
@@ -15,7 +15,7 @@ import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
 import { placesIn } from '../../class/state/seating.ts';
 import { shownSteps } from '../../class/state/shown-plan.ts';
-import { gamesIn } from '../../class/steps/traits.ts';
+import { gameKindIn } from '../../class/steps/traits.ts';
 import {
   CLASS_BATTLES_SINCE,
   COUNTING_SINCE,
@@ -48,13 +48,13 @@ function policyOf(version: number): Policy {
     countsEarlier: version >= EARLIER_ACTIVITIES_SINCE,
     keepsPairs: version < CLASS_BATTLES_SINCE,
     ...(version < COUNTING_SINCE && { countedBy: 'students' }),
-    ...(version < MASTERY_SINCE && { nextPlan: (outline, last) => withNextPuzzles(outline, repeatedPlan(last)) }),
+    ...(version < MASTERY_SINCE && { nextPlan: (outline, last) => withNextPuzzles(outline, repeatedAgenda(last)) }),
     ...(version < NEXT_PUZZLES_SINCE && {
       skipsSetPuzzles: false,
-      nextPlan: (outline, last) => (outline.keyPuzzles ? POLICY.nextPlan(outline, last) : repeatedPlan(last)),
+      nextPlan: (outline, last) => (outline.keyPuzzles ? POLICY.nextPlan(outline, last) : repeatedAgenda(last)),
     }),
     // Such a client expects the suggested plan and may well overwrite it, so it leaves the prepared meetings waiting.
-    ...(version < MEETING_LIST_SINCE && { takesPreparedMeeting: false, nextPlan: (_, last) => repeatedPlan(last) }),
+    ...(version < MEETING_LIST_SINCE && { takesPreparedMeeting: false, nextPlan: (_, last) => repeatedAgenda(last) }),
     ...(version < MARCH_SINCE && { marches: false }),
     ...(version < ONE_ROTATION_SINCE && { rotation: oldRotation }),
   };
@@ -71,7 +71,7 @@ function policyIn(state: ClassState, command: ClassCommand, version: number, isP
     return policy.nextPlan(outline, shown).map((step) => last[shown.indexOf(step)] ?? step);
   };
   if (command.type !== 'go') return { ...policy, nextPlan };
-  const effect = effectOf(plan, command, isPlaying);
+  const effect = effectOnGames(plan, command, isPlaying);
   // Paused games keep their kind of mission, whichever client pauses or resumes them.
   if (effect === 'pause' || effect === 'resume') return { ...policy, marches: plan.roads !== undefined };
   const playsOldCampaign = (room: string) => missions.get(room)?.campaign && missions.get(room)?.road === undefined;
@@ -84,18 +84,18 @@ export function anyInstruction(
   sent: AnyClassCommand,
   version: number,
   games: () => PolledGames,
-): Instruction {
+): PreparedCommand {
   if (isRetiredCommand(sent)) return retiredInstruction(protocols, sent, version, games);
   // `hold-wall` once had more scenes, and a plan stores any scene's name.
   const command = sent as ClassCommand;
-  const today = (state: ClassState, { playing }: DecisionContext): Instruction =>
-    instructionFor(
+  const today = (state: ClassState, { playing }: DecisionContext): PreparedCommand =>
+    prepareCommand(
       protocols,
       withKeptMastery(state, withHiddenFields(protocols, state, command, version), version),
       policyIn(state, command, version, playing.size > 0),
     );
   return {
-    ...instructionFor(protocols, command),
+    ...prepareCommand(protocols, command),
     newRooms: (state, context) => today(state, context).newRooms(state, context),
     decide: (state, context) =>
       forHost(
@@ -161,7 +161,7 @@ function decideWithoutBattles(
     }
     case 'set-steps': {
       // The current step may be turned into a real `play` step, unless a page has started its battles.
-      if (gamesIn(plan) === 'battles') return null;
+      if (gameKindIn(plan) === 'battles') return null;
       const [current, restored] = [plan.steps[plan.at], withHiddenFields(protocols, state, command, version)];
       const sent = restored.steps.find((_, at) => stepId({ ...restored, at }) === stepId(plan));
       if (current?.kind !== 'battles' || sent?.kind !== 'play' || !isCurrentMeeting(state, command.meeting))
@@ -183,7 +183,7 @@ function retiredInstruction(
   command: RetiredCommand,
   version: number,
   games: () => PolledGames,
-): Instruction {
+): PreparedCommand {
   // Apart from `shown` and `keepsPairs`, rounds are played in the same way whichever version sends their commands.
   const { shown, keepsPairs } = policyOf(version);
   const policy = { ...policyOf(OLDEST_WIRE_VERSION), shown, keepsPairs };
@@ -196,11 +196,11 @@ function retiredInstruction(
     endsSitting: () => false,
     endsGames: ({ plan }) => step !== null && oldStepEndsGames(plan, step),
     newRooms(state, context) {
-      const all = deciding(protocols, state, context, policy);
+      const all = newCommandContext(protocols, state, context, policy);
       return roomsForStep(state, step && oldChangeFor(state, step, all), all);
     },
     decide: (state, context) =>
-      forHost(decideRetired(state, command, { ...deciding(protocols, state, context, policy), ...games() })),
+      forHost(decideRetired(state, command, { ...newCommandContext(protocols, state, context, policy), ...games() })),
   };
 }
 
@@ -216,7 +216,7 @@ function decideRetired(state: StoredClass, command: RetiredCommand, context: Dec
       const steps = withStoredFields(command.steps, stored);
       // The class stays at the same index, so its current step may have become a step of battles.
       const current = steps[state.plan.at];
-      const isNew = current?.kind === 'battles' && gamesIn(state.plan) !== 'battles' && !isPaused(state.plan);
+      const isNew = current?.kind === 'battles' && gameKindIn(state.plan) !== 'battles' && !areGamesPaused(state.plan);
       const events = [{ type: 'planned', steps, ...(isNew && { startedAs: policy.shown(current) }) }] as const;
       return withProtocol(state, { ...command, steps }, { ok: true, events }, context);
     }

@@ -2,7 +2,7 @@
 import {
   recordOf,
   recordsIn,
-  separated,
+  separatePseudonym,
   withPseudonym,
   type NameOf,
   type Register,
@@ -34,5 +34,5 @@ export function attached(register: Register, who: string, nameOf: NameOf): Regis
 /** Gives a pseudonym a record of its own, off the roster. */
 export function setApart(register: Register, who: string): Register {
   const own = recordOf(register, who);
-  return own && (own.listed !== null || own.pseudonyms.length > 1) ? separated(register, own, who) : register;
+  return own && (own.listed !== null || own.pseudonyms.length > 1) ? separatePseudonym(register, own, who) : register;
 }

@@ -1,7 +1,7 @@
 /** Finds the homework that was done up to release 0.3.0, which the gradebook still counts by that release's rules. */
 import { withEntry, withoutEntry } from '../../class/collections.ts';
 import type { ClassEvent, ClassState } from '../../class/model/class.ts';
-import { isUniform } from '../../class/state/assignments.ts';
+import { hasSharedBlueprint } from '../../class/state/assignments.ts';
 
 type Begun = Extract<ClassEvent, { type: 'attempted' | 'worksheet-begun' }>;
 
@@ -21,7 +21,7 @@ export function evolveEarlierWork(state: ClassState, event: Begun): ClassState['
  */
 function isEarlier(state: ClassState, event: Begun): boolean {
   if (state.term.ticketsFrom !== null) return false;
-  if (event.type === 'worksheet-begun') return !isUniform(state, event.assignment);
+  if (event.type === 'worksheet-begun') return !hasSharedBlueprint(state, event.assignment);
   const fields = Object.keys(event);
   return fields.indexOf('role') < fields.indexOf('token');
 }

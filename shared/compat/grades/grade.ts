@@ -1,5 +1,5 @@
 /** The single grade from 0 to 100 that earlier releases gave, with its breakdown. Exports still have its columns. */
-import type { Grade, Part, Standing } from '../../class/model/marks.ts';
+import type { Grade, GradePart, GradeStanding } from '../../class/model/marks.ts';
 import type { Result } from '../../learning/lessons/result.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { StudentActivity } from '../../class/marks/activity-by-person.ts';
@@ -60,7 +60,7 @@ function isCounted({ on, guesses }: Pick<Asked, 'on' | 'guesses'>): boolean {
 /** Only asked questions count. Everybody gets at least the same two questions, and not answering counts as both wrong. */
 const AT_LEAST = 2;
 
-export function answersOf(student: Student | null, asks: readonly Asked[]): Pick<Part, 'count' | 'all'> {
+export function answersOf(student: Student | null, asks: readonly Asked[]): Pick<GradePart, 'count' | 'all'> {
   const parts = asks.filter(isCounted).flatMap(({ asked, guesses }) => {
     if (!asked.some((one) => one.student === student)) return [];
     const grades = guesses.find((one) => one.student === student)?.grades;
@@ -89,7 +89,7 @@ export function assignmentGrade(attempts: number, best: Result | null, assigned:
   ]);
 }
 
-function graded(standing: Standing, lasted: number, parts: readonly Part[]): Grade {
+function graded(standing: GradeStanding, lasted: number, parts: readonly GradePart[]): Grade {
   return { standing, grade: sum(parts.map(({ points }) => points)), parts, lasted };
 }
 

@@ -2,7 +2,7 @@
  * Older clients in a class that is on the march. Each room plays the newest missions that all its clients know: the
  * march, the old campaign or the ladder. Older clients sit together, so that few classmates miss the march.
  */
-import { afterEvents } from '../../class/class.ts';
+import { applyClassEvents } from '../../class/class.ts';
 import { move } from '../../class/seats.ts';
 import { eventsOf } from '../../class/model/decision.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../../class/model/class.ts';
@@ -50,7 +50,7 @@ export function decideKnownMission(
   const events = decideNextMission(protocols, state, command);
   if (!isMarching(protocols, state)) return events;
   const needed = neededIn(state, command.room);
-  const seated = placesIn(afterEvents(protocols, state, events), command.room);
+  const seated = placesIn(applyClassEvents(protocols, state, events), command.room);
   const oldest = Math.min(
     // After a restart, a student's version is unknown until they reconnect, so assume the one that the room already needs.
     ...[...seated.keys()].map((student) => versionOf(student) ?? needed ?? MARCH_SINCE),
@@ -127,7 +127,7 @@ export function decideSeatOlder(
   if (!isMarching(protocols, state) || !state.students.has(student)) return [];
   const protocol = meetingProtocol(protocols, state);
   const roomed: readonly ClassEvent[] = fresh === null ? [] : [{ type: 'roomed', room: fresh }];
-  const grown = afterEvents(protocols, state, roomed);
+  const grown = applyClassEvents(protocols, state, roomed);
   const place = knownPlace(protocols, grown, versions.versionOf(student), versions);
   return [...roomed, ...eventsOf(move(protocol.outline, grown, student, place))];
 }

@@ -1,17 +1,17 @@
 /** The `step` command, with which older clients take a class through its rounds. */
-import { opening } from '../../class/steps/vote.ts';
+import { openDiscussion } from '../../class/steps/vote.ts';
 import { takeStep, type StepChange } from '../../class/parts/plan.ts';
-import { newRound } from '../../class/seats.ts';
+import { nextRoundIfPlayed } from '../../class/seats.ts';
 import type { ClassEvent, ClassState } from '../../class/model/class.ts';
-import { gamesAt, isPaused, type Plan, type StoredStep } from '../../class/model/plan.ts';
-import { settleFor, undraft } from '../../class/steps/play.ts';
+import { gamesAt, areGamesPaused, type Agenda, type StoredStep } from '../../class/model/plan.ts';
+import { applyStepSettings, reseatCommanders } from '../../class/steps/play.ts';
 import { rulesOf } from '../../class/steps/table.ts';
 import { done, refuse, type StoredDecision } from '../class/log.ts';
 import { evolvePolls } from '../poll/evolve.ts';
 import type { ClassWithPolls, PolledGames } from '../poll/model.ts';
 import { askThatIsOn, freeze } from '../poll/poll.ts';
 import { oldKind, type OldGo } from './model.ts';
-import { gamesIn, traitsOf } from '../../class/steps/traits.ts';
+import { gameKindIn, traitsOf } from '../../class/steps/traits.ts';
 import type { Deciding } from '../../class/model/class-part.ts';
 
 /** Unlike `go`, this starts a step's games whenever the class enters it, and leaves running games alone. */
@@ -21,7 +21,7 @@ export function oldChangeFor(state: ClassState, { from, to, campaign }: OldGo, c
   const planned = plan.steps[to];
   if (from !== plan.at || planned === undefined) return null;
   // Battles that today's pages have started go on as battles.
-  const step = playing.size > 0 && gamesIn(plan) === 'battles' ? planned : policy.shown(planned);
+  const step = playing.size > 0 && gameKindIn(plan) === 'battles' ? planned : policy.shown(planned);
   const startedAs = step !== planned && traitsOf(step).games !== null && { startedAs: step };
   const events = playing.size > 0 ? [] : prepare(state, step, to, context);
   return {
@@ -47,27 +47,27 @@ export function takeOldStep(state: ClassWithPolls, command: OldGo, context: Deci
     ...(thawed ? [thawed] : []),
     ...(asked?.ok ? asked.events : []),
     ...takeStep(state, { ...change, stepped: { ...change.stepped, step } }, context),
-    ...opening(context),
+    ...openDiscussion(context),
   );
 }
 
 function prepare(state: ClassState, step: StoredStep, at: number, context: Deciding): readonly ClassEvent[] {
   const { protocol, inTurn } = context;
-  if (step.kind === 'missions') return newRound(protocol.outline, state);
+  if (step.kind === 'missions') return nextRoundIfPlayed(protocol.outline, state);
   if (step.kind !== 'sit') return rulesOf(step).games?.prepare(state, step, context) ?? [];
   const game = state.plan.steps.slice(at).find((one) => one.kind === 'play');
   return inTurn(
     state,
-    (now) => undraft(protocol.outline, now),
-    (now) => (game === undefined ? [] : settleFor(protocol, now, game)),
+    (now) => reseatCommanders(protocol.outline, now),
+    (now) => (game === undefined ? [] : applyStepSettings(protocol, now, game)),
   );
 }
 
 /** Whether this step goes back to playing, or enters or leaves missions. Running games then end without last orders. */
-export function oldStepEndsGames(plan: Plan, { from, to }: OldGo): boolean {
+export function oldStepEndsGames(plan: Agenda, { from, to }: OldGo): boolean {
   const { steps, at } = plan;
   // Games that today's pages have paused resume.
-  if (isPaused(plan) && gamesAt(plan) === to) return false;
+  if (areGamesPaused(plan) && gamesAt(plan) === to) return false;
   const [before, after] = [at, to].map((index) => steps[index] && oldKind(steps[index]));
   if (at !== from || after === undefined) return false;
   const isAfterPlay = before === 'look-back' || traitsOf(steps[at]).callsLastOrders;

@@ -1,11 +1,11 @@
 /**
  * The plans of earlier releases, which ran a class in rounds: seat everyone, play, poll, debrief. Such a plan stays as it
- * is stored for as long as older clients run it. Today's pages see its `shownPlan`, and their first command stores that.
+ * is stored for as long as older clients run it. Today's pages see its `shownAgenda`, and their first command stores that.
  */
 import type { ClassCommand, ClassState } from '../../class/model/class.ts';
-import { PLANS, minutesOf, stepId, type StoredStep } from '../../class/model/plan.ts';
+import { AGENDAS, minutesOf, stepId, type StoredStep } from '../../class/model/plan.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
-import { isHidden, isRetired, shownPlan } from '../../class/state/shown-plan.ts';
+import { isHiddenStep, isRetiredStep, shownAgenda } from '../../class/state/shown-plan.ts';
 import { RECORDS_SINCE } from '../../wire/wire.ts';
 import type { StoredEvent } from '../class/log.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
@@ -19,8 +19,8 @@ export function needsUpgrade(state: ClassState, command: ClassCommand, version: 
   if (type === 'slide') {
     // Older clients send `slide` too, but never at a hidden step that current pages show as the briefing before it.
     const { steps, at } = state.plan;
-    const [step, shown] = [steps[at], shownPlan(state.plan)];
-    return step !== undefined && isHidden(step, at) && shown.steps[shown.at]?.kind === 'brief';
+    const [step, shown] = [steps[at], shownAgenda(state.plan)];
+    return step !== undefined && isHiddenStep(step, at) && shown.steps[shown.at]?.kind === 'brief';
   }
   return (
     ['go', 'set-steps', 'swap-meeting', 'show-shortlist', 'open-moment'].includes(type) && upgrade(state).length > 0
@@ -29,10 +29,10 @@ export function needsUpgrade(state: ClassState, command: ClassCommand, version: 
 
 /** Stores the upgrade, and ends any poll, because today's pages can't. */
 export function upgrade({ plan, asks = [] }: ClassWithPolls): readonly StoredEvent[] {
-  const { steps, at } = shownPlan(plan);
+  const { steps, at } = shownAgenda(plan);
   return [
     ...(asks.at(-1)?.on === true ? [{ type: 'thawed', ask: asks.length } as const] : []),
-    ...(plan.steps.some(isRetired) ? [{ type: 'planned', steps, step: at } as const] : []),
+    ...(plan.steps.some(isRetiredStep) ? [{ type: 'planned', steps, step: at } as const] : []),
   ];
 }
 
@@ -45,7 +45,7 @@ export function withoutRounds(steps: readonly StoredStep[], version: number): re
   const has = (kind: StoredStep['kind']): boolean => steps.some((step) => step.kind === kind);
   const isOwn = steps.some(({ id }) => id !== undefined);
   if (isOwn || length === 0 || has('missions') || !(has('play') || version < RECORDS_SINCE)) return steps;
-  return PLANS[length < 35 ? 20 : length < 70 ? 50 : 90];
+  return AGENDAS[length < 35 ? 20 : length < 70 ? 50 : 90];
 }
 
 /**

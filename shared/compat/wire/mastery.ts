@@ -1,6 +1,6 @@
 /** A client before wire version 11 doesn't know a homework's `inARow`, and must not lose it by writing back. */
 import type { ClassCommand, ClassState } from '../../class/model/class.ts';
-import type { Draft } from '../../class/model/homework.ts';
+import type { HomeworkDraft } from '../../class/model/homework.ts';
 import { draftIn } from '../../class/state/assignments.ts';
 import { MASTERY_SINCE } from '../../wire/wire.ts';
 import { isRaw, type Raw } from './raw-request.ts';
@@ -8,7 +8,7 @@ import { isRaw, type Raw } from './raw-request.ts';
 const PACKED = /^(.*?) ?\[(\d)✓\]$/;
 
 /** An older release refuses material that has `inARow`, so it is encoded at the end of the title: `Week 1 [3✓]`. */
-export function withPackedMastery(draft: Draft, version: number): Draft {
+export function withPackedMastery(draft: HomeworkDraft, version: number): HomeworkDraft {
   if (version >= MASTERY_SINCE || !('task' in draft) || draft.task.kind !== 'questions') return draft;
   const { inARow, ...task } = draft.task;
   return inARow === undefined ? draft : { ...draft, task, title: `${draft.title ?? ''} [${inARow}✓]`.trim() };
@@ -23,7 +23,7 @@ export function withUnpackedMastery(draft: Raw): Raw {
 
 /** Questions that replace a draft, or assign it, keep its `inARow`. */
 export function withKeptMastery(state: ClassState, command: ClassCommand, version: number): ClassCommand {
-  function kept<One extends Draft>(sent: One, id: number | undefined): One {
+  function kept<One extends HomeworkDraft>(sent: One, id: number | undefined): One {
     const stored = version < MASTERY_SINCE ? draftIn(state, id) : undefined;
     const inARow = stored && 'task' in stored && stored.task.kind === 'questions' ? stored.task.inARow : undefined;
     const isKept = inARow !== undefined && 'task' in sent && sent.task.kind === 'questions';

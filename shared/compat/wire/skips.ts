@@ -1,5 +1,5 @@
 /** A client before wire version 11 knows only a quiz's current question, so those that a page has skipped come to it last. */
-import { blanksIn } from '../../class/model/questions.ts';
+import { unansweredSkips } from '../../class/model/questions.ts';
 import type { QuizView } from '../../class/questions/quiz.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import { SKIPS_SINCE } from '../../wire/wire.ts';
@@ -8,7 +8,7 @@ import { SKIPS_SINCE } from '../../wire/wire.ts';
 export function quizForVersion(quiz: QuizView, version: number, picked?: string): QuizView {
   const { skipped, ...known } = quiz;
   if (version >= SKIPS_SINCE || skipped === undefined) return quiz;
-  const blank = blanksIn(quiz);
+  const blank = unansweredSkips(quiz);
   const isAtEnd = quiz.answered + blank.length >= quiz.size;
   const shown = picked === undefined ? isAtEnd && blank[0] : skipped.find(({ id }) => id === picked);
   return shown ? { ...known, current: { id: shown.id, question: shown.question, answer: shown.answer } } : known;

@@ -4,7 +4,7 @@
  */
 import type { ClassState } from '../../class/model/class.ts';
 import type { MeetingKey } from '../../class/model/meetings.ts';
-import { PLAN_LIMITS, type Step, type StoredStep } from '../../class/model/plan.ts';
+import { AGENDA_LIMITS, type MeetingStep, type StoredStep } from '../../class/model/plan.ts';
 import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
 import { sittingOf } from '../../class/state/sittings.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
@@ -20,7 +20,7 @@ const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
 const wordsOf = (protocols: Outlined): readonly string[] =>
   Object.assign(['battles', 'story', 'optional', 'concepts', 'sets', ...allConcepts(protocols)], { 35: 'campaign' });
 
-export function packed(protocols: Outlined, steps: readonly Step[], version: number): readonly Step[] {
+export function packed(protocols: Outlined, steps: readonly MeetingStep[], version: number): readonly MeetingStep[] {
   const words = wordsOf(protocols);
   return steps.map((step, at) => {
     // An older release refuses a file that has `concepts`.
@@ -63,7 +63,7 @@ export function unpacked(protocols: Outlined, request: unknown, version: number,
 function withDays(value: Raw): Raw {
   const { dates, steps } = value;
   if (!Array.isArray(dates) || !Array.isArray(steps)) return value;
-  const ids = steps.slice(0, PLAN_LIMITS.steps).map((step: unknown) => isRaw(step) && step['id']);
+  const ids = steps.slice(0, AGENDA_LIMITS.steps).map((step: unknown) => isRaw(step) && step['id']);
   const restored = (date: unknown): unknown => {
     const day = isRaw(date) && typeof date['at'] === 'number' ? packedDay(ids, date['at']) : undefined;
     return day === undefined ? date : { day, ...(date as Raw) };
@@ -80,13 +80,14 @@ function unpackedSteps(
   steps: readonly unknown[],
   stored: readonly StoredStep[],
 ): readonly unknown[] {
-  if (steps.length > PLAN_LIMITS.steps) return steps;
+  if (steps.length > AGENDA_LIMITS.steps) return steps;
   const ids = steps.map((step) => (isRaw(step) ? step['id'] : undefined));
   return steps.map((step, at) => {
     const [sent, digits] = [ids[at], digitsOf(ids[at])];
     if (!isRaw(step) || typeof sent !== 'string' || digits === undefined) return step;
     const repeats = ids.slice(0, at).filter((one) => one === sent).length;
-    const id = repeats > 0 || sent.length > PLAN_LIMITS.id ? `${sent.slice(0, PLAN_LIMITS.id - 3)}_${repeats}` : sent;
+    const id =
+      repeats > 0 || sent.length > AGENDA_LIMITS.id ? `${sent.slice(0, AGENDA_LIMITS.id - 3)}_${repeats}` : sent;
     const known = stored.find((one) => one.id === id);
     // The class's step may have been edited since the digits were written.
     if (known?.kind === step['kind']) return { ...step, id };

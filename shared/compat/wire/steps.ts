@@ -3,12 +3,12 @@
  * was hidden from it is restored.
  */
 import type { ClassCommand, ClassState } from '../../class/model/class.ts';
-import type { Step, StepKind, StoredStep } from '../../class/model/plan.ts';
-import { canonical, digestOf } from '../../class/plan-edits.ts';
+import type { MeetingStep, StepKind, StoredStep } from '../../class/model/plan.ts';
+import { canonicalJson, digestOf } from '../../class/plan-edits.ts';
 import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
 import { shownSteps } from '../../class/state/shown-plan.ts';
 import { sittingOf } from '../../class/state/sittings.ts';
-import { isPlay } from '../../class/state/turnout.ts';
+import { isPlayActivity } from '../../class/state/turnout.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { findProtocol, type Named } from '../../engine/game/protocol-id.ts';
 import type { ClassView } from '../../wire/class-view.ts';
@@ -65,7 +65,7 @@ export function withKnownSteps(view: ClassView, version: number): ClassView {
   const [steps, previous] = [agenda.steps, agenda.previous];
   return {
     ...rest,
-    ...(counting && (version >= CLASS_BATTLES_SINCE || !isPlay(counting.activity)) && { counting }),
+    ...(counting && (version >= CLASS_BATTLES_SINCE || !isPlayActivity(counting.activity)) && { counting }),
     agenda: {
       ...agenda,
       steps: stepsForVersion(steps, version),
@@ -124,17 +124,19 @@ export function withHiddenFields(
 }
 
 /** The sent steps' source: the first plan with the most matching steps, if over half match. Ids alone repeat between plans. */
-function sourceOf(sent: readonly Step[], plans: readonly (readonly Step[])[], version: number) {
-  const texts = sent.map(canonical);
-  const counts = plans.map((steps) => steps.filter((one) => texts.includes(canonical(shownTo(version, one)))).length);
+function sourceOf(sent: readonly MeetingStep[], plans: readonly (readonly MeetingStep[])[], version: number) {
+  const texts = sent.map(canonicalJson);
+  const counts = plans.map(
+    (steps) => steps.filter((one) => texts.includes(canonicalJson(shownTo(version, one)))).length,
+  );
   const most = Math.max(0, ...counts);
   return 2 * most > sent.length ? plans[counts.indexOf(most)] : undefined;
 }
 
-function restored(sent: Step, steps: readonly Step[], version: number): Step {
+function restored(sent: MeetingStep, steps: readonly MeetingStep[], version: number): MeetingStep {
   const stored = steps.find((one) => one.id === sent.id && shownTo(version, one).kind === sent.kind);
   // If the client gave a `play` step a lesson or settings, it means a real `play` step, so restore nothing.
   if (stored === undefined || 'lesson' in sent || 'settings' in sent) return sent;
   const unknown = Object.entries(stored).filter(([field]) => isUnknown(version, field));
-  return { ...Object.fromEntries(unknown), ...sent, kind: stored.kind } as Step;
+  return { ...Object.fromEntries(unknown), ...sent, kind: stored.kind } as MeetingStep;
 }

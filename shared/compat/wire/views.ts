@@ -1,7 +1,7 @@
 /** The fields of a class's views that only older clients read. They name only the kinds of step that those clients know. */
 import { memo } from '../../class/collections.ts';
 import type { Student } from '../../class/model/people.ts';
-import type { Plan } from '../../class/model/plan.ts';
+import type { Agenda } from '../../class/model/plan.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { ClassView } from '../../wire/class-view.ts';
@@ -152,7 +152,7 @@ function oldStudentView(state: StoredClass, student: Student): OldStudentView {
 }
 
 /** The projector's scene. It never reveals the answer to the last question before the ground truth is shown. */
-export function sceneOf({ steps, at, held }: Plan, ask: Pick<Ask, 'on' | 'closed' | 'shown'> | null): WallScene {
+export function sceneOf({ steps, at, held }: Agenda, ask: Pick<Ask, 'on' | 'closed' | 'shown'> | null): WallScene {
   if (ask?.on === true) return ask.shown ? 'result' : ask.closed ? 'game' : 'question';
   const scene = WALL_SCENES.find((one) => one === held) ?? SCENES[oldKind(steps[at])];
   return scene === 'result' && ask?.shown !== true ? 'game' : scene;

@@ -6,19 +6,19 @@ import {
   attemptsAt,
   hasFinished,
   isAssignedTo,
-  dueFor,
-  isOpen,
-  isTaking,
+  deadlineFor,
+  isAssignmentOpen,
+  isAcceptingWork,
   questionCount,
   worksheetsAt,
 } from '../../class/state/assignments.ts';
 import type { Assignment, Homework } from '../../class/model/homework.ts';
 import { scopeKey } from '../../class/model/evidence.ts';
-import { homeworkColumn } from '../../class/marks/gradebook.ts';
+import { homeworkColumnId } from '../../class/marks/gradebook.ts';
 import { memo } from '../../class/collections.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
-import { findGame } from '../../class/state/games.ts';
+import { findClassGame } from '../../class/state/games.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { forPlayers } from '../../learning/lessons/for-players.ts';
@@ -108,7 +108,7 @@ export function assignmentCard(
     assignment: number,
     title,
     until,
-    open: isTaking(assignment, now, extension, section),
+    open: isAcceptingWork(assignment, now, extension, section),
     ...leftOutIn(state, number),
   };
   return { ...terms, ...('task' in assignment ? { task: assignment.task } : lessonCard(assignment.lesson)) };
@@ -122,12 +122,12 @@ export function lessonCard(lesson: Lesson) {
 }
 
 function leftOutIn({ marking }: ClassState, number: number): Pick<AssignmentCard, 'leftOut'> {
-  return marking.leftOut.includes(homeworkColumn(number)) ? { leftOut: true } : {};
+  return marking.leftOut.includes(homeworkColumnId(number)) ? { leftOut: true } : {};
 }
 
 /** An extension never shortens a student's time. */
 function deadlineOf(assignment: Assignment, extension: number | undefined, section: Section | null): number | null {
-  const until = dueFor(assignment, section);
+  const until = deadlineFor(assignment, section);
   if (extension === undefined) return until;
   return assignment.open ? until && Math.max(until, extension) : extension;
 }
@@ -141,7 +141,7 @@ export function openHomework(
   return state.assignments.flatMap((assignment, i) => {
     const { title, gone } = assignment;
     const extension = extensionOf(record, i + 1);
-    if (gone || !isTaking(assignment, now, extension, section) || !isAssignedTo(state, i + 1, record)) return [];
+    if (gone || !isAcceptingWork(assignment, now, extension, section) || !isAssignedTo(state, i + 1, record)) return [];
     const finished = hasFinished(state, i + 1, record) && ({ finished: true } as const);
     return [
       {
@@ -160,7 +160,7 @@ export function openHomework(
 export function publicHomework(state: ClassState, now: number): readonly OpenHomework[] {
   return state.assignments.flatMap((assignment, i) => {
     const { title, gone, records, until, deadlines = [] } = assignment;
-    if (gone || records || !isOpen(assignment, now)) return [];
+    if (gone || records || !isAssignmentOpen(assignment, now)) return [];
     return { assignment: i + 1, title, until: deadlines.length > 0 ? null : until, ...workOf(assignment) };
   });
 }
@@ -197,7 +197,7 @@ export function attemptViews({ state, names }: NamedClass, number: number): read
     role: attempt.role,
     room: attempt.room,
     session: attempt.session,
-    kept: attempt.session !== null && findGame(state, attempt.session) !== null,
+    kept: attempt.session !== null && findClassGame(state, attempt.session) !== null,
     begun: attempt.at,
     result: attempt.result,
     ...(attempt.scripted && script && { lesson: summaryOf(script) }),

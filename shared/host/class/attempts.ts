@@ -2,26 +2,26 @@
  * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
  * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
-import { marksIn } from '../../class/marks/scope-marks.ts';
+import { marksInScope } from '../../class/marks/scope-marks.ts';
 import { countedIn, extensionOf } from '../../class/marks/term-marks.ts';
 import type { ClassState, InternalClassCommand } from '../../class/model/class.ts';
 import type { Assignment, Attempt, Worksheet } from '../../class/model/homework.ts';
 import type { Person } from '../../class/model/people.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
 import {
-  againstAttempt,
+  attemptRefusal,
   assignmentIn,
   attemptsAt,
-  attemptWith,
+  attemptByToken,
   hasBegun,
   isAssignedTo,
   isRestarted,
   lessonOf,
-  spareAttempt,
-  worksheetWith,
+  attemptToEvict,
+  worksheetByToken,
 } from '../../class/state/assignments.ts';
-import { findGame } from '../../class/state/games.ts';
-import type { Introduction } from '../../class/students/identify.ts';
+import { findClassGame } from '../../class/state/games.ts';
+import type { SelfIdentification } from '../../class/students/identify.ts';
 import type { StudentRecord } from '../../class/students/records.ts';
 import { examOf, type Lesson } from '../../learning/lessons/lesson.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
@@ -42,7 +42,7 @@ import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { Section } from '../../class/model/sections.ts';
 
 /** Unless `returning` is false, a known name continues that student's work. */
-type Named = Introduction & { readonly returning?: boolean };
+type Named = SelfIdentification & { readonly returning?: boolean };
 
 /** A token's holder is looked up only when the work begins, because it may be revoked until then. */
 export type Caller = Named | { readonly holder: () => Newcomer | Refused };
@@ -91,7 +91,7 @@ export class Attempts {
   async begin(request: AttemptRequest): Promise<Attempt | Refused> {
     const { assignment: number, caller, role, tokenHash: token } = request;
     const { rooms, wallTime } = this.#deps;
-    if (attemptWith(this.#log.state, token) === null) {
+    if (attemptByToken(this.#log.state, token) === null) {
       const expected = this.#whoIs(caller, number);
       if ('ok' in expected) return expected;
       const wish = {
@@ -103,9 +103,9 @@ export class Attempts {
         extension: expected.extension,
         section: expected.section,
       };
-      if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
+      if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Checks in advance, so that a refused request creates no room.
-      const reason = againstAttempt(this.#log.decided, wish);
+      const reason = attemptRefusal(this.#log.decided, wish);
       const game = this.gameFor(request, assignmentIn(this.#log.state, number));
       if (reason !== null || game === null) return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
@@ -113,7 +113,7 @@ export class Attempts {
       const settings = lessonRoomSettings(playedIn(this.#deps.protocols, lesson), examOf(lesson), isSent);
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
-      if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
+      if (attemptRefusal(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Somebody else may also have taken the name or the next pseudonym.
       const found = this.#whoIs(caller, number);
       if ('ok' in found) return found;
@@ -128,12 +128,12 @@ export class Attempts {
       });
       if (refusal !== null) return refusal;
     }
-    const attempt = attemptWith(this.#log.state, token);
+    const attempt = attemptByToken(this.#log.state, token);
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
     await this.#storeName(attempt, caller);
     // The token may have been revoked meanwhile.
-    if (attemptWith(this.#log.state, token) === null) return refused('bad-token');
+    if (attemptByToken(this.#log.state, token) === null) return refused('bad-token');
     return (await this.#rooms.settleAttempt(room, attempt)) ?? attempt;
   }
 
@@ -143,7 +143,7 @@ export class Attempts {
     caller,
     tokenHash: token,
   }: Omit<AttemptRequest, 'role' | 'version'>): Promise<Worksheet | Refused> {
-    if (worksheetWith(this.#log.state, assignment, token) === null) {
+    if (worksheetByToken(this.#log.state, assignment, token) === null) {
       const found = this.#whoIs(caller, assignment);
       if ('ok' in found) return found;
       const command = {
@@ -158,7 +158,7 @@ export class Attempts {
       const refusal = await this.#start(found, command);
       if (refusal !== null) return refusal;
     }
-    const sheet = worksheetWith(this.#log.state, assignment, token);
+    const sheet = worksheetByToken(this.#log.state, assignment, token);
     if (sheet !== null) await this.#storeName(sheet, caller);
     return sheet ?? refused('moved');
   }
@@ -172,13 +172,14 @@ export class Attempts {
     const scope = { assignment };
     const { protocols } = this.#deps;
     return (
-      countedIn(protocols, decided, scope, marksIn(protocols, decided, scope), { pseudonyms: people, parts }) ?? first
+      countedIn(protocols, decided, scope, marksInScope(protocols, decided, scope), { pseudonyms: people, parts }) ??
+      first
     );
   }
 
   /** The worksheet that this token opens, and whose it is. */
   holderOf(assignment: number, tokenHash: string): (Newcomer & { readonly sheet: Worksheet }) | Refused {
-    const sheet = worksheetWith(this.#log.state, assignment, tokenHash);
+    const sheet = worksheetByToken(this.#log.state, assignment, tokenHash);
     const [record, name] = [sheet && this.#names.recordOf(sheet.person), sheet && this.#names.of(sheet.person)];
     // After the instructor has deleted a person's name, that person begins again.
     if (sheet === null || record === null || name === null) return refused('bad-token');
@@ -264,7 +265,7 @@ export class Attempts {
   /** Deletes one abandoned attempt, if there is one. */
   #makeRoom(assignment: number): void {
     const { rooms, log } = this.#deps;
-    const spare = spareAttempt(this.#log.decided, assignment, (code) => rooms.running(code)?.idleFor() ?? Infinity);
+    const spare = attemptToEvict(this.#log.decided, assignment, (code) => rooms.running(code)?.idleFor() ?? Infinity);
     if (spare === null || spare.session === null) return;
     const { room, session } = spare;
     this.#log.runInternal({ type: 'erase', session, due: false }, (refusal) => {
@@ -345,7 +346,7 @@ export class Attempts {
     const { protocols, verdicts } = this.#deps;
     for (const { room, role, session, result } of attemptsAt(this.#log.state, assignment)) {
       if (result === null || result.acted !== undefined || session === null) continue;
-      if (findGame(this.#log.state, session) === null) continue;
+      if (findClassGame(this.#log.state, session) === null) continue;
       // A damaged record must not hide the results of everyone else.
       const read = readRecord(protocols.filter(isPlayed), await verdicts.record(session).catch(() => ''));
       if (!read.ok) continue;

@@ -1,15 +1,15 @@
 /** Keeps a class quick to open: it takes snapshots, moves finished work to caches ("shelves"), and loads those on request. */
 import { scopeKey, workIn, type Scope } from '../../class/model/evidence.ts';
 import {
-  EMPTY_SHELF,
+  EMPTY_ARCHIVE,
   scopesOf,
-  settledIn,
-  stocked,
-  withoutShelved,
-  withShelf,
-  type Shelf,
+  workToArchive,
+  addToArchive,
+  withoutArchived,
+  withArchive,
+  type WorkArchive,
 } from '../../class/shelves.ts';
-import { withoutLeftovers } from '../../class/class.ts';
+import { trimClassState } from '../../class/class.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { sizeOf, type Append } from '../base/store.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
@@ -122,7 +122,7 @@ export class ClassArchive {
       const length = state.shelves.get(key);
       const isAtHand = who !== undefined && 'assignment' in scope && !workIn(state.portfolio, scope).get(who)?.shelved;
       if (length === undefined || isAtHand) return state;
-      if (shelf !== undefined && shelf.length >= length) return withShelf(state, scope, shelf);
+      if (shelf !== undefined && shelf.length >= length) return withArchive(state, scope, shelf);
     }
   }
 
@@ -144,14 +144,14 @@ export class ClassArchive {
     for (const scope of scopesOf(this.#log.state)) {
       const { state } = this.#log;
       const { length } = this.#end;
-      const settled = settledIn(protocols, state, scope);
+      const settled = workToArchive(protocols, state, scope);
       if (settled === null) continue;
-      const before: Shelf = state.shelves.has(scopeKey(scope)) ? await this.#shelf(scope) : EMPTY_SHELF;
-      await writeShelf(store, code, scope, { ...stocked(state, before, settled), length });
+      const before: WorkArchive = state.shelves.has(scopeKey(scope)) ? await this.#shelf(scope) : EMPTY_ARCHIVE;
+      await writeShelf(store, code, scope, { ...addToArchive(state, before, settled), length });
       this.#shelves.delete(scopeKey(scope));
-      this.#log.trim((now) => withoutShelved(protocols, now, scope, settled, length));
+      this.#log.trim((now) => withoutArchived(protocols, now, scope, settled, length));
     }
-    this.#log.trim(withoutLeftovers);
+    this.#log.trim(trimClassState);
     const end = this.#end;
     const commands = recentOf(this.#commands);
     const kept = new Set(commands);
@@ -183,7 +183,10 @@ export class ClassArchive {
     if (whole === null || whole.length < (this.#log.state.shelves.get(scopeKey(scope)) ?? 0))
       throw new Error(`the log of class ${code} has been deleted or cut short`);
     const { state, length } = whole;
-    const shelf = { ...stocked(state, EMPTY_SHELF, settledIn(protocols, state, scope) ?? EMPTY_SHELF), length };
+    const shelf = {
+      ...addToArchive(state, EMPTY_ARCHIVE, workToArchive(protocols, state, scope) ?? EMPTY_ARCHIVE),
+      length,
+    };
     await writeShelf(store, code, scope, shelf).catch((error: unknown) => {
       log.warn({ error, class: code }, 'failed to store a shelf of a class');
     });

@@ -10,9 +10,9 @@ import {
   seatWaiting,
   settingsOfBattle,
   startsBattles,
-  type Attendance,
+  type LiveAttendance,
 } from '../../class/steps/battles.ts';
-import { gamesIn } from '../../class/steps/traits.ts';
+import { gameKindIn } from '../../class/steps/traits.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { BOT_TAKEOVER_MS } from '../../engine/room/battle.ts';
@@ -37,7 +37,7 @@ export class ClassBattles {
   }
 
   get isOn(): boolean {
-    return gamesIn(this.#log.decided.plan) === 'battles';
+    return gameKindIn(this.#log.decided.plan) === 'battles';
   }
 
   /** Call it whenever somebody may have come, or lost their seat. It does nothing if nobody waits. */
@@ -79,7 +79,7 @@ export class ClassBattles {
     return meetingProtocol(this.#deps.protocols, this.#log.decided).outline;
   }
 
-  readonly #attendance: Attendance = {
+  readonly #attendance: LiveAttendance = {
     whereabouts: (student) => this.#presence.whereabouts(student).is,
     isAround: (student) => this.#presence.wasJustHere(student),
     isPlaying: (student, room) => {

@@ -1,5 +1,5 @@
 /** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
-import { lateMiss, withMisses } from '../../class/marks/misses.ts';
+import { lateMissEvent, withMisses } from '../../class/marks/misses.ts';
 import type { Activity } from '../../class/model/evidence.ts';
 import type {
   ClassCommand,
@@ -20,7 +20,7 @@ import type { ClassDeps } from './deps.ts';
 import type { StoredLog } from './snapshots.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
 import { timeSince } from '../../class/state/sittings.ts';
-import { traitsAt } from '../../class/steps/traits.ts';
+import { currentTraits } from '../../class/steps/traits.ts';
 
 interface Listeners {
   readonly history: () => ConnectionHistory;
@@ -152,7 +152,7 @@ export class ClassLog implements StreamOwner {
     return () => {
       const { state } = this;
       if (state !== before) this.#changed(before);
-      const hasEnded = state.plan.at !== before.plan.at && traitsAt(state.plan).isWrapUp;
+      const hasEnded = state.plan.at !== before.plan.at && currentTraits(state.plan).isWrapUp;
       const isPause =
         hasEnded || state.meeting > before.meeting || state.assignments.length > before.assignments.length;
       if (!this.writer.closed) void this.archive.save(isPause ? 'pause' : 'busy');
@@ -203,7 +203,7 @@ export class ClassLog implements StreamOwner {
   /** Records an answer that came too late to count, so that its student isn't reported as idle. */
   noteLate(student: string, answer: StudentCommand): void {
     if (answer.type === 'vote') this.#lateVotes.set(student, `vote ${answer.discussion}`);
-    const event = lateMiss(this.decided, student, answer);
+    const event = lateMissEvent(this.decided, student, answer);
     if (event !== null) this.append({ who: student }, () => [event]);
   }
 

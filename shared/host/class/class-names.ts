@@ -1,10 +1,10 @@
 /** The personal data of a class: the names that people typed, and the register. No log contains them, so they can be deleted. */
 import { peopleIn } from '../../class/state/assignments.ts';
 import { salvagedRegister, type CheckedRows } from '../../class/students/damaged-records.ts';
-import { identify, type Identity, type Introduction } from '../../class/students/identify.ts';
+import { identify, type IdentityMatch, type SelfIdentification } from '../../class/students/identify.ts';
 import {
   isDamaged,
-  partCalled,
+  recordPartNamed,
   recordOf,
   recordsIn,
   rosterOf,
@@ -18,7 +18,7 @@ import {
 import type { RecordId } from '../../class/model/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/students/roster.ts';
 import type { ClassState } from '../../class/model/class.ts';
-import { registerIn, rowsOf } from '../../class/students/stored-records.ts';
+import { registerFromRows, registerRows } from '../../class/students/stored-records.ts';
 import { isNamesake, uniqueName } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
@@ -61,7 +61,7 @@ export async function readNames({ store, log }: ClassDeps, code: string, state: 
     { class: code, records },
     'stored records are damaged; the dashboard tells the instructor how to restore them',
   );
-  const rows = rowsOf(salvaged);
+  const rows = registerRows(salvaged);
   await store.setNames(rosterStream(code), rows);
   if (names.damaged.size > 0) await store.setNames(classStream(code), names.intact);
   return { names: names.intact, roster: rows };
@@ -90,7 +90,7 @@ export class ClassNames {
     this.#presence = presence;
     this.#deps = deps;
     this.#rows = roster;
-    this.#register = deps.reader.register(state, registerIn(roster, pseudonymsIn(state), this.of));
+    this.#register = deps.reader.register(state, registerFromRows(roster, pseudonymsIn(state), this.of));
     this.#changes = deps.wallTime();
     // The server may have stopped between logging a deletion and erasing the names.
     const overdue = [...state.deleted].filter((who) => names.has(who) || this.recordOf(who) !== null);
@@ -134,7 +134,7 @@ export class ClassNames {
     return { name: this.of(who), record: record?.id ?? `r${who}`, ...(this.roster.length > 0 && { key }) };
   }
 
-  identify(introduction: Introduction): Identity {
+  identify(introduction: SelfIdentification): IdentityMatch {
     return identify(this.#register, this.of, introduction);
   }
 
@@ -165,7 +165,7 @@ export class ClassNames {
   }
 
   partOf({ name, record, part }: Newcomer): StoredRecord | null {
-    return part ?? (record && partCalled(record, name, this.of));
+    return part ?? (record && recordPartNamed(record, name, this.of));
   }
 
   /** Undoes `reserve`. */
@@ -242,7 +242,7 @@ export class ClassNames {
   async #write(register: Register): Promise<void> {
     const { store } = this.#deps;
     const stream = rosterStream(this.#code);
-    const rows = rowsOf(register);
+    const rows = registerRows(register);
     if (rows === this.#rows) return;
     const changed = [...new Set([...rows.keys(), ...this.#rows.keys()])].filter(
       (row) => rows.get(row) !== this.#rows.get(row),

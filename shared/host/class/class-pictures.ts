@@ -3,7 +3,7 @@
  * class's album lists its pictures. A picture is deleted when the last class releases it.
  */
 import type { ClassState } from '../../class/model/class.ts';
-import type { Picture } from '../../class/pictures.ts';
+import type { UploadedPicture } from '../../class/pictures.ts';
 import { picturesIn } from '../../files/picture.ts';
 import { MEGABYTE } from '../../files/text-file.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -28,9 +28,9 @@ const LEAST_BYTES = 20_000;
 /** Classes share pictures, so one queue orders the changes of them all. */
 const inTurn = oneAtATime();
 
-export async function storedPicture(store: Store, id: string): Promise<Picture | null> {
+export async function storedPicture(store: Store, id: string): Promise<UploadedPicture | null> {
   const line = (await store.read(pictureStream(id)))[0]?.lines[0];
-  return line === undefined ? null : (JSON.parse(line) as Picture);
+  return line === undefined ? null : (JSON.parse(line) as UploadedPicture);
 }
 
 export function releasePictures(store: Store, code: string): Promise<void> {
@@ -48,7 +48,7 @@ async function release(store: Store, code: string, id: string): Promise<void> {
 }
 
 /** Writes the picture unless it is there already. A damaged copy is replaced, and keeps its holders. */
-async function write(store: Store, picture: Picture): Promise<void> {
+async function write(store: Store, picture: UploadedPicture): Promise<void> {
   const stream = pictureStream(picture.id);
   try {
     if ((await storedPicture(store, picture.id)) !== null) return;
@@ -71,7 +71,7 @@ export class ClassPictures {
   }
 
   /** `quota`: the most bytes of all the class's pictures. */
-  add(picture: Picture, quota: number): Promise<Refused | null> {
+  add(picture: UploadedPicture, quota: number): Promise<Refused | null> {
     const fits = async (): Promise<boolean> => {
       const album = await this.#album();
       const used = [...album.values()].reduce((sum, { bytes }) => sum + Math.max(bytes, LEAST_BYTES), 0);
@@ -112,7 +112,7 @@ export class ClassPictures {
   }
 
   /** Writes the album entry first, so that a crash can't leave a reference that deleting the class would miss. */
-  async #hold({ id, bytes }: Picture): Promise<void> {
+  async #hold({ id, bytes }: UploadedPicture): Promise<void> {
     const { store, wallTime } = this.#deps;
     const { code } = this.#log;
     await store.setName(albumStream(code), id, JSON.stringify({ bytes, at: wallTime() } satisfies AlbumEntry));

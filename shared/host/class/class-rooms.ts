@@ -4,7 +4,7 @@ import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
 import { decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
-import { isPaused } from '../../class/model/plan.ts';
+import { areGamesPaused } from '../../class/model/plan.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { Room } from '../room/room.ts';
@@ -15,11 +15,11 @@ import type { ClassDeps } from './deps.ts';
 import type { Attempt } from '../../class/model/homework.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import type { Refused } from '../../wire/refusal.ts';
-import { isSeatedByCompany, placesIn, placesOf, settingsIn } from '../../class/state/seating.ts';
+import { isSizedToGroup, placesIn, placesOf, settingsIn } from '../../class/state/seating.ts';
 import { outlineInPlay } from '../../class/state/games.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
-import { gamesIn, traitsAt } from '../../class/steps/traits.ts';
+import { gameKindIn, currentTraits } from '../../class/steps/traits.ts';
 import { ClassBattles } from './class-battles.ts';
 
 /** A value that matches no token's hash. */
@@ -135,8 +135,7 @@ export class ClassRooms {
     if (armies !== settings.armies || (protocol !== settings.protocol && !playsCampaign)) {
       // A room whose group has grown or shrunk keeps its mission and its other settings.
       const isResized =
-        protocol === settings.protocol &&
-        [settings, room.state.settings].every((one) => isSeatedByCompany(outline, one));
+        protocol === settings.protocol && [settings, room.state.settings].every((one) => isSizedToGroup(outline, one));
       room.classControl.settle(isResized ? { ...room.state.settings, armies: settings.armies } : settings);
     }
     const seated = placesOf(state).byRoom.get(code) ?? [];
@@ -172,7 +171,7 @@ export class ClassRooms {
   }
 
   protected isPaused({ plan }: ClassState, _room: string): boolean {
-    return isPaused(plan);
+    return areGamesPaused(plan);
   }
 
   /** Whether a replay could give away the answer to an open question. */
@@ -181,7 +180,7 @@ export class ClassRooms {
   }
 
   protected callsLastOrders({ plan }: ClassState): boolean {
-    return traitsAt(plan).callsLastOrders;
+    return currentTraits(plan).callsLastOrders;
   }
 
   /** Starts and ends the room's games as the current step requires. */
@@ -241,8 +240,8 @@ export class ClassRooms {
     const { plan, played, round } = state;
     const { since } = plan;
     const last = played.findLast((one) => one.room === room.code);
-    if (since === null || plan.round !== round || plan.idle || isPaused(plan)) return;
-    if (gamesIn(plan) === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
+    if (since === null || plan.round !== round || plan.idle || areGamesPaused(plan)) return;
+    if (gameKindIn(plan) === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
     if (this.callsLastOrders(state) && (last?.at ?? since) < since) room.classControl.callDawn(LAST_ORDERS);
   }
 }

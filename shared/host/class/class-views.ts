@@ -3,23 +3,23 @@ import { meetingProtocol, type ClassProtocols } from '../../class/protocol.ts';
 import { correctionsIn } from '../../class/state/answer-keys.ts';
 import { NO_WORK, workIn, type Work } from '../../class/model/evidence.ts';
 import { highlightedMoment } from '../../class/state/discussion.ts';
-import { deskDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
+import { dashboardDiscussion, studentDiscussion } from '../../class/questions/discussion-views.ts';
 import type { Student } from '../../class/model/people.ts';
-import { conceptsToRevisit, struggleIn, ticketTerms, type TicketTerms } from '../../class/marks/diagnosis.ts';
+import { conceptsToRevisit, struggleReportOf, ticketStatusOf, type TicketStatus } from '../../class/marks/diagnosis.ts';
 import { battlesResult } from '../../class/marks/battles-result.ts';
-import { countablesIn } from '../../class/marks/activities.ts';
-import { marksFor } from '../../class/marks/scope-marks.ts';
+import { countableActivities } from '../../class/marks/activities.ts';
+import { studentMarksIn } from '../../class/marks/scope-marks.ts';
 import { scopeOfGame, hasSittingBegun, outlineInPlay } from '../../class/state/games.ts';
 import { grouped, memo } from '../../class/collections.ts';
 import { gamesOf } from '../../class/parts/plan.ts';
-import { gamesAt, HELD_SCENES, type StepView, type Agenda, type ShownPlan } from '../../class/model/plan.ts';
+import { gamesAt, PINNED_SCREENS, type StepView, type AgendaView, type ShownAgenda } from '../../class/model/plan.ts';
 import { rulesOf, countingAt } from '../../class/steps/table.ts';
 import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { DeskView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
-import { askingIn } from '../../class/state/students.ts';
+import { deletionRequests } from '../../class/state/students.ts';
 import { isDamaged, nameIn, recordsIn } from '../../class/students/records.ts';
-import { quizAtStep, quizView, ticketHolder, ticketView } from '../../class/questions/quiz.ts';
+import { quizAtStep, quizView, ticketPseudonym, ticketView } from '../../class/questions/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, draftViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
@@ -28,14 +28,14 @@ import type { RejoinRequests } from './rejoin-requests.ts';
 import { protocolField } from '../../engine/game/protocol-id.ts';
 import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../../class/state/sittings.ts';
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
-import { traitsAt } from '../../class/steps/traits.ts';
+import { currentTraits } from '../../class/steps/traits.ts';
 
 /** What the views are built from. */
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
   readonly state: ClassState;
   readonly decided: ClassState;
-  readonly plan: ShownPlan;
+  readonly plan: ShownAgenda;
   readonly names: ClassNames;
   readonly presence: ClassPresence;
   readonly claims: RejoinRequests;
@@ -61,13 +61,13 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
   const counting = countingAt(state, classroom.now());
-  const countables = countablesIn(protocols, state, classroom.now());
+  const countables = countableActivities(protocols, state, classroom.now());
   const battles = battlesResult(protocols, state);
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
   const work = workIn(state.portfolio, { meeting: state.meeting });
-  const ticket = ticketTerms(state);
+  const ticket = ticketStatusOf(state);
   /** A student who attended under two pseudonyms owes only one exit ticket. */
-  const ticketOf = (student: string): TicketTerms =>
+  const ticketOf = (student: string): TicketStatus =>
     ticket.isDue &&
     names.recordOf(student)?.pseudonyms.some((who) => who !== student && work.get(who)?.activities.ticket)
       ? { ...ticket, isDue: false }
@@ -148,12 +148,16 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     },
     keeping,
     warnings: classroom.warnings,
-    discussion: deskDiscussion(state),
+    discussion: dashboardDiscussion(state),
     highlight: highlightedMoment(state),
     agenda: agendaOf(classroom.plan, elapsed),
     ...((names.sections.length > 0 || state.sections) && { sections: names.sections }),
     roster: names.roster,
-    records: { changes: names.changes + (state.sections?.changes ?? 0), requests: askingIn(state).size, unlisted },
+    records: {
+      changes: names.changes + (state.sections?.changes ?? 0),
+      requests: deletionRequests(state).size,
+      unlisted,
+    },
     ...(names.register.waiting?.length && { waitingAccounts: names.register.waiting.length }),
     linksOnly: state.linksOnly,
     rosterOnly: state.listedOnly,
@@ -167,18 +171,18 @@ const STRUGGLE = memo<Pick<StudentOfClass, 'struggle'>>();
 
 function struggleField(
   protocols: ClassProtocols,
-  ticket: TicketTerms,
+  ticket: TicketStatus,
   work: Work = NO_WORK,
 ): Pick<StudentOfClass, 'struggle'> {
   return STRUGGLE([work, ticket.size, ticket.isDue], () => {
-    const struggle = struggleIn(protocols, work, ticket);
+    const struggle = struggleReportOf(protocols, work, ticket);
     return struggle === null ? {} : { struggle };
   });
 }
 
-function agendaOf(plan: ShownPlan, elapsed: number | null): Agenda {
+function agendaOf(plan: ShownAgenda, elapsed: number | null): AgendaView {
   const { steps, at, slide, beat, finished, previous } = plan;
-  const held = HELD_SCENES.find((scene) => scene === plan.held) ?? null;
+  const held = PINNED_SCREENS.find((scene) => scene === plan.held) ?? null;
   const games = gamesOf(plan);
   return {
     ...{ steps, at, slide, beat, finished, elapsed, held, games },
@@ -190,7 +194,7 @@ function agendaOf(plan: ShownPlan, elapsed: number | null): Agenda {
 
 const ACTIVITY = memo<StepView>();
 
-function activityOf(plan: ShownPlan): StepView {
+function activityOf(plan: ShownAgenda): StepView {
   return ACTIVITY([plan], () => {
     const step = plan.steps[plan.at];
     return { kind: step?.kind ?? 'arrive', games: gamesOf(plan), ...(step && rulesOf(step).shown?.(step, plan)) };
@@ -231,7 +235,7 @@ function sittingViews(state: ClassState, names: ClassNames): readonly SittingVie
     {
       ...current,
       began: term.began,
-      held: traitsAt(plan).isWrapUp || hasWork,
+      held: currentTraits(plan).isWrapUp || hasWork,
       ...(current.section !== null && { expected }),
       ...(mostlyFrom !== null && isGuest(current, mostlyFrom) && { mostlyFrom }),
       ...(isAssumed && { unconfirmed: hasWork || hasSittingBegun(state) ? 'begun' : 'prepared' }),
@@ -258,7 +262,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     (other) => other.student !== student && other.place.seat === place?.seat,
   );
   const aliases = names.recordOf(student)?.pseudonyms ?? [];
-  const [scope, holder] = [{ meeting: state.meeting }, ticketHolder(outline, state, student, aliases)];
+  const [scope, holder] = [{ meeting: state.meeting }, ticketPseudonym(outline, state, student, aliases)];
   const work = workIn(state.portfolio, scope).get(holder) ?? NO_WORK;
   const [sitting, section] = [sittingOf(state), names.sectionOf(student)];
   const guestOf = isGuest(sitting, section) ? sitting.section : null;
@@ -290,7 +294,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     homework: openHomework(state, classroom.now(), names.recordOf(student), section),
     marks: OWN_MARKS([work, state.term, state.closed, state.meeting, state.plan.at], () => ({
       meeting: sitting.meeting,
-      ...marksFor(protocols, state, scope, holder),
+      ...studentMarksIn(protocols, state, scope, holder),
     })),
     corrections: CORRECTIONS([state.term], () => correctionsIn(state)),
     discussion: isOutside ? null : studentDiscussion(state, student),

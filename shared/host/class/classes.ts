@@ -1,11 +1,11 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
-import { misfitIn } from '../../class/steps/table.ts';
+import { firstStepRefusal } from '../../class/steps/table.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';
 import { defaultSettings } from '../../engine/room/settings.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { InternalClassCommand } from '../../class/model/class.ts';
 import type { ClassSettings } from '../../class/parts/rooms.ts';
-import { preparedPlans, type StoredStep } from '../../class/model/plan.ts';
+import { presetAgendas, type StoredStep } from '../../class/model/plan.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';
@@ -55,8 +55,8 @@ export class Classes extends Registry<Classroom> {
     const protocol = findProtocol(selectableProtocols(this.#deps.protocols), chosen?.room ?? {});
     if (protocol === undefined) return refused('not-offered');
     // The default plan has games, so a protocol that can't be played starts with its first prepared plan.
-    const steps = plan ?? (hasSeats(protocol.outline) ? undefined : preparedPlans(protocol.outline)[0]);
-    const misfit = misfitIn(protocol.outline, steps ?? []);
+    const steps = plan ?? (hasSeats(protocol.outline) ? undefined : presetAgendas(protocol.outline)[0]);
+    const misfit = firstStepRefusal(protocol.outline, steps ?? []);
     if (misfit) return refused(misfit);
     const settings = chosen ?? { room: defaultSettings(protocol.outline), leftovers: 'bots' };
     const opened = await this.#opened.once(link, async () =>

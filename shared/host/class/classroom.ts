@@ -3,7 +3,7 @@
  * reconciled. They are reconciled again whenever the class or a room is loaded. So no change is lost between the two
  * logs.
  */
-import type { ShownPlan } from '../../class/model/plan.ts';
+import type { ShownAgenda } from '../../class/model/plan.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '../../class/model/homework.ts';
@@ -11,8 +11,8 @@ import type { ClassCommand, ClassState, InternalClassCommand, StudentCommand } f
 import { isRestarted, peopleIn } from '../../class/state/assignments.ts';
 import { extensionOf } from '../../class/marks/term-marks.ts';
 import type { Student } from '../../class/model/people.ts';
-import { everyStudent, studentWith, teacherWith } from '../../class/state/students.ts';
-import { findGame, type Played } from '../../class/state/games.ts';
+import { everyStudent, studentByToken, teacherByToken } from '../../class/state/students.ts';
+import { findClassGame, type ClassGameEntry } from '../../class/state/games.ts';
 import { decideWorksheet } from '../../class/questions/worksheets.ts';
 import { CLOSED, refused } from '../../wire/refusal.ts';
 import type { ClassView, DeskView, Keeping, LimitWarning } from '../../wire/class-view.ts';
@@ -50,8 +50,8 @@ import { Uploads } from './uploads.ts';
 import { meetingsIn } from '../../class/state/meeting-list.ts';
 import type { ShownMeeting } from '../../wire/meeting-view.ts';
 import { decideClassInternal, decideStudent } from '../../class/class.ts';
-import { instructionFor, type Instruction } from '../../class/instruction.ts';
-import { shownPlan, shownSteps } from '../../class/state/shown-plan.ts';
+import { prepareCommand, type PreparedCommand } from '../../class/instruction.ts';
+import { shownAgenda, shownSteps } from '../../class/state/shown-plan.ts';
 import { WIRE_VERSION } from '../../wire/wire.ts';
 
 /** A class as loaded from the store. */
@@ -169,8 +169,8 @@ export class Classroom implements Running {
     return this.log.writer.stalled;
   }
 
-  get plan(): ShownPlan {
-    return shownPlan(this.state.plan);
+  get plan(): ShownAgenda {
+    return shownAgenda(this.state.plan);
   }
 
   /** Every meeting with its plan: past, current and prepared. */
@@ -189,7 +189,7 @@ export class Classroom implements Running {
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */
   whoHas(tokenHash: string): Who | null {
-    return teacherWith(this.state, tokenHash) ? INSTRUCTOR : studentWith(this.state, tokenHash);
+    return teacherByToken(this.state, tokenHash) ? INSTRUCTOR : studentByToken(this.state, tokenHash);
   }
 
   get hidesReplays(): boolean {
@@ -198,7 +198,7 @@ export class Classroom implements Running {
 
   /** Whether the token with this hash belongs to a current or pending student. */
   expects(tokenHash: string): boolean {
-    return studentWith(this.decided, tokenHash) !== null;
+    return studentByToken(this.decided, tokenHash) !== null;
   }
 
   /** A student has connected. */
@@ -254,7 +254,7 @@ export class Classroom implements Running {
 
   /** Deletes the record of a finished game of this class. Refuses if the game is unknown or still running. */
   async erase(session: string, answer: Answer): Promise<void> {
-    const played = findGame(this.state, session);
+    const played = findClassGame(this.state, session);
     if (played === null) {
       answer(refused('unknown-session'));
       return;
@@ -284,7 +284,7 @@ export class Classroom implements Running {
     return activityByGame(this.deps, this.state, sessions);
   }
 
-  review(game: Played, sees: (student: string) => boolean): ReturnType<typeof reviewGame> {
+  review(game: ClassGameEntry, sees: (student: string) => boolean): ReturnType<typeof reviewGame> {
     return reviewGame(this.deps, this.state, (student) => this.names.of(student), game, sees);
   }
 
@@ -318,8 +318,8 @@ export class Classroom implements Running {
   }
 
   // The server's subclass in `compat` wraps these three, as it does `teach` and `viewFor`.
-  protected instructionFor(command: ClassCommand, _version: number): Instruction {
-    return instructionFor(this.protocols, command);
+  protected instructionFor(command: ClassCommand, _version: number): PreparedCommand {
+    return prepareCommand(this.protocols, command);
   }
 
   protected decideStudent(student: Student, command: StudentCommand): Decision {

@@ -1,5 +1,5 @@
 /** When each student of a class was connected. It is kept in memory, so it knows nothing from before the class was loaded. */
-import type { Miss } from '../../class/model/evidence.ts';
+import type { ActivityMiss } from '../../class/model/evidence.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { Clock } from '../base/clock.ts';
 
@@ -45,7 +45,7 @@ export class ConnectionHistory {
   }
 
   /** An activity's duration and offline time for a student, or null if partly unknown. `began` and `ended` are milliseconds ago. */
-  missOf(student: Student, began: number, ended = 0): Miss | null {
+  missOf(student: Student, began: number, ended = 0): ActivityMiss | null {
     const { knownFrom, arrivedAt, visits } = this.#timelineOf(student);
     const now = this.#clock.now();
     const [start, end] = [Math.max(now - began, arrivedAt), now - ended];

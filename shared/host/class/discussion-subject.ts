@@ -1,24 +1,24 @@
 /** Reads the games of the current meeting, and draws up the shortlist of a discussion. */
-import { isPlayed, playedIn, markedAs, type PlayedProtocol, meetingProtocol } from '../../class/protocol.ts';
+import { isPlayed, playedIn, markingProtocolOf, type PlayedProtocol, meetingProtocol } from '../../class/protocol.ts';
 import { discussionsOfMeeting, discussionsOfStep, highlightedMoment, momentId } from '../../class/state/discussion.ts';
-import type { Opening, Subject } from '../../class/model/discussion.ts';
+import type { SubjectToOpen, Subject } from '../../class/model/discussion.ts';
 import { battlesResult } from '../../class/marks/battles-result.ts';
 import { workIn } from '../../class/model/evidence.ts';
 import {
   filmAround,
-  candidatesIn,
+  candidateMomentsIn,
   FEWEST_MOMENTS,
-  mostInstructive,
-  questionsOn,
-  type Candidate,
+  pickBestMoments,
+  momentQuestions,
+  type CandidateMoment,
   type FinishedGame,
-  type Found,
+  type MomentQuestion,
   type RankedSubject,
 } from '../../class/questions/instructive-moments.ts';
 import { conceptsToCome, questionAgainst, refutedBefore } from '../../class/questions/follow-up.ts';
-import { findGame, sessionsIn, type Played } from '../../class/state/games.ts';
+import { findClassGame, sessionsIn, type ClassGameEntry } from '../../class/state/games.ts';
 import { memo } from '../../class/collections.ts';
-import type { Upset } from '../../class/part.ts';
+import type { AgreementFailure } from '../../class/part.ts';
 import { highlightedIn, type ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { GameEvent } from '../../engine/game/events.ts';
@@ -32,7 +32,7 @@ import { splitInstanceId } from '../../engine/judge/instances.ts';
 
 type Deps = Pick<ClassDeps, 'protocols' | 'store' | 'clock' | 'log' | 'verdicts'>;
 
-type Ranking = ReturnType<typeof mostInstructive>;
+type Ranking = ReturnType<typeof pickBestMoments>;
 
 /** The search holds games in memory, so it reads about this many events of failed games, and as many of the latest others. */
 const MAX_EVENTS = 100_000;
@@ -60,7 +60,7 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
 }
 
 /** The shortlist's highlighted entry, with the frames of its game's replay and its table of rounds. */
-export async function chosenSubject(deps: Deps, state: ClassState): Promise<Opening> {
+export async function chosenSubject(deps: Deps, state: ClassState): Promise<SubjectToOpen> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
   if (entry.asked !== null) return { resume: entry.asked.number };
@@ -136,14 +136,14 @@ async function search(
 ): Promise<Ranking> {
   const protocol = meetingProtocol(deps.protocols, state);
   const reserved = conceptsToCome(protocol, state);
-  if (!isPlayed(protocol)) return mostInstructive(protocol, [], earlier, seedFor, fewest, reserved);
-  const tried: Found[] = [];
-  for (const found of questionsOn(protocol, await candidatesOfMeeting(deps, state), earlier, seedFor)) {
+  if (!isPlayed(protocol)) return pickBestMoments(protocol, [], earlier, seedFor, fewest, reserved);
+  const tried: MomentQuestion[] = [];
+  for (const found of momentQuestions(protocol, await candidatesOfMeeting(deps, state), earlier, seedFor)) {
     tried.push(found);
     // Each candidate replays a game, so yield to the event loop in between.
     await new Promise<void>((resolve) => deps.clock.soon(resolve));
   }
-  return mostInstructive(protocol, tried, earlier, seedFor, fewest, reserved, leadingConcepts(deps, state));
+  return pickBestMoments(protocol, tried, earlier, seedFor, fewest, reserved, leadingConcepts(deps, state));
 }
 
 /** The most-missed concepts, which the projector shows after the battles. */
@@ -151,12 +151,12 @@ function leadingConcepts({ protocols }: Deps, state: ClassState): readonly strin
   return state.tracksRules ? (battlesResult(protocols, state)?.missed.map(({ concept }) => concept) ?? []) : [];
 }
 
-async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<readonly Candidate[]> {
+async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<readonly CandidateMoment[]> {
   const { meeting, portfolio, members, settings } = state;
   const sessions = sessionsIn(state, { meeting })
     .filter((one) => state.marking.games.has(one))
     .toReversed();
-  const upsets = new Map<string, Upset['kind'] | null>();
+  const upsets = new Map<string, AgreementFailure['kind'] | null>();
   for (const session of sessions) {
     const summary = await deps.verdicts.summary(session).catch(logged(deps, state, session));
     if (summary !== null) upsets.set(session, summary.upset);
@@ -164,7 +164,7 @@ async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<reado
   const stops = [...workIn(portfolio, { meeting })].flatMap(([student, { evidence }]) =>
     evidence.flatMap(({ source }) => (source.kind === 'move' && source.stopped ? [{ student, source }] : [])),
   );
-  const candidates = new Map<string, readonly Candidate[]>();
+  const candidates = new Map<string, readonly CandidateMoment[]>();
   for (const kinds of [['split', 'alone'], [null]]) {
     let size = 0;
     for (const session of kinds.flatMap((kind) => sessions.filter((one) => upsets.get(one) === kind))) {
@@ -174,7 +174,7 @@ async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<reado
         const students = members.get(game.room) ?? new Map<string, string>();
         const stopped = stops.filter(({ source }) => source.session === game.session);
         try {
-          const found = candidatesIn(game.protocol, { ...game, students, stopped });
+          const found = candidateMomentsIn(game.protocol, { ...game, students, stopped });
           candidates.set(session, [...(candidates.get(session) ?? []), ...found]);
         } catch (error) {
           logged(deps, state, session)(error);
@@ -208,13 +208,13 @@ async function readGame(deps: Deps, state: ClassState, id: string | undefined): 
 
 /** A session's game, or each of its instances. Empty if it is gone, or still running, because its letters are still secret. */
 async function gamesIn(deps: Deps, state: ClassState, session: string): Promise<readonly Game[]> {
-  const played = findGame(state, session);
+  const played = findClassGame(state, session);
   return (played && (await finishedGames(deps, played).catch(logged(deps, state, session)))) ?? [];
 }
 
 async function finishedGames(
   { protocols, clock, verdicts }: Deps,
-  { session, room }: Played,
+  { session, room }: ClassGameEntry,
 ): Promise<readonly Game[]> {
   if (!(await verdicts.isOver(session))) return [];
   const [top = '', ...lines] = (await verdicts.finishedRecord(session)).trimEnd().split('\n');
@@ -223,7 +223,7 @@ async function finishedGames(
   const verdict = (await verdicts.on(session))?.verdict;
   if (verdict === undefined) return [];
   const header = JSON.parse(top) as GameHeader;
-  const protocol = markedAs(protocols, header);
+  const protocol = markingProtocolOf(protocols, header);
   const whole = { session, room, header, events, verdict, protocol, night: header.mission ?? null };
   const { splitting } = protocol.teaching;
   if (splitting === undefined) return [whole];

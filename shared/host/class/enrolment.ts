@@ -9,19 +9,19 @@ import { withoutWaitingFor } from '../../class/students/accounts.ts';
 import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
 import { digestOf } from '../../class/plan-edits.ts';
 import { rosterEffect } from '../../class/students/roster-effect.ts';
-import { withRoster, type Introduction } from '../../class/students/identify.ts';
-import { everyStudent, isStudent, studentWith } from '../../class/state/students.ts';
+import { withRoster, type SelfIdentification } from '../../class/students/identify.ts';
+import { everyStudent, isStudent, studentByToken } from '../../class/state/students.ts';
 import {
-  adjusted,
-  linkOf,
-  merged,
+  adjustCells,
+  personalLinkOf,
+  mergeRecords,
   nameIn,
   recordOf,
   recordsIn,
   recordWithLink,
-  separated,
-  signed,
-  unmerged,
+  separatePseudonym,
+  recordMarkChange,
+  unmergeRecord,
   withNewLinks,
   withPseudonym,
   withRecords,
@@ -37,7 +37,7 @@ import {
   type StudentKey,
   type UploadMode,
 } from '../../class/students/roster.ts';
-import { isFull } from '../../class/students/stored-records.ts';
+import { isRegisterFull } from '../../class/students/stored-records.ts';
 import { MOST_NAMES, sameName } from '../../engine/room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import { excuseFor } from '../../class/marks/activities.ts';
@@ -51,7 +51,7 @@ import type { ClassNames, Newcomer } from './class-names.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Authorship } from '../../class/model/team.ts';
-import { homeworkColumn } from '../../class/marks/gradebook.ts';
+import { homeworkColumnId } from '../../class/marks/gradebook.ts';
 import { EVERY_COLUMN } from '../../class/students/mark-history.ts';
 
 type Edit = (register: Register) => Register;
@@ -72,7 +72,7 @@ export class Enrolment {
   }
 
   /** Identifies a newcomer, or refuses them. `cannotBeAsked`: their client can't ask which of several namesakes they are. */
-  admit(introduction: Introduction, cannotBeAsked: boolean): Newcomer | Refused {
+  admit(introduction: SelfIdentification, cannotBeAsked: boolean): Newcomer | Refused {
     const { listedOnly, locked } = this.#log.decided;
     const { name, namesake = false } = introduction;
     const identity = this.#names.identify(introduction);
@@ -119,7 +119,7 @@ export class Enrolment {
     how: { readonly isInvited?: true; readonly version?: number },
   ): Promise<Student | Refused> {
     const { decided } = this.#log;
-    const known = studentWith(decided, token);
+    const known = studentByToken(decided, token);
     const own = [this.#names.partOf(newcomer), newcomer.record].flatMap((one) => one?.pseudonyms ?? []);
     const back = own.find((who) => decided.left.has(who)) ?? null;
     const student = known ?? back ?? `s${decided.arrived + 1}`;
@@ -144,7 +144,7 @@ export class Enrolment {
     const student =
       record.pseudonyms.find((who) => decided.students.has(who)) ??
       record.pseudonyms.find((who) => decided.absent.has(who));
-    if (student !== undefined && studentWith(decided, token) === null)
+    if (student !== undefined && studentByToken(decided, token) === null)
       return this.#log.record({ type: 'rekey', student, token });
     const name = nameIn(record, this.#names.of) ?? record.id;
     if (student === undefined && decided.listedOnly && record.listed === null)
@@ -158,7 +158,7 @@ export class Enrolment {
     const { state } = this.#log;
     const linked = recordWithLink(this.#names.register, token);
     if (linked === null && state.linksOnly) return refused('link-required');
-    const student = linked === null ? (studentWith(state, this.#deps.ids.tokenHash(token)) ?? '') : '';
+    const student = linked === null ? (studentByToken(state, this.#deps.ids.tokenHash(token)) ?? '') : '';
     const record = linked ?? this.#names.recordOf(student);
     const part = record?.parts.find(({ link, pseudonyms }) => link === token || pseudonyms.includes(student));
     if (record === null || part === undefined) return refused('bad-token');
@@ -174,7 +174,7 @@ export class Enrolment {
   /** Whether this student's token is their personal link. */
   cameByLink(student: Student): boolean {
     const links = this.#names.recordOf(student)?.parts.flatMap(({ link }) => link ?? []) ?? [];
-    return links.some((link) => studentWith(this.#log.state, this.#deps.ids.tokenHash(link)) === student);
+    return links.some((link) => studentByToken(this.#log.state, this.#deps.ids.tokenHash(link)) === student);
   }
 
   /** Null deletes the name, here and in every room. */
@@ -230,7 +230,7 @@ export class Enrolment {
   async links(
     newLink: () => string,
   ): Promise<readonly { readonly record: RecordId; readonly link: string }[] | Refused> {
-    const lacking = (register: Register) => recordsIn(register).filter((record) => linkOf(record) === null);
+    const lacking = (register: Register) => recordsIn(register).filter((record) => personalLinkOf(record) === null);
     const isComplete = lacking(this.#names.register).length === 0;
     const refusal = isComplete
       ? null
@@ -238,7 +238,7 @@ export class Enrolment {
     return (
       refusal ??
       recordsIn(this.#names.register).flatMap((record) => {
-        const link = linkOf(record);
+        const link = personalLinkOf(record);
         return link === null ? [] : [{ record: record.id, link }];
       })
     );
@@ -246,7 +246,9 @@ export class Enrolment {
 
   async run(command: RecordCommand, newLink: () => string, author: Authorship): Promise<Refused | null> {
     const sign = (who: RecordId, action: 'merge' | 'separate') =>
-      this.#names.change((register) => signed(register, who, EVERY_COLUMN, { ...author, action })).then(() => null);
+      this.#names
+        .change((register) => recordMarkChange(register, who, EVERY_COLUMN, { ...author, action }))
+        .then(() => null);
     if (command.type === 'merge') return (await this.#merge(command.from, command.into)) ?? sign(command.into, 'merge');
     const record = this.#names.recordOf(command.type === 'split' ? command.who : command.record);
     if (record === null) return refused('unknown-student');
@@ -272,7 +274,8 @@ export class Enrolment {
         // A stale page must not delete the work of the student into whom this record has since been merged.
         if (id !== command.record) return refused('changed-meanwhile');
         return change(
-          (register) => signed(register, id, homeworkColumn(command.assignment), { ...author, action: 'restart' }),
+          (register) =>
+            recordMarkChange(register, id, homeworkColumnId(command.assignment), { ...author, action: 'restart' }),
           { type: 'homework-restarted', assignment: command.assignment, people: pseudonyms },
         );
       case 'keep':
@@ -285,7 +288,7 @@ export class Enrolment {
           ),
         );
       case 'unmerge':
-        return (await change((register) => unmerged(register, command.record))) ?? sign(id, 'separate');
+        return (await change((register) => unmergeRecord(register, command.record))) ?? sign(id, 'separate');
       case 'split':
         if (record.listed === null && pseudonyms.length === 1) return null;
         return (await this.#split(record, command.who)) ?? sign(id, 'separate');
@@ -318,7 +321,7 @@ export class Enrolment {
     if ((workIn(state.portfolio, scope).get(who)?.excused?.[activity] ?? false) === on) return null;
     const column = `meeting_${meeting}${hasLegacyGrades(state, { meeting }) ? '_continued' : ''}`;
     const change = { ...author, action: on ? 'excuse' : 'unexcuse' } as const;
-    return this.edit((register) => signed(register, record.id, column, change), event);
+    return this.edit((register) => recordMarkChange(register, record.id, column, change), event);
   }
 
   /** An edit without `seen` overwrites whatever is there. */
@@ -328,7 +331,7 @@ export class Enrolment {
     author: Authorship,
   ): Promise<Refused | null> {
     const isAdding = cells.some(({ changes }) => Object.values(changes).some((value) => value !== null));
-    if (isAdding && isFull(this.#names.register)) return refused('log-full');
+    if (isAdding && isRegisterFull(this.#names.register)) return refused('log-full');
     // Edits are queued, so a conflict can be ruled out only when this one runs.
     let refusal: Refused | null = null;
     const edit: Edit = (register) => {
@@ -338,7 +341,7 @@ export class Enrolment {
           seen !== undefined && conflictsOf(record?.adjustments[column] ?? {}, { seen, changes }).length > 0,
       );
       if (record === null || hasConflict) refusal = refused(record === null ? 'unknown-student' : 'changed-meanwhile');
-      return record === null || refusal !== null ? register : adjusted(register, record, cells, author);
+      return record === null || refusal !== null ? register : adjustCells(register, record, cells, author);
     };
     return (await this.edit(edit)) ?? refusal;
   }
@@ -357,7 +360,7 @@ export class Enrolment {
   #separate(who: string, ...first: readonly InternalClassCommand[]): Promise<Refused | null> {
     const edit: Edit = (register) => {
       const record = recordOf(register, who);
-      return record === null ? register : separated(register, record, who);
+      return record === null ? register : separatePseudonym(register, record, who);
     };
     return this.edit(edit, ...first);
   }
@@ -380,9 +383,9 @@ export class Enrolment {
   }
 
   async #merge(from: RecordId, into: RecordId): Promise<Refused | null> {
-    const outcome = (register: Register): ReturnType<typeof merged> | 'unknown-student' => {
+    const outcome = (register: Register): ReturnType<typeof mergeRecords> | 'unknown-student' => {
       const [one, other] = [recordOf(register, from), recordOf(register, into)];
-      return one === null || other === null ? 'unknown-student' : merged(register, one, other);
+      return one === null || other === null ? 'unknown-student' : mergeRecords(register, one, other);
     };
     const tried = outcome(this.#names.register);
     if (typeof tried === 'string') return refused(tried);

@@ -7,17 +7,17 @@ import {
   type Activity,
   type Evidence,
   type EvidenceEvent,
-  type Miss,
+  type ActivityMiss,
   type Scope,
 } from '../../class/model/evidence.ts';
 import type { CommandOf } from '../../class/model/class.ts';
 import type { Student } from '../../class/model/people.ts';
-import { evidenceIn, evidenceInMeeting, type PersonInGame } from '../../class/marks/game-evidence.ts';
+import { evidenceInGame, evidenceInMeeting, type GameParticipation } from '../../class/marks/game-evidence.ts';
 import { isPlayed, playedIn } from '../../class/protocol.ts';
 import { isGradedByTicket, timeSince } from '../../class/state/sittings.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
-import type { Played } from '../../class/state/games.ts';
+import type { ClassGameEntry } from '../../class/state/games.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
 import { lessonOf } from '../../class/state/assignments.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
@@ -27,7 +27,7 @@ import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
-import { leftMoveUndone } from '../../class/marks/undone-moves.ts';
+import { playersWhoStalled } from '../../class/marks/undone-moves.ts';
 
 const READ_AT_ONCE = 4;
 /** Games are held in memory until they are marked, which happens early once they have this many events. */
@@ -47,7 +47,7 @@ export class GameMarker {
   /** When each unmarked game was first seen to be over, in case marking it takes another try. */
   readonly #endedAt = new Map<string, number>();
   /** The filters of the queued `catchUp` calls. */
-  readonly #wanted: ((game: Played) => boolean)[] = [];
+  readonly #wanted: ((game: ClassGameEntry) => boolean)[] = [];
   #last: Promise<void> = Promise.resolve();
 
   constructor(log: ClassLog, history: ConnectionHistory, deps: ClassDeps) {
@@ -60,14 +60,14 @@ export class GameMarker {
    * Resolves once every finished game is marked, including those that a stopped server left behind. `only` picks some of
    * the games. A game that can't be read is skipped, and tried again by the next call.
    */
-  catchUp(only: (game: Played) => boolean = () => true): Promise<void> {
+  catchUp(only: (game: ClassGameEntry) => boolean = () => true): Promise<void> {
     this.#wanted.push(only);
     this.#last = this.#last.then(() => this.#markAll(this.#wanted.splice(0)));
     return this.#last;
   }
 
   /** Games that end together are marked in one commit, because every commit rebuilds the view of every student. */
-  async #markAll(wanted: readonly ((game: Played) => boolean)[]): Promise<void> {
+  async #markAll(wanted: readonly ((game: ClassGameEntry) => boolean)[]): Promise<void> {
     const { played, marking } = this.#log.decided;
     const due = (wanted.length === 0 ? [] : played).flatMap((game) => {
       const entry = marking.games.get(game.session);
@@ -85,7 +85,7 @@ export class GameMarker {
   }
 
   /** Null if the game isn't over, or the judge failed. */
-  async #read(game: Played, scope: Scope): Promise<ReadGame | null> {
+  async #read(game: ClassGameEntry, scope: Scope): Promise<ReadGame | null> {
     const { verdicts, protocols } = this.#deps;
     const { session, lesson: id } = game;
     if (!(await verdicts.isOver(session))) return null;
@@ -120,7 +120,7 @@ export class GameMarker {
   }
 
   #inMeeting(
-    game: Played,
+    game: ClassGameEntry,
     scope: { readonly meeting: number },
     record: SessionRecord,
     room: RoomState,
@@ -180,7 +180,7 @@ export class GameMarker {
 
   /** Who took part in a game whose step is one activity. A move that the referee stopped counts as taking part. */
   #turnout(
-    game: Played,
+    game: ClassGameEntry,
     activity: Activity,
     scope: Scope,
     record: SessionRecord,
@@ -194,7 +194,7 @@ export class GameMarker {
     const before = new Set(turnout.flatMap((one) => (one.activity === activity && one.done ? one.who : [])));
     const took = new Set([...acted.map(({ student }) => student), ...tried]);
     const silent = played.seats.filter(({ player }) => !took.has(students.get(player) ?? ''));
-    const undone = leftMoveUndone(
+    const undone = playersWhoStalled(
       playedIn(this.#deps.protocols, record.header),
       record,
       silent.map(({ seat }) => seat),
@@ -208,7 +208,7 @@ export class GameMarker {
     });
   }
 
-  #missOf(student: Student, { session, at }: Played, isPartner: boolean): Miss | null {
+  #missOf(student: Student, { session, at }: ClassGameEntry, isPartner: boolean): ActivityMiss | null {
     const now = this.#deps.wallTime();
     const ago = (time: number): number => timeSince(this.#log.decided, time, now);
     const miss = at === null ? null : this.#history.missOf(student, ago(at), ago(this.#endedAt.get(session) ?? now));
@@ -223,7 +223,7 @@ export class GameMarker {
     if (!attempt || !lesson) return [];
     const { person: who, role } = attempt;
     const protocol = playedIn(this.#deps.protocols, lesson);
-    const [own = NOBODY] = evidenceIn(protocol, record, room.aids, lesson.decisions ?? []).values();
+    const [own = NOBODY] = evidenceInGame(protocol, record, room.aids, lesson.decisions ?? []).values();
     const replies = protocol.teaching.marking.repliesIn?.(record, role, lesson, room.replies);
     const evidence = [...own.evidence, ...(replies?.evidence ?? [])];
     const acted = hasActed(protocol, role, record);
@@ -236,4 +236,4 @@ export class GameMarker {
   }
 }
 
-const NOBODY: PersonInGame = { evidence: [], leftEarly: false };
+const NOBODY: GameParticipation = { evidence: [], leftEarly: false };

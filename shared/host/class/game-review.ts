@@ -1,7 +1,7 @@
 /** What the teaching team sees in a replay, beyond the game's record. */
 import { blockedMoves } from '../../class/marks/blocked-moves.ts';
 import type { ClassState } from '../../class/model/class.ts';
-import type { Played } from '../../class/state/games.ts';
+import type { ClassGameEntry } from '../../class/state/games.ts';
 import { isPlayed } from '../../class/protocol.ts';
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
@@ -15,7 +15,7 @@ export async function reviewGame(
   deps: ClassDeps,
   { attempts, members }: ClassState,
   nameOf: (student: string) => string | null,
-  { session, room }: Played,
+  { session, room }: ClassGameEntry,
   sees: (student: string) => boolean,
 ): Promise<GameReview> {
   const read = readRecord(deps.protocols.filter(isPlayed), await deps.verdicts.record(session));

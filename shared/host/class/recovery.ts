@@ -4,9 +4,9 @@
  */
 import type { ClassEvent } from '../../class/model/class.ts';
 import { OWNER } from '../../class/model/team.ts';
-import { teacherWith } from '../../class/state/students.ts';
+import { teacherByToken } from '../../class/state/students.ts';
 import { recordsIn } from '../../class/students/records.ts';
-import { registerIn } from '../../class/students/stored-records.ts';
+import { registerFromRows } from '../../class/students/stored-records.ts';
 import type { RoomEvent } from '../../engine/room/events.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
 import { classStream, roomStream, rosterStream } from '../base/stream-names.ts';
@@ -34,9 +34,9 @@ export async function summariseClass(deps: ReadingDeps, code: string): Promise<S
   const { state } = (await readClass(deps, code)) ?? {};
   if (state?.rehearsal !== null) return null;
   const [names, roster] = [await store.names(classStream(code)), await store.names(rosterStream(code))];
-  const register = registerIn(roster, pseudonymsIn(state), (who) => names.get(who) ?? null);
+  const register = registerFromRows(roster, pseudonymsIn(state), (who) => names.get(who) ?? null);
   const colleagues = state.team?.filter(({ revoked }) => !revoked).length ?? 0;
-  const ties = (await tiesIn(store, code)).filter(({ link }) => teacherWith(state, link) === OWNER);
+  const ties = (await tiesIn(store, code)).filter(({ link }) => teacherByToken(state, link) === OWNER);
   return {
     code,
     lastUsed: await store.lastAt(classStream(code)),

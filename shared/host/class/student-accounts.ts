@@ -1,9 +1,9 @@
 /** Links campus accounts to the students of a running class, and queues unmatched accounts for the instructor's decision. */
 import {
-  firstMatch,
+  soleMatchingRecord,
   hasAccount,
   linkOfPerson,
-  waitingAs,
+  findWaitingAccount,
   withAccount,
   withOwnRecord,
   withoutWaiting,
@@ -42,23 +42,25 @@ export class StudentAccounts {
     const { person } = account;
     const edit = (register: Register): Register => {
       if (linkOfPerson(register, person) !== null) return register;
-      const match = firstMatch(register, account);
+      const match = soleMatchingRecord(register, account);
       if (match !== null) return withAccount(register, match.parts[0], account, newLink);
       const isFull = (register.waiting?.length ?? 0) >= MOST_NAMES;
-      return again || isFull || waitingAs(register, person) !== null ? register : withWaiting(register, account);
+      return again || isFull || findWaitingAccount(register, person) !== null
+        ? register
+        : withWaiting(register, account);
     };
     const refusal = edit(this.#names.register) === this.#names.register ? null : await this.#enrolment.edit(edit);
     if (refusal !== null) return refusal;
     const { register } = this.#names;
     const link = linkOfPerson(register, person);
-    if (link !== null || waitingAs(register, person) !== null) return link;
+    if (link !== null || findWaitingAccount(register, person) !== null) return link;
     return refused(again ? 'account-declined' : 'class-full');
   }
 
   /** Carries out the instructor's decision on an account that awaits approval. */
   run(command: WaitingCommand, newLink: () => string): Promise<Refused | null> {
     return this.#inTurn(async () => {
-      const account = waitingAs(this.#names.register, command.person);
+      const account = findWaitingAccount(this.#names.register, command.person);
       if (account === null) return refused('changed-meanwhile');
       switch (command.type) {
         case 'match':
@@ -82,7 +84,7 @@ export class StudentAccounts {
     const link = newLink();
     const unstored = await this.#enrolment.edit((register) => {
       const record = recordOf(register, id);
-      const isFree = record !== null && !hasAccount(record) && waitingAs(register, account.person) !== null;
+      const isFree = record !== null && !hasAccount(record) && findWaitingAccount(register, account.person) !== null;
       return isFree ? withAccount(register, record.parts[0], account, link) : register;
     });
     const isTied = this.#names.recordOf(id)?.parts[0].account?.person === account.person;
@@ -94,7 +96,7 @@ export class StudentAccounts {
     const name = tidyName(account.name) ?? tidyName(account.label) ?? account.person.slice(0, 8);
     if (this.#log.decided.listedOnly) return refused('not-on-roster', { name });
     const refusal = await this.#enrolment.edit((register) =>
-      waitingAs(register, account.person) === null ? register : withOwnRecord(register, account, link),
+      findWaitingAccount(register, account.person) === null ? register : withOwnRecord(register, account, link),
     );
     const record = recordWithLink(this.#names.register, link);
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');

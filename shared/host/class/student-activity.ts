@@ -1,7 +1,7 @@
 /** Computes each student's activity in the games of a class, from the records and the room logs. */
 import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
 import type { ClassState } from '../../class/model/class.ts';
-import type { Played } from '../../class/state/games.ts';
+import type { ClassGameEntry } from '../../class/state/games.ts';
 import { sightsIn } from '../../engine/room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ActivityDeps } from './deps.ts';
@@ -24,7 +24,7 @@ export async function activityByGame(
 async function activityOfStudents(
   { protocols, store, clock, verdicts }: ActivityDeps,
   { members }: ClassState,
-  { session, room }: Played,
+  { session, room }: ClassGameEntry,
 ): Promise<readonly StudentActivity[] | null | 'on'> {
   const summary = await verdicts.summary(session);
   if (summary === null) return (await verdicts.isOver(session)) ? null : 'on';

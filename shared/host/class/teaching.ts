@@ -1,14 +1,14 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
-import type { Instruction } from '../../class/instruction.ts';
-import { gamesStep } from '../../class/parts/plan.ts';
+import type { PreparedCommand } from '../../class/instruction.ts';
+import { gameStepId } from '../../class/parts/plan.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
-import type { Opening } from '../../class/model/discussion.ts';
+import type { SubjectToOpen } from '../../class/model/discussion.ts';
 import type { ClassEvent, ClassState } from '../../class/model/class.ts';
-import { isPaused, stepId } from '../../class/model/plan.ts';
+import { areGamesPaused, stepId } from '../../class/model/plan.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import { isDiscussStep } from '../../class/state/discussion.ts';
-import { shownPlan } from '../../class/state/shown-plan.ts';
+import { shownAgenda } from '../../class/state/shown-plan.ts';
 import { sectionLookup } from '../../class/students/sections.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Answer } from '../base/stream-writer.ts';
@@ -28,7 +28,7 @@ const PAYER = { who: 'instructor', times: 8 };
 
 interface TeachRequest {
   readonly id: string;
-  readonly instruction: Instruction;
+  readonly instruction: PreparedCommand;
   /** The id of the only step at which the command applies. */
   readonly step: string | undefined;
 }
@@ -86,7 +86,7 @@ export class Teaching {
     const log = this.#log;
     const id = `instructor:${request.id}`;
     if (log.writer.answerAtOnce(id, payer, answer)) return;
-    if (step !== undefined && step !== stepId(shownPlan(log.decided.plan))) return answer(refused('too-late'));
+    if (step !== undefined && step !== stepId(shownAgenda(log.decided.plan))) return answer(refused('too-late'));
 
     const gathered = await this.#gather(instruction);
     if ('code' in gathered) return answer(gathered);
@@ -114,14 +114,14 @@ export class Teaching {
 
   async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
     await this.#markGames(await this.#rooms.all());
-    const state = { ...this.#log.decided, plan: shownPlan(this.#log.decided.plan) };
+    const state = { ...this.#log.decided, plan: shownAgenda(this.#log.decided.plan) };
     return isDiscussStep(state)
       ? { ok: true, moments: await shortlistOf(this.#deps, state) }
       : refused('no-discussion');
   }
 
   /** A sitting's marks are final, so its games are ended and marked first. If storing that fails, the sitting continues. */
-  async #gather({ recalls, ...instruction }: Instruction): Promise<Gathered | Refused> {
+  async #gather({ recalls, ...instruction }: PreparedCommand): Promise<Gathered | Refused> {
     const endsSitting = instruction.endsSitting(this.#log.decided, this.#context({ rooms: [] }, []));
     const unstored = endsSitting ? await this.#windUp() : null;
     if (unstored !== null) return unstored;
@@ -147,12 +147,12 @@ export class Teaching {
     };
   }
 
-  #apply(instruction: Instruction, before: ClassState, gathered: Gathered, fresh: readonly Room[]): void {
+  #apply(instruction: PreparedCommand, before: ClassState, gathered: Gathered, fresh: readonly Room[]): void {
     const { rooms, endsSitting, subject } = gathered;
     const after = this.#log.decided;
     if (endsSitting || subject || stepId(after.plan) !== stepId(before.plan)) this.#presence.presenter.stop();
     // The class can't return to games whose step has been removed.
-    if (instruction.type === 'set-steps' && ![null, gamesStep(after.plan)].includes(gamesStep(before.plan)))
+    if (instruction.type === 'set-steps' && ![null, gameStepId(after.plan)].includes(gameStepId(before.plan)))
       endGames(rooms);
     if (after.settings !== before.settings && !endsSitting) {
       this.#log.writer.pay(payerOf(instruction, PAYER), this.#rooms.sizeOfSettings(rooms.length));
@@ -168,9 +168,9 @@ export class Teaching {
     return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 
-  async #subject(source: SubjectSource, rooms: readonly Room[]): Promise<Opening> {
+  async #subject(source: SubjectSource, rooms: readonly Room[]): Promise<SubjectToOpen> {
     // Without a shortlist first, the question fills every phone at once and nobody could give last orders, so end the games.
-    if (source === 'best' && !isPaused(this.#log.decided.plan)) endGames(rooms);
+    if (source === 'best' && !areGamesPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);
     return (source === 'best' ? bestSubject : chosenSubject)(this.#deps, this.#log.decided);
   }
@@ -199,7 +199,7 @@ function endGames(rooms: readonly Room[]): void {
  * only the blocked ones keep waiting.
  */
 function withoutBarred(
-  instruction: Instruction,
+  instruction: PreparedCommand,
   decision: Decision,
   { students }: ClassState,
   rooms: readonly Room[],

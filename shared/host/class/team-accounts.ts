@@ -4,7 +4,7 @@
  */
 import { OWNER, type Teacher, type TeacherId } from '../../class/model/team.ts';
 import type { ClassState } from '../../class/model/class.ts';
-import { teacherWith } from '../../class/state/students.ts';
+import { teacherByToken } from '../../class/state/students.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Store } from '../base/store.ts';
@@ -33,7 +33,7 @@ export class TeamAccounts {
 
   async ties(): Promise<readonly (Tie & { readonly teacher: Teacher })[]> {
     return (await tiesIn(this.#store, this.#log.code)).flatMap((tie) => {
-      const teacher = teacherWith(this.#log.state, tie.link);
+      const teacher = teacherByToken(this.#log.state, tie.link);
       return teacher === null ? [] : [{ ...tie, teacher }];
     });
   }
@@ -57,7 +57,7 @@ export class TeamAccounts {
 
   /** Deletes the rows whose tokens are gone. Call it only after a write, which shows that this copy of the class is current. */
   prune(): Promise<void> {
-    const isLive = ({ link }: Tie): boolean => teacherWith(this.#log.decided, link) !== null;
+    const isLive = ({ link }: Tie): boolean => teacherByToken(this.#log.decided, link) !== null;
     return this.#inTurn(() => removeTies(this.#store, this.#log.code, isLive));
   }
 }

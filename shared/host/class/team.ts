@@ -8,8 +8,8 @@ import {
   type Teacher,
   type TeacherId,
 } from '../../class/model/team.ts';
-import { findGame } from '../../class/state/games.ts';
-import { studentWith, teacherWith } from '../../class/state/students.ts';
+import { findClassGame } from '../../class/state/games.ts';
+import { studentByToken, teacherByToken } from '../../class/state/students.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { sameName, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -56,7 +56,7 @@ export class Team {
   }
 
   seesGame(teacher: Teacher, session: string): boolean {
-    return this.seesGamesIn(teacher, findGame(this.#log.state, splitInstanceId(session).game)?.room ?? '');
+    return this.seesGamesIn(teacher, findClassGame(this.#log.state, splitInstanceId(session).game)?.room ?? '');
   }
 
   /** A game's record has no names, so a teacher may see it if they host its room, or one of their students was in it. */
@@ -79,7 +79,7 @@ export class Team {
   /** Rooms know only the owner's main link, so every other token of the team is mapped to that. */
   passFor(room: string, tokenHash: string): Pass {
     const host = (): Teacher | null => {
-      const teacher = teacherWith(this.#log.state, tokenHash);
+      const teacher = teacherByToken(this.#log.state, tokenHash);
       return teacher !== null && this.#hosts(teacher, room) ? teacher : null;
     };
     const { link: key } = this.#log.state;
@@ -106,7 +106,7 @@ export class Team {
     }
     if (team === undefined) return;
     for (const { id, link: old } of before.team ?? []) {
-      if (teacherWith(this.#log.state, old) === null)
+      if (teacherByToken(this.#log.state, old) === null)
         this.#presence.dismiss('removed', ({ teacher }) => teacher === id);
     }
     for (const { presence } of this.#rooms) presence.dismiss('removed', ({ deputy }) => deputy?.isValid() === false);
@@ -130,7 +130,7 @@ export class Team {
       const { id, link } = colleague;
       const { decided } = this.#log;
       const others = decided.team?.filter((one) => one.id !== id) ?? [];
-      const isTaken = (teacherWith(decided, link)?.id ?? studentWith(decided, link) ?? id) !== id;
+      const isTaken = (teacherByToken(decided, link)?.id ?? studentByToken(decided, link) ?? id) !== id;
       if ('token' in command && isTaken) return refused('bad-request', { request: 'team', at: 'command.token' });
       const name = 'name' in command ? tidyName(command.name) : this.#names.of(id);
       if ('name' in command) {

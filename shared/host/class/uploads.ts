@@ -1,8 +1,8 @@
 /** Carries out changes to the gradebook's uploaded columns. As with any edit of the records, the log is written first. */
-import { uploadColumn, type ColumnId } from '../../class/model/marks.ts';
+import { uploadColumnId, type ColumnId } from '../../class/model/marks.ts';
 import type { Authorship } from '../../class/model/team.ts';
-import { isFull } from '../../class/students/stored-records.ts';
-import { isStale, withoutColumn, withUpload, type UploadCommand } from '../../class/students/uploaded-marks.ts';
+import { isRegisterFull } from '../../class/students/stored-records.ts';
+import { isStaleUpload, withoutColumn, withUpload, type UploadCommand } from '../../class/students/uploaded-marks.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -21,7 +21,7 @@ export class Uploads {
     author: Authorship,
   ): Promise<{ readonly ok: true; readonly column: ColumnId } | Refused> {
     const { uploads = [] } = this.#log.decided.marking;
-    const column = command.type === 'add' ? uploadColumn(uploads.length + 1) : command.column;
+    const column = command.type === 'add' ? uploadColumnId(uploads.length + 1) : command.column;
     const done = { ok: true, column } as const;
     if (command.type === 'set') return (await this.#log.record({ ...command, type: 'set-upload' })) ?? done;
     return (await (command.type === 'drop' ? this.#drop(column) : this.#store(column, command, author))) ?? done;
@@ -41,8 +41,8 @@ export class Uploads {
   ): Promise<Refused | null> {
     const { marks, outOf } = command;
     const scale = outOf === undefined ? {} : { outOf };
-    if (isFull(this.#names.register)) return refused('log-full');
-    if (isStale(this.#names.register, column, marks)) return refused('changed-meanwhile');
+    if (isRegisterFull(this.#names.register)) return refused('log-full');
+    if (isStaleUpload(this.#names.register, column, marks)) return refused('changed-meanwhile');
     const from = this.#log.decided.marking.uploads?.find(({ id }) => id === column)?.outOf ?? 100;
     const refusal = await this.#log.record(
       command.type === 'add'
@@ -53,7 +53,7 @@ export class Uploads {
     let isStored = false as boolean;
     await this.#names.change((register) => {
       // Check again, because other edits may have run during the write to the log.
-      isStored = !isStale(register, column, marks);
+      isStored = !isStaleUpload(register, column, marks);
       return isStored ? withUpload(register, column, from, command, author) : register;
     });
     if (isStored) return null;

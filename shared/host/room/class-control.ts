@@ -3,8 +3,8 @@ import type { GameState } from '../../engine/game/state.ts';
 import type { RuleId } from '../../engine/game/verdict.ts';
 import { reconcileMembers, type DesiredMember } from '../../engine/room/reconcile-members.ts';
 import { campaignSettings } from '../../engine/room/campaign.ts';
-import type { BattleSet } from '../../class/steps/battles.ts';
-import type { MissionSet } from '../../class/steps/missions.ts';
+import type { NextBattleEvent } from '../../class/steps/battles.ts';
+import type { NextMissionEvent } from '../../class/steps/missions.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSettings } from '../../engine/room/settings.ts';
@@ -84,7 +84,7 @@ export class ClassControl {
    * Starts a mission with bots on the empty seats. `oldest`: the oldest client's wire version, which the class knows
    * before anyone has entered.
    */
-  async beginMission(outline: Outline, set: MissionSet, oldest: number): Promise<void> {
+  async beginMission(outline: Outline, set: NextMissionEvent, oldest: number): Promise<void> {
     const {
       state: { host },
       versions,
@@ -101,7 +101,7 @@ export class ClassControl {
   /** Starts a battle of the room's series, with bots on the empty seats. `rules`: those that each token's holder has learnt. */
   async beginBattle(
     settings: RoomSettings,
-    { number, earlier }: BattleSet,
+    { number, earlier }: NextBattleEvent,
     keepsBots: boolean,
     rules: ReadonlyMap<string, readonly RuleId[]> | null,
   ): Promise<void> {
@@ -134,7 +134,7 @@ export class ClassControl {
   }
 
   /** Sets the room up for this night without starting it. Returns false if its players already see that it is next. */
-  announceNight(outline: Outline, set: MissionSet): boolean {
+  announceNight(outline: Outline, set: NextMissionEvent): boolean {
     const { settings, intermission } = this.#pending.state;
     const shown = (settings.mission ?? 0) + (intermission === null ? 0 : 1);
     if (settings.protocol === outline.id && shown === set.number) return false;

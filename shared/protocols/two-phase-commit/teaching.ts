@@ -1,7 +1,14 @@
 /** Two-phase commit in a class: what each move shows, which moves to discuss, and how a simulated student plays. */
 import { isMistakeIn } from '../../engine/game/outline.ts';
 import { isMistake, type RuleId as AnyRuleId } from '../../engine/game/verdict.ts';
-import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../../class/part.ts';
+import type {
+  MoveCsvColumns,
+  DiscussionSource,
+  MoveMarker,
+  StudentSimulator,
+  TestedConcept,
+  MoveInGame,
+} from '../../class/part.ts';
 import { isRain } from '../../engine/game/events.ts';
 import { acceptorsOf } from '../../engine/game/seats.ts';
 import { indexRecord } from '../../engine/replay/session-index.ts';
@@ -33,7 +40,7 @@ function isMove(event: GameEvent): event is MoveEvent {
   return event.type === 'sent' || event.type === 'answered' || (event.type === 'wrote' && !isRain(event));
 }
 
-function testOf(view: PlayerView, move: PlayerCommand): Test | null {
+function testOf(view: PlayerView, move: PlayerCommand): TestedConcept | null {
   const { seat, duty, held, header, received, notebook, sentBeforeRaid } = view;
   const wasRaided = sentBeforeRaid !== null;
   if (move.type === 'send') {
@@ -49,7 +56,7 @@ function testOf(view: PlayerView, move: PlayerCommand): Test | null {
   return { concept: wasRaided ? 'recovery' : 'unanimity', routine: held.yes.size === header.armies };
 }
 
-const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
+const marking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
   moveIn(event, { seat, sent, sentBeforeRaid }) {
     if (!isMove(event) || moverOf(event) !== seat) return null;
     const last = sent.slice(sentBeforeRaid ?? 0).at(-1);
@@ -83,11 +90,11 @@ const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
 /** The rules on when a seat may decide. */
 const DECIDING: ReadonlySet<AnyRuleId> = new Set(['T1', 'T2', 'T3', 'T9']);
 
-const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
+const discussing: DiscussionSource<PlayerCommand, GameEvent, GameHeader, Verdict> = {
   turnsIn(header, events) {
     const referee = newReferee(header);
     const broadcasts = new Set<string>();
-    return events.flatMap((event): Turn<PlayerCommand>[] => {
+    return events.flatMap((event): MoveInGame<PlayerCommand>[] => {
       const violation = isProtocolEvent(event) ? advance(referee, event) : null;
       if (!isMove(event)) return [];
       const move = commandOf(event);
@@ -132,13 +139,13 @@ function variantsOf({ seat, header, received }: PlayerView, move: PlayerCommand)
   return [...writes, { type: 'send', kind: 'commit', to }, { type: 'send', kind: 'abort', to }];
 }
 
-const playing: Playing<PlayerView, PlayerCommand> = {
+const playing: StudentSimulator<PlayerView, PlayerCommand> = {
   nextMove,
   variantsOf,
   warningOn: (view, move) => hintsOn(view, move)[0]?.rule ?? null,
 };
 
-const columns: Columns<GameEvent> = {
+const columns: MoveCsvColumns<GameEvent> = {
   names: ['notebook_state'],
   cellsOf: (event) => ({ notebook_state: 'notebook' in event ? event.notebook.state : '' }),
 };

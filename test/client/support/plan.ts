@@ -1,4 +1,4 @@
-import { PLANS, type Agenda, type Step } from '../../../shared/class/model/plan.ts';
+import { AGENDAS, type AgendaView, type MeetingStep } from '../../../shared/class/model/plan.ts';
 import { NO_CLASS } from '../../../shared/class/class.ts';
 import { shownSteps } from '../../../shared/class/state/shown-plan.ts';
 import { oldDeskView } from '../../../shared/compat/wire/views.ts';
@@ -6,7 +6,10 @@ import { oldDeskView } from '../../../shared/compat/wire/views.ts';
 /** Of a class that has just been opened. */
 export const FIRST_STEP = oldDeskView(NO_CLASS, null).plan;
 
-export function agenda(rest: Partial<Omit<Agenda, 'steps'>> = {}, steps: readonly Step[] = PLANS[50]): Agenda {
+export function agenda(
+  rest: Partial<Omit<AgendaView, 'steps'>> = {},
+  steps: readonly MeetingStep[] = AGENDAS[50],
+): AgendaView {
   const start = {
     at: 0,
     slide: 0,

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { PLANS } from '../../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../../shared/class/model/plan.ts';
 import { Client, RELEASES } from './clients.ts';
 import { openMixedClass } from './mixed-class.ts';
 import { numberOf } from '../release-numbers.ts';
@@ -20,7 +20,7 @@ test('these tests cover every recorded release', () => {
 
 describe.each(RELEASES)('release $name', ({ wire, leads }) => {
   test('its student plays and earns marks in two meetings of today’s dashboard', async () => {
-    const one = await openMixedClass(PLANS[50]);
+    const one = await openMixedClass(AGENDAS[50]);
     const older = wire < 7 ? await one.addOlder('Ada', wire) : null;
     if (older === null) await one.addMarchers(1, wire);
     await one.addMarchers(11);
@@ -60,7 +60,7 @@ describe.each(RELEASES)('release $name', ({ wire, leads }) => {
   });
 
   test('its instructor can watch the missions that today’s dashboard starts', async () => {
-    const one = await openMixedClass(PLANS[50]);
+    const one = await openMixedClass(AGENDAS[50]);
     const watcher = new Client(one.server, wire);
     await watcher.ask('enterClass', { code: one.code, token: one.teacher.token });
     await one.addMarchers(3);
@@ -92,7 +92,7 @@ describe('a student who stays connected into the next meeting', () => {
   test.each([1, 2, 3, 4, 5, 7, 8, 9, 10])(
     'with version %i is seated, or else told of their absence',
     async (version) => {
-      const one = await openMixedClass(PLANS.free, Math.max(4, version));
+      const one = await openMixedClass(AGENDAS.free, Math.max(4, version));
       const ada = await one.addOlder('Ada', version);
       await one.teach({ type: 'next-meeting', from: 1 });
       await one.goTo('play');
@@ -101,7 +101,7 @@ describe('a student who stays connected into the next meeting', () => {
   );
 
   test('attends only when their own section meets', async () => {
-    const one = await openMixedClass(PLANS.free);
+    const one = await openMixedClass(AGENDAS.free);
     const students = [
       { name: 'Ada', id: '1', email: null, section: 'A' },
       { name: 'Bo', id: '2', email: null, section: 'B' },
@@ -120,7 +120,7 @@ describe('a student who stays connected into the next meeting', () => {
 
 describe('on the march', () => {
   async function marching() {
-    const one = await openMixedClass(PLANS[50]);
+    const one = await openMixedClass(AGENDAS[50]);
     await one.addMarchers(5);
     await one.goTo('missions');
     const endNights = async (): Promise<void> => {
@@ -180,7 +180,7 @@ describe('on the march', () => {
   });
 
   test('a student who comes back with an older client gets another room', async () => {
-    const one = await openMixedClass(PLANS[50]);
+    const one = await openMixedClass(AGENDAS[50]);
     const { token, line } = await one.addOlder('Ada', 7);
     one.students.pop();
     await one.addMarchers(5);
@@ -209,7 +209,7 @@ describe('on the march', () => {
   test.each([3, 4])(
     'a game that is cut short costs the classmates of a version-%i student nothing',
     async (version) => {
-      const one = await openMixedClass(PLANS[50]);
+      const one = await openMixedClass(AGENDAS[50]);
       await one.addOlder('Ada', version);
       await one.addMarchers(5);
       one.students.length = 0;

@@ -1,6 +1,6 @@
 /** What becomes of students' seats and connections in a class that a program of a released wire version runs beside today's pages. */
 import { describe, expect, test } from 'vitest';
-import { SCHEME } from '../../../shared/class/model/marks.ts';
+import { MARKING_SCHEME } from '../../../shared/class/model/marks.ts';
 import { withIds } from '../../../shared/class/model/plan.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { BattleClass } from '../../support/battle-class.ts';
@@ -69,7 +69,7 @@ describe('when a page takes the first step while a student is offline', () => {
     async function begin(offline) {
       live.disconnect(offline);
       await live.pass(1);
-      await live.teach({ type: 'go', from: 0, to: 1, scheme: SCHEME });
+      await live.teach({ type: 'go', from: 0, to: 1, scheme: MARKING_SCHEME });
     }
     return { live, dice, begin, program: await programOf(live, version) };
   }

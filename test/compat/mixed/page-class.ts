@@ -1,6 +1,6 @@
 /** Seeded classes as today's pages make them. Whatever the pages learn to store belongs here, so that older programs meet it. */
 import { newToken } from '../../../server/system/random-ids.ts';
-import { SCHEME } from '../../../shared/class/model/marks.ts';
+import { MARKING_SCHEME } from '../../../shared/class/model/marks.ts';
 import { withIds } from '../../../shared/class/model/plan.ts';
 import type { Dice } from '../../../shared/engine/game/dice.ts';
 import { BattleClass } from '../../support/battle-class.ts';
@@ -66,7 +66,12 @@ export async function taughtClass(dice: Dice, kinds: readonly string[]): Promise
   await live.teach({ type: 'set-steps', steps: planOf(dice, kinds) });
   await live.arrive(5, 'idle');
   await live.arrive(1);
-  await live.teach({ type: 'go', from: 0, to: 1, ...(dice.below(2) === 0 && { scheme: SCHEME, tracksRules: true }) });
+  await live.teach({
+    type: 'go',
+    from: 0,
+    to: 1,
+    ...(dice.below(2) === 0 && { scheme: MARKING_SCHEME, tracksRules: true }),
+  });
   while (live.desk.view.agenda.at <= kinds.length) {
     if (kinds[live.desk.view.agenda.at - 1] === 'ticket') await skipQuestions(live, live.people[0], 2);
     await live.pass(50);

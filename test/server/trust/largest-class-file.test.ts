@@ -4,7 +4,7 @@ import { writeClassFile } from '../../../shared/class/material/class-file.ts';
 import { MOST_ASSIGNMENTS, MOST_LESSONS } from '../../../shared/class/model/homework.ts';
 import { MOST_UPLOADS } from '../../../shared/class/model/marks.ts';
 import { MOST_MEETINGS } from '../../../shared/class/model/meetings.ts';
-import { PLAN_LIMITS } from '../../../shared/class/model/plan.ts';
+import { AGENDA_LIMITS } from '../../../shared/class/model/plan.ts';
 import { QUESTION_LIMITS } from '../../../shared/class/model/questions.ts';
 import { readPicture } from '../../../shared/class/pictures.ts';
 import { PICTURE_LIMITS } from '../../../shared/files/picture.ts';
@@ -27,7 +27,7 @@ test('a class at every limit loads and saves under the default limits', async ()
   const meetings = times(count(MOST_MEETINGS), (i) => {
     const slides = times(23, () => filled(`![](picture:${files[i % files.length].id})`, 2000));
     const step = { kind: 'slides', minutes: 5, notes: '', slides };
-    const notes = filled('', PLAN_LIMITS.size - JSON.stringify([step]).length);
+    const notes = filled('', AGENDA_LIMITS.size - JSON.stringify([step]).length);
     return { topic: `Week ${i}`, protocol: 'paxos', steps: [{ ...step, notes }] };
   });
   const { text, option, options, explanation, inHomework } = QUESTION_LIMITS;

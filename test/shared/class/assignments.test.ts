@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { attemptsAt, peopleIn, spareAttempt } from '../../../shared/class/state/assignments.ts';
-import { MOST_ASSIGNMENTS, MOST_ATTEMPTS, type Attempting } from '../../../shared/class/model/homework.ts';
+import { attemptsAt, peopleIn, attemptToEvict } from '../../../shared/class/state/assignments.ts';
+import { MOST_ASSIGNMENTS, MOST_ATTEMPTS, type AttemptStart } from '../../../shared/class/model/homework.ts';
 import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import { decideClass, decideClassInternal, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
 import type { ClassDecision } from '../../../shared/class/model/decision.ts';
@@ -19,7 +19,7 @@ const ASSIGN = { type: 'assign', lesson: oneOfficer.id, own: false, title: null,
 const assigned = (assignment: number, until: number | null = null): ClassEvent => ({
   ...{ type: 'assigned', assignment, lesson: oneOfficer, own: false, title: null, until },
 });
-const attempt = (room: string, person = 'p1', rest: Partial<Attempting> = {}) =>
+const attempt = (room: string, person = 'p1', rest: Partial<AttemptStart> = {}) =>
   ({ type: 'attempt', assignment: 1, person, token: `token of ${room}`, room, role: 'P1', at: 50, ...rest }) as const;
 const attempted = (room: string, person = 'p1', assignment = 1): ClassEvent => ({
   ...attempt(room, person, { assignment }),
@@ -119,8 +119,8 @@ describe('an attempt', () => {
       { type: 'played', room, session: room },
     ]);
     const state = given(assigned(1), ...begun, { type: 'scored', room: 'R1', result: RESULT });
-    expect(spareAttempt(state, 1, (room) => (room === 'R2' ? 1 : 9))?.room).toBe('R3');
-    expect(spareAttempt(state, 1, () => 0)).toBeNull();
+    expect(attemptToEvict(state, 1, (room) => (room === 'R2' ? 1 : 9))?.room).toBe('R3');
+    expect(attemptToEvict(state, 1, () => 0)).toBeNull();
   });
 
   test('records its game in the class under the assignment, and is scored only once', () => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { readClassFile } from '../../../shared/class/material/class-file.ts';
-import { readPlan } from '../../../shared/class/plan-file.ts';
+import { readAgendaFile } from '../../../shared/class/plan-file.ts';
 import { FILE_LIMITS, MEGABYTE } from '../../../shared/files/text-file.ts';
 import { ALL_PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { testPicture } from '../../support/pictures.ts';
@@ -25,7 +25,7 @@ test.each([
 
 test('a plan file opens as one meeting, and the plan editor recognises a class file', () => {
   expect(read(exampleIn('plan-files')).material.meetings).toMatchObject([{ steps: [{}, { rich: true }] }]);
-  expect(readPlan(ALL_PROTOCOLS, Buffer.from(TEXT)).fault.code).toBe('whole-class');
+  expect(readAgendaFile(ALL_PROTOCOLS, Buffer.from(TEXT)).fault.code).toBe('whole-class');
 });
 
 test.each([

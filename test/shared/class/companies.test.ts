@@ -1,7 +1,7 @@
 /** Seating where a room's game grows with its company. */
 import { expect, test } from 'vitest';
-import { placesIn, seatCompany, settingsIn } from '../../../shared/class/state/seating.ts';
-import { PLANS } from '../../../shared/class/model/plan.ts';
+import { placesIn, seatGroup, settingsIn } from '../../../shared/class/state/seating.ts';
+import { AGENDAS } from '../../../shared/class/model/plan.ts';
 import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../support/class-decisions.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
@@ -25,7 +25,7 @@ const internal = (state, command) =>
 const arrived = (state, count) =>
   Array.from({ length: count }).reduce((now) => internal(now, { type: 'arrive', token: `t${now.arrived}` }), state);
 const opened = (count) =>
-  arrived(taught(NO_CLASS, { type: 'plan', steps: PLANS[20], protocol: COMMIT.protocol }), count);
+  arrived(taught(NO_CLASS, { type: 'plan', steps: AGENDAS[20], protocol: COMMIT.protocol }), count);
 const seated = (count) => taught(opened(count), { type: 'seat', all: false });
 const rolesIn = (state, room) =>
   [...placesIn(state, room).values()].map(({ seat, role }) => (role === 'player' ? seat : role));
@@ -54,7 +54,7 @@ test('from 3 to 60 students, everybody has a role of their own in a room of thre
 test.each([3, 4, 5, 6, 9])('in a company of %i, everybody is the officer once before anybody is again', (size) => {
   let company = new Map(Array.from({ length: size }, (_, i) => [`s${i}`, null]));
   const officers = Array.from({ length: size }, () => {
-    company = seatCompany(twoPhaseCommit.outline, 'R1', company, true);
+    company = seatGroup(twoPhaseCommit.outline, 'R1', company, true);
     return [...company].find(([, { seat, role }]) => seat === 'P1' && role === 'player')[0];
   });
   expect(new Set(officers).size).toBe(size);
@@ -80,7 +80,7 @@ test('changing the protocol before a meeting begins closes its rooms, and is ref
 
 test('a plan’s game steps keep the meeting’s protocol, even if they name a lesson of the other one', () => {
   for (const lesson of [null, 'crossing']) {
-    const planned = taught(opened(4), { type: 'plan', steps: [PLANS[20][0], { kind: 'play', minutes: 5, lesson }] });
+    const planned = taught(opened(4), { type: 'plan', steps: [AGENDAS[20][0], { kind: 'play', minutes: 5, lesson }] });
     const { room } = taught(planned, { type: 'step', from: 0, to: 1 }).settings;
     expect([room.protocol, room.lesson]).toEqual([COMMIT.protocol, undefined]);
   }

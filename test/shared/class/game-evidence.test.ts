@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { evolvePortfolio } from '../../../shared/class/parts/marks.ts';
 import { workIn } from '../../../shared/class/model/evidence.ts';
-import { evidenceIn } from '../../../shared/class/marks/game-evidence.ts';
+import { evidenceInGame } from '../../../shared/class/marks/game-evidence.ts';
 import { blockedMoves } from '../../../shared/class/marks/blocked-moves.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
@@ -18,7 +18,7 @@ import { lessonHeader, sceneHeader, SceneTable } from '../../support/scene-table
 const scope = { meeting: 1 };
 
 function found({ play }: SceneTable, aids: readonly HelpReceived[] = []) {
-  const people = evidenceIn(paxos, play, aids, []);
+  const people = evidenceInGame(paxos, play, aids, []);
   const { evidence = [], leftEarly = false } = people.get('m1') ?? {};
   const work = workIn(evolvePortfolio(new Map(), { type: 'observed', scope, who: 's1', evidence }), scope).get('s1');
   return { people: [...people.keys()], evidence: work?.evidence ?? [], marks: marksOf(PROTOCOLS, work), leftEarly };
@@ -45,7 +45,7 @@ test("the same moves earn nothing if a student's program makes them", () => {
   const table = new SceneTable(sceneHeader(scene, { level: 'coached' }), 'A2').follow();
   expect(found(table).evidence).not.toEqual([]);
   const events = table.play.events.map((event) => (event.type === 'seated' ? { ...event, program: true } : event));
-  expect(evidenceIn(paxos, { header: table.play.header, events }, [], []).size).toBe(0);
+  expect(evidenceInGame(paxos, { header: table.play.header, events }, [], []).size).toBe(0);
 });
 
 test('a blocked move in a march is attributed to its fort, and positioned among that fort’s events', () => {

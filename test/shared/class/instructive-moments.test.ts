@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import type { Subject } from '../../../shared/class/model/discussion.ts';
 import {
   filmAround,
-  candidatesIn,
-  mostInstructive,
-  questionsOn,
+  candidateMomentsIn,
+  pickBestMoments,
+  momentQuestions,
   type FinishedGame,
 } from '../../../shared/class/questions/instructive-moments.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
@@ -86,8 +86,8 @@ function stoppedAt(seat: Seat, command: PlayerCommand, rule: RuleId): FinishedGa
 const listOf = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => {
   const seedFor = () => `seed ${earlier.length}`;
   const protocol = protocolIn(PROTOCOLS, games[0]?.header ?? {});
-  const candidates = games.flatMap((game) => candidatesIn(protocol, game));
-  return mostInstructive(protocol, [...questionsOn(protocol, candidates, earlier, seedFor)], earlier, seedFor);
+  const candidates = games.flatMap((game) => candidateMomentsIn(protocol, game));
+  return pickBestMoments(protocol, [...momentQuestions(protocol, candidates, earlier, seedFor)], earlier, seedFor);
 };
 const pick = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => listOf(games, earlier)[0];
 
@@ -267,7 +267,7 @@ test('every decision of a random game gives a well-formed question or none', () 
   for (let seed = 0; seed < 40; seed += 1) {
     const { header, events } = randomGame(seed, { armies: 3, slips: 0.15, length: 60 });
     const game = gameOf('random', events, { header: { ...headerFor('seed'), ...header } });
-    for (const candidate of candidatesIn(paxos, game)) {
+    for (const candidate of candidateMomentsIn(paxos, game)) {
       const before = game.events.slice(0, candidate.seq);
       const question = questionBefore(game.header, before, candidate, 'seed');
       if (question === null) continue;

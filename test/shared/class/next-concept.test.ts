@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '../../../shared/class/model/evidence.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
-import { nextConcept } from '../../../shared/class/questions/blueprint.ts';
+import { nextAdaptiveConcept } from '../../../shared/class/questions/blueprint.ts';
 import { CONCEPTS, type Concept } from '../../../shared/protocols/paxos/questions/concepts.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
@@ -12,7 +12,7 @@ function quizzed(weak: Concept, count: number, student: string): readonly Eviden
   const evidence: Evidence[] = [];
   for (let i = 0; i < count; i += 1) {
     const seed = `${student} ${i}`;
-    const concept = nextConcept(CONCEPTS, evidence, evidence.at(-1)?.concept, seed);
+    const concept = nextAdaptiveConcept(CONCEPTS, evidence, evidence.at(-1)?.concept, seed);
     const right = dice.below(100) >= (concept === weak ? 80 : 5);
     evidence.push({ concept, right, helped: false, source: { kind: 'question', topic: concept, seed, option: 'a' } });
   }

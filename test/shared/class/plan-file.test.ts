@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readPlan, writePlan, type PlanFile } from '../../../shared/class/plan-file.ts';
-import { PLANS, type Step } from '../../../shared/class/model/plan.ts';
+import { readAgendaFile, writeAgendaFile, type AgendaFile } from '../../../shared/class/plan-file.ts';
+import { AGENDAS, type MeetingStep } from '../../../shared/class/model/plan.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
@@ -10,7 +10,7 @@ import { testPicture } from '../../support/pictures.ts';
 
 const question = { text: '多数派是几个？', options: ['2', '3'], answer: 1 };
 const lesson = { ...oneOfficer, id: 'mine' };
-const PLAN: PlanFile = {
+const PLAN: AgendaFile = {
   protocol: 'paxos',
   steps: [
     { kind: 'brief', minutes: 7, slideNotes: { roles: 'Slowly' } },
@@ -23,10 +23,10 @@ const PLAN: PlanFile = {
   lessons: [lesson],
 };
 const [commitLesson] = twoPhaseCommit.lessons.builtIn;
-const TEXT = writePlan(PLAN);
+const TEXT = writeAgendaFile(PLAN);
 
 const read = (content: string | Uint8Array) =>
-  readPlan(PROTOCOLS, typeof content === 'string' ? Buffer.from(content) : content);
+  readAgendaFile(PROTOCOLS, typeof content === 'string' ? Buffer.from(content) : content);
 const changed = (fields: object): string => JSON.stringify({ ...(JSON.parse(TEXT) as object), ...fields }, null, 2);
 
 test.each([
@@ -40,7 +40,9 @@ test.each([
 });
 
 test('a file has no ids, and one written by hand may leave out the minutes, protocol and lessons', () => {
-  expect(writePlan({ ...PLAN, steps: [{ kind: 'end', minutes: 1, id: 'x' }], lessons: [] })).not.toContain('"id"');
+  expect(writeAgendaFile({ ...PLAN, steps: [{ kind: 'end', minutes: 1, id: 'x' }], lessons: [] })).not.toContain(
+    '"id"',
+  );
   expect(read('{ "format": "three-armies-plan", "version": 1, "steps": [{ "kind": "end", "id": 7 }] }')).toEqual({
     ok: true,
     plan: { protocol: 'paxos', steps: [{ kind: 'end', minutes: null }], lessons: [] },
@@ -66,7 +68,11 @@ describe('pictures and formulas', () => {
 
   test('are saved and loaded beside older text, without the pictures that no step shows', () => {
     const plan = { ...PLAN, steps: [...PLAN.steps, ...rich] };
-    expect(read(writePlan(plan, { [id]: data, unused: '' }))).toEqual({ ok: true, plan, pictures: { [id]: data } });
+    expect(read(writeAgendaFile(plan, { [id]: data, unused: '' }))).toEqual({
+      ok: true,
+      plan,
+      pictures: { [id]: data },
+    });
   });
 
   test.each([btoa('<svg onload="alert(1)"/>'), data.slice(0, 60), testPicture(2).data, 7])(
@@ -80,7 +86,11 @@ describe('pictures and formulas', () => {
 });
 
 describe('a file is refused', () => {
-  const slides: Step = { kind: 'slides', minutes: 1, slides: Array.from({ length: 30 }, () => 'x'.repeat(2000)) };
+  const slides: MeetingStep = {
+    kind: 'slides',
+    minutes: 1,
+    slides: Array.from({ length: 30 }, () => 'x'.repeat(2000)),
+  };
 
   test.each([
     ['empty', ' \r\n'],
@@ -95,7 +105,7 @@ describe('a file is refused', () => {
     ['newer', changed({ version: 3, steps: [{ kind: 'poll' }] })],
     ['unknown-protocol', changed({ protocol: 'raft' })],
     ['no-steps', changed({ steps: [] })],
-    ['too-many-steps', changed({ steps: Array.from({ length: 41 }, () => PLANS[20][0]) })],
+    ['too-many-steps', changed({ steps: Array.from({ length: 41 }, () => AGENDAS[20][0]) })],
     ['too-big', changed({ steps: [slides] })],
     ['bad-lesson', changed({ lessons: [{ id: 'mine' }] })],
   ])('as %s (%#)', (code, content) => {
@@ -103,7 +113,7 @@ describe('a file is refused', () => {
   });
 
   test('as cut short, wherever it ends', () => {
-    const text = writePlan({ ...PLAN, lessons: [] });
+    const text = writeAgendaFile({ ...PLAN, lessons: [] });
     for (let end = text.indexOf('"version"'); end < text.length; end += 1)
       expect(read(text.slice(0, end))).toMatchObject({ fault: { code: 'cut-short' } });
   });
@@ -123,6 +133,6 @@ describe('a file is refused', () => {
     ['unknown-lesson', [], { kind: 'play', lesson: 'theirs' }],
     ['other-protocol', [], { kind: 'play', settings: defaultSettings(twoPhaseCommit.outline) }],
   ])('with the step and the field: %s', (code, path, step) => {
-    expect(read(changed({ steps: [PLANS[20][0], step] }))).toMatchObject({ fault: { code, path: [1, ...path] } });
+    expect(read(changed({ steps: [AGENDAS[20][0], step] }))).toMatchObject({ fault: { code, path: [1, ...path] } });
   });
 });

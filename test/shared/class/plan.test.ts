@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import type { DecisionContext } from '../../../shared/class/model/decision.ts';
-import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../../shared/class/model/plan.ts';
+import { minutesOf, AGENDA_LIMITS, AGENDAS, SLIDES } from '../../../shared/class/model/plan.ts';
 import { decideAnyClass, newRoomsFor, decideAnyClassInternal } from '../../support/class-decisions.ts';
 import { sceneOf } from '../../../shared/compat/wire/views.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
@@ -34,20 +34,20 @@ describe('the plans', () => {
   test.each([20, 50, 90] as const)(
     'the %i-minute plan adds up to its length, and has every part of a prepared class',
     (length) => {
-      const steps = PLANS[length];
+      const steps = AGENDAS[length];
       expect(minutesOf(steps)).toBe(length);
       const kinds = new Set(steps.map(({ kind }) => kind));
       expect([...kinds]).toEqual(['arrive', 'brief', 'warm-up', 'missions', 'discuss', 'ticket', 'end']);
-      expect(steps.length).toBeLessThanOrEqual(PLAN_LIMITS.steps);
+      expect(steps.length).toBeLessThanOrEqual(AGENDA_LIMITS.steps);
     },
   );
 
   test('a class opens with the plan that it asks for, and otherwise with the one that stored logs refer to', () => {
-    const opened = (plan?: typeof PLANS.free) => {
+    const opened = (plan?: typeof AGENDAS.free) => {
       const decision = decideAnyClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
       return after(NO_CLASS, decision.ok ? decision.events : []).plan.steps;
     };
-    expect(opened(PLANS.free)).toEqual(PLANS.free);
+    expect(opened(AGENDAS.free)).toEqual(AGENDAS.free);
     expect(
       opened()
         .map(({ kind }) => kind)
@@ -57,7 +57,7 @@ describe('the plans', () => {
 });
 
 describe('the briefing', () => {
-  const arriving = given({ type: 'planned', steps: PLANS[50] });
+  const arriving = given({ type: 'planned', steps: AGENDAS[50] });
   const briefing = after(arriving, taken(arriving, go(0)));
   const slide = (number: number): ClassCommand => ({ type: 'slide', slide: number });
 
@@ -154,7 +154,7 @@ describe('moving to a step', () => {
   test('refuses a step beyond the end, and a new plan that ends before the current step', () => {
     const state = after(given(), [{ type: 'stepped', step: 8, at: 1 }]);
     expect(decideAnyClass(PROTOCOLS, state, go(8), around())).toEqual({ ok: false, code: 'unknown-step' });
-    const short: ClassCommand = { type: 'plan', steps: PLANS[20] };
+    const short: ClassCommand = { type: 'plan', steps: AGENDAS[20] };
     expect(decideAnyClass(PROTOCOLS, state, short, around())).toEqual({ ok: false, code: 'unknown-step' });
   });
 });

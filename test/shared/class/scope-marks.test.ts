@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { questionSet } from '../../../shared/class/state/assignments.ts';
-import { blueprint, coveringBlueprint } from '../../../shared/class/questions/blueprint.ts';
+import { conceptBlueprint, coveringBlueprint } from '../../../shared/class/questions/blueprint.ts';
 import type { ClassEvent } from '../../../shared/class/model/class.ts';
-import { SCHEME } from '../../../shared/class/model/marks.ts';
-import { meetingsOf, marksFor } from '../../../shared/class/marks/scope-marks.ts';
+import { MARKING_SCHEME } from '../../../shared/class/model/marks.ts';
+import { sittingResultsOf, studentMarksIn } from '../../../shared/class/marks/scope-marks.ts';
 import { quizAtStep } from '../../../shared/class/questions/quiz.ts';
 import { decideAnyClassInternal, decideAnyClass, decideAnyStudent } from '../../support/class-decisions.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
@@ -34,7 +34,7 @@ class Course {
   }
 
   get meeting() {
-    return meetingsOf(PROTOCOLS, this.state).at(-1);
+    return sittingResultsOf(PROTOCOLS, this.state).at(-1);
   }
 
   log(...events: ClassEvent[]): void {
@@ -104,7 +104,7 @@ describe('a meeting', () => {
     expect(course.meeting?.ticket).toBe('open');
     course.step('end');
     course.teach({ type: 'next-meeting', from: 1 });
-    expect(meetingsOf(PROTOCOLS, course.state)[0]).toMatchObject({
+    expect(sittingResultsOf(PROTOCOLS, course.state)[0]).toMatchObject({
       ticket: 'closed',
       marks: { s1: { understanding: 100 }, s2: { understanding: 67 }, s3: { understanding: 0, incomplete: true } },
     });
@@ -149,10 +149,10 @@ describe('a meeting', () => {
 });
 
 describe('homework', () => {
-  const marksOf = ({ state }) => marksFor(PROTOCOLS, state, { assignment: 1 }, 'p1');
+  const marksOf = ({ state }) => studentMarksIn(PROTOCOLS, state, { assignment: 1 }, 'p1');
   function courseWith(task) {
     const course = new Course();
-    course.teach({ type: 'assign', task, title: null, until: null, scheme: SCHEME });
+    course.teach({ type: 'assign', task, title: null, until: null, scheme: MARKING_SCHEME });
     return course;
   }
 
@@ -187,8 +187,8 @@ describe('after an upgrade', () => {
     course.answer('s1', 'rr');
     expect(course.meeting?.marks).toEqual({ s1: { participation: 100, understanding: 56 } });
     course.teach({ type: 'next-meeting', from: 1 });
-    expect(meetingsOf(PROTOCOLS, course.state).map(({ ticket }) => ticket)).toEqual([undefined, 'none']);
-    expect(marksFor(PROTOCOLS, course.state, scope, 's1').understanding).toBe(56);
+    expect(sittingResultsOf(PROTOCOLS, course.state).map(({ ticket }) => ticket)).toEqual([undefined, 'none']);
+    expect(studentMarksIn(PROTOCOLS, course.state, scope, 's1').understanding).toBe(56);
   });
 
   test('a meeting that has not begun has the new rule', () => {
@@ -207,7 +207,7 @@ describe('after an upgrade', () => {
     after.assign(task.concepts, task.count);
     const marks = [before, after].map((course) => {
       course.answer('p1', 'rr');
-      return marksFor(PROTOCOLS, course.state, { assignment: 1 }, 'p1').understanding;
+      return studentMarksIn(PROTOCOLS, course.state, { assignment: 1 }, 'p1').understanding;
     });
     expect(marks).toEqual([50, 33]);
   });
@@ -216,14 +216,14 @@ describe('after an upgrade', () => {
 describe('a graded set', () => {
   test.each([5, 6, 7, 8, 18, 25, 40])('of %i questions is mostly about the core concepts', (size) => {
     for (const concepts of [PAXOS, COMMIT]) {
-      const planned = blueprint(PROTOCOLS, concepts, size, size);
+      const planned = conceptBlueprint(PROTOCOLS, concepts, size, size);
       expect(planned).toHaveLength(size);
       expect(planned.filter((concept) => isCore(PROTOCOLS, concept)).length).toBeGreaterThan(size / 2);
     }
   });
 
   test('covers every concept over three tickets, and in any homework that has room', () => {
-    expect(new Set([0, 1, 2].flatMap((turn) => blueprint(PROTOCOLS, PAXOS, 5, turn)))).toEqual(new Set(PAXOS));
+    expect(new Set([0, 1, 2].flatMap((turn) => conceptBlueprint(PROTOCOLS, PAXOS, 5, turn)))).toEqual(new Set(PAXOS));
     for (const concepts of [PAXOS, COMMIT, PAXOS.slice(4), PAXOS.slice(5), PAXOS.slice(1, 3)]) {
       for (const size of [concepts.length, concepts.length + 2, questionSet(concepts).count]) {
         expect(new Set(coveringBlueprint(PROTOCOLS, concepts, size, 1))).toEqual(new Set(concepts));

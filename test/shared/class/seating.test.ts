@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { isProposer, seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { newRooms, spread, type Board } from '../../../shared/class/state/seating.ts';
+import { newRoomsNeeded, spreadOverRooms, type RoomVacancies } from '../../../shared/class/state/seating.ts';
 import { nextSeats } from '../../../shared/compat/rounds/rotation.ts';
-import type { Leftovers } from '../../../shared/class/model/people.ts';
+import type { LeftoverPolicy } from '../../../shared/class/model/people.ts';
 
 const students = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);
-const fresh = (count: number, armies: number): readonly Board[] =>
+const fresh = (count: number, armies: number): readonly RoomVacancies[] =>
   Array.from({ length: count }, (_, i) => ({ room: `R${i + 1}`, free: seatsOf(armies) }));
 
-function seated(count: number, armies: number, leftovers: Leftovers) {
-  const boards = fresh(newRooms(count, [], { seats: seatsOf(armies), leftovers }), armies);
-  const places = [...spread(students(count), boards, { seats: seatsOf(armies), leftovers }).values()];
+function seated(count: number, armies: number, leftovers: LeftoverPolicy) {
+  const boards = fresh(newRoomsNeeded(count, [], { seats: seatsOf(armies), leftovers }), armies);
+  const places = [...spreadOverRooms(students(count), boards, { seats: seatsOf(armies), leftovers }).values()];
   const perRoom = boards.map(({ room }) => places.filter((place) => place.room === room));
   return { places, perRoom };
 }
@@ -29,17 +29,17 @@ describe('new rooms', () => {
     ['pairs', 40, 6],
     ['watch', 13, 2],
   ] as const)('with leftovers set to %s, %i students need %i rooms', (leftovers, count, rooms) => {
-    expect(newRooms(count, [], { seats: seatsOf(3), leftovers })).toBe(rooms);
+    expect(newRoomsNeeded(count, [], { seats: seatsOf(3), leftovers })).toBe(rooms);
   });
 
   test('none is opened while other rooms have enough free seats', () => {
-    const boards: readonly Board[] = [{ room: 'R1', free: ['A2', 'A3'] }];
+    const boards: readonly RoomVacancies[] = [{ room: 'R1', free: ['A2', 'A3'] }];
     for (const leftovers of ['bots', 'pairs', 'watch'] as const) {
-      expect(newRooms(2, boards, { seats: seatsOf(3), leftovers })).toBe(0);
+      expect(newRoomsNeeded(2, boards, { seats: seatsOf(3), leftovers })).toBe(0);
     }
-    expect(newRooms(3, boards, { seats: seatsOf(3), leftovers: 'bots' })).toBe(1);
-    expect(newRooms(3, boards, { seats: seatsOf(3), leftovers: 'pairs' })).toBe(0);
-    expect(newRooms(8, boards, { seats: seatsOf(3), leftovers: 'pairs' })).toBe(1);
+    expect(newRoomsNeeded(3, boards, { seats: seatsOf(3), leftovers: 'bots' })).toBe(1);
+    expect(newRoomsNeeded(3, boards, { seats: seatsOf(3), leftovers: 'pairs' })).toBe(0);
+    expect(newRoomsNeeded(8, boards, { seats: seatsOf(3), leftovers: 'pairs' })).toBe(1);
   });
 });
 
@@ -66,11 +66,11 @@ describe.each([2, 3, 5])('%i armies', (armies) => {
 });
 
 test('late arrivals fill the emptiest rooms first', () => {
-  const boards: readonly Board[] = [
+  const boards: readonly RoomVacancies[] = [
     { room: 'R1', free: ['A3'] },
     { room: 'R2', free: ['A1', 'A2', 'A3'] },
   ];
-  const places = spread(students(4), boards, { seats: seatsOf(3), leftovers: 'bots' });
+  const places = spreadOverRooms(students(4), boards, { seats: seatsOf(3), leftovers: 'bots' });
   expect([...places.values()].map(({ room, seat }) => `${room} ${seat}`)).toEqual(['R2 A1', 'R2 A2', 'R1 A3', 'R2 A3']);
 });
 

@@ -4,11 +4,11 @@ import { describe, expect, test } from 'vitest';
 import { gamesOf } from '../../../shared/class/parts/plan.ts';
 import { decideClass, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
 import { digestOf } from '../../../shared/class/plan-edits.ts';
-import { PLANS, FIRST_STEPS } from '../../../shared/class/model/plan.ts';
+import { AGENDAS, FALLBACK_STEPS } from '../../../shared/class/model/plan.ts';
 import { isTeachable } from '../../../shared/class/protocol.ts';
 import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
-import { planSteps, STEP_KINDS } from '../../../shared/class/steps/table.ts';
+import { agendaSchema, STEP_KINDS } from '../../../shared/class/steps/table.ts';
 import { upgrade } from '../../../shared/compat/rounds/stored-plans.ts';
 import { packed, unpacked } from '../../../shared/compat/wire/step-ids.ts';
 import { oldDeskView } from '../../../shared/compat/wire/views.ts';
@@ -17,7 +17,7 @@ import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { shownPlan } from '../../../shared/class/state/shown-plan.ts';
+import { shownAgenda } from '../../../shared/class/state/shown-plan.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 
 const QUESTION = { text: 'Why?', options: ['Because', 'No'], answer: 0 };
@@ -95,7 +95,7 @@ describe('going forwards and back', () => {
     const previewed = walk(after(voting, reveal), 2, 0);
     expect(previewed).toMatchObject({ term: { began: null }, plan: { since: null, finished: [] } });
     expect(walk(previewed, 1).discussions).toMatchObject([{ number: 1, stage: 'first-vote' }]);
-    const change = { type: 'set-steps', steps: PLANS[50], protocol: 'two-phase-commit' };
+    const change = { type: 'set-steps', steps: AGENDAS[50], protocol: 'two-phase-commit' };
     expect(decided(previewed, change).ok).toBe(true);
 
     const voted = walk(evolveClass(PROTOCOLS, voting, { type: 'discussion-voted', student: 's1', option: 'a' }), 0);
@@ -169,7 +169,7 @@ describe('editing the plan', () => {
   });
 
   test('refuses an edit that was made to another plan than the present one', () => {
-    const seen = shownPlan(paused.plan).steps;
+    const seen = shownAgenda(paused.plan).steps;
     const command = { type: 'set-steps', steps: seen.slice(0, -1), replaces: digestOf(seen) };
     expect(decided(after(paused, command), command)).toEqual({ ok: false, code: 'unknown-step' });
   });
@@ -188,12 +188,12 @@ describe('editing the plan', () => {
     ['too much text', Array.from({ length: 30 }, () => step('slides', { slides: ['x'.repeat(2000)] }))],
     ['a step that is no object', [null]],
   ])('refuses %s', (_, steps) => {
-    expect(v.is(planSteps(PROTOCOLS), steps)).toBe(false);
+    expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(false);
   });
 
   test('accepts every kind of step, and shows older clients only the kinds that they know', () => {
     const steps = STEP_KINDS.map((kind) => step(kind));
-    expect(v.is(planSteps(PROTOCOLS), steps)).toBe(true);
+    expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(true);
     const shown = oldDeskView(given(steps), null).plan.steps;
     const known = 'brief warm-up missions play discuss ticket end'.split(' ');
     const oldKind = (kind) => (kind === 'battles' ? 'play' : known.includes(kind) ? kind : 'arrive');
@@ -232,10 +232,10 @@ describe('a stored plan of rounds', () => {
   const at = (steps, index) => evolveClass(PROTOCOLS, given(steps), { type: 'stepped', step: index, at: 1 });
 
   test('is upgraded at any of its steps to what the pages were already shown', () => {
-    const upgraded = FIRST_STEPS.map((_, index) => {
-      const state = at(FIRST_STEPS, index);
+    const upgraded = FALLBACK_STEPS.map((_, index) => {
+      const state = at(FALLBACK_STEPS, index);
       const { plan } = upgrade(state).reduce(withEvent, state);
-      expect(plan).toEqual(shownPlan(state.plan));
+      expect(plan).toEqual(shownAgenda(state.plan));
       return plan.at;
     });
     expect(upgraded).toEqual([0, 0, 1, 1, 2, 3, 3, 4, 5]);
@@ -243,13 +243,13 @@ describe('a stored plan of rounds', () => {
 
   test('becomes a plan that can be saved again, however odd it was', () => {
     const odd = ['ask', 'sit', 'end', 'look-back'].map((kind) => step(kind, { lesson: 'crossing' }));
-    const { steps } = shownPlan(at(odd, 1).plan);
+    const { steps } = shownAgenda(at(odd, 1).plan);
     expect(steps.map(({ kind }) => kind)).toEqual(['arrive', 'end', 'discuss']);
-    expect(v.is(planSteps(PROTOCOLS), steps)).toBe(true);
+    expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(true);
   });
 
   test("leaves today's plans alone", () => {
-    expect(Object.values(PLANS).flatMap((steps) => upgrade(given(steps)))).toEqual([]);
+    expect(Object.values(AGENDAS).flatMap((steps) => upgrade(given(steps)))).toEqual([]);
   });
 });
 
@@ -258,7 +258,7 @@ test('a class refuses a meeting or homework on a protocol without teaching', () 
   const state = { ...NO_CLASS, settings: CLASS_DEFAULTS };
   const context = { fresh: [], playing: new Set(), now: 0 };
   for (const command of [
-    { type: 'set-steps', steps: PLANS[50], protocol: 'two-phase-commit' },
+    { type: 'set-steps', steps: AGENDAS[50], protocol: 'two-phase-commit' },
     { type: 'settle', settings: { ...CLASS_DEFAULTS, room: defaultSettings(twoPhaseCommit.outline) } },
     { type: 'assign', task: { kind: 'questions', concepts: conceptsOf(twoPhaseCommit.outline), count: 6 } },
   ]) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { byNeed, struggleIn } from '../../../shared/class/marks/diagnosis.ts';
+import { compareStruggles, struggleReportOf } from '../../../shared/class/marks/diagnosis.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
 const VOTE = { concept: 'choosing', right: false, helped: false, source: { kind: 'vote', option: 'a' } };
@@ -8,7 +8,7 @@ const TICKET = { ...VOTE, concept: null, ticket: true, source: { kind: 'own', op
 const RIGHT = { ...VOTE, concept: 'promising', right: true };
 const times = (length, attempt) => Array.from({ length }, () => attempt);
 const struggle = (evidence, activities = {}, ticket = { size: 0, isDue: false }) =>
-  struggleIn(PROTOCOLS, { evidence, activities }, ticket);
+  struggleReportOf(PROTOCOLS, { evidence, activities }, ticket);
 
 test('one miss, or a few among many right attempts, is no cause for concern', () => {
   expect(struggle([VOTE])).toBeNull();
@@ -46,7 +46,7 @@ test('a failed ticket is listed however well the games went, and the lowest scor
   const after = (game, right) =>
     struggle([...game, ...answers(right, 9 - right)], { ticket: true }, { size: 9, isDue: true });
   const listed = [after(times(20, MOVE), 5), after(times(20, MOVE), 1), after(GOOD_GAME, 4), after(GOOD_GAME, 0)];
-  expect(listed.toSorted(byNeed).map((one) => one.failedTicket?.right)).toEqual([0, 1, 4, undefined]);
+  expect(listed.toSorted(compareStruggles).map((one) => one.failedTicket?.right)).toEqual([0, 1, 4, undefined]);
   expect(after(GOOD_GAME, 5)).toBeNull();
 });
 

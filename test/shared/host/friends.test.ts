@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { featsOf, gameIn, isParted, MOMENTS, predictionsIn } from '../../../bench/support/battle-figures.ts';
 import { BattleTable } from '../../../bench/support/battle-table.ts';
 import { Commander, TACTICS } from '../../../bench/support/commander.ts';
-import { moverOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import { isProposer } from '../../../shared/engine/game/seats.ts';
 import { friendsSettings } from '../../../shared/engine/room/battle.ts';
 import { outline } from '../../../shared/protocols/paxos/outline.ts';
@@ -225,7 +225,7 @@ it('gives the order for a player who has obeyed an announcement before, and coun
   const battle = await table.finish();
   const orders = ordersOf(battle);
   expect(orders.map(({ standing }) => standing)).toEqual([true, true]);
-  expect([orders.map(moverOf), gameIn(battle).verdict.violations]).toEqual([[null, null], []]);
+  expect([orders.map(actingSeatOf), gameIn(battle).verdict.violations]).toEqual([[null, null], []]);
   expect(table.friends.map(({ play }) => play.order)).toEqual(orders.map(({ value }) => value));
 });
 

@@ -4,7 +4,7 @@ import { assignmentIn, worksheetsAt } from '../../../shared/class/state/assignme
 import type { ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import { scopeKey, workIn } from '../../../shared/class/model/evidence.ts';
 import { conceptsToRevisit } from '../../../shared/class/marks/diagnosis.ts';
-import { meetingsOf, marksIn, worksheetScore } from '../../../shared/class/marks/scope-marks.ts';
+import { sittingResultsOf, marksInScope, worksheetScore } from '../../../shared/class/marks/scope-marks.ts';
 import { isMap } from '../../../shared/class/collections.ts';
 import { scopesOf } from '../../../shared/class/shelves.ts';
 import { NO_CLASS } from '../../../shared/class/class.ts';
@@ -68,7 +68,7 @@ function atHand(state: ClassState): string {
   const homework = state.assignments.map((_, i) => {
     const assignment = assignmentIn(state, i + 1);
     if (assignment === null) return null;
-    const marks = Object.entries(marksIn(PROTOCOLS, state, { assignment: i + 1 }));
+    const marks = Object.entries(marksInScope(PROTOCOLS, state, { assignment: i + 1 }));
     return [
       marks.map(([who, { participation, understanding }]) => [who, participation, understanding]),
       worksheetsAt(state, i + 1).map(
@@ -80,7 +80,7 @@ function atHand(state: ClassState): string {
   return textOf([
     rest,
     homework,
-    meetingsOf(PROTOCOLS, state),
+    sittingResultsOf(PROTOCOLS, state),
     assignmentViews(PROTOCOLS, state),
     conceptsToRevisit(PROTOCOLS, state),
   ]);
@@ -95,7 +95,7 @@ async function expectSame(log: ClassLog, whole: ClassState): Promise<void> {
       const quizzes = [...state.quizzes].filter(([id]) => isKept(id)).sort(([a], [b]) => a.localeCompare(b));
       return textOf([
         workIn(state.portfolio, scope),
-        marksIn(PROTOCOLS, state, scope, (who) => `s${who.slice(1)}`),
+        marksInScope(PROTOCOLS, state, scope, (who) => `s${who.slice(1)}`),
         quizzes,
       ]);
     };

@@ -1,4 +1,4 @@
-import type { ActRow, Broken } from '../../../../shared/class/marks/acts-spreadsheet.ts';
+import type { ActRow, BrokenRule } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { PlayedProtocol } from '../../../../shared/class/protocol.ts';
 import type { Players } from '../../../../shared/wire/wire.ts';
 import { csvText } from '../../model/csv-text.ts';
@@ -80,7 +80,7 @@ function cellsOf({ teaching }: Exported, setting: Setting, row: ActRow, students
   };
 }
 
-function rulesOf(broken: readonly Broken[], root: boolean): string {
+function rulesOf(broken: readonly BrokenRule[], root: boolean): string {
   return broken
     .filter((one) => one.root === root)
     .map(({ rule }) => rule)

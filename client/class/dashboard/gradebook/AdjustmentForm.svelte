@@ -9,13 +9,13 @@
   } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
   import {
-    changed,
+    changeAdjustment,
     changesTo,
     conflictsOf,
     LONGEST_NOTE,
     type Adjustment,
     type CellEdit,
-    type Changes,
+    type AdjustmentChanges,
     type Field,
   } from '../../../../shared/class/students/adjustments.ts';
   import { decimalIn, plainText } from '../../../../shared/engine/room/typed-text.ts';
@@ -30,7 +30,7 @@
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import DeadlineField from '../../meetings/DeadlineField.svelte';
   import { markIn } from '../uploaded-marks/marks-sheet.ts';
-  import { dueFor } from '../../../../shared/class/state/assignments.ts';
+  import { deadlineFor } from '../../../../shared/class/state/assignments.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
   import { changeWords } from './MarkHistory.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
@@ -72,7 +72,7 @@
   const isExtensible = $derived(
     column.kind === 'homework' &&
       !row.unassigned?.includes(column.id) &&
-      (dueFor(column, row.section ?? null) !== null || column.open !== true),
+      (deadlineFor(column, row.section ?? null) !== null || column.open !== true),
   );
 
   /** The earlier columns that can be excused along with this one, or whose excuse can be withdrawn with it. */
@@ -119,7 +119,7 @@
   }
 
   function see(fields: readonly Field[]): void {
-    seen = changed(seen ?? stored, Object.fromEntries(fields.map((field) => [field, stored[field] ?? null])));
+    seen = changeAdjustment(seen ?? stored, Object.fromEntries(fields.map((field) => [field, stored[field] ?? null])));
   }
 
   function edit<Name extends Field>(field: Name, value: NonNullable<(typeof typed)[Name]>): void {
@@ -174,7 +174,7 @@
     };
     const before = seen ?? stored;
     const fields = (Object.keys(typed) as Field[]).filter((field) => shown[field] !== (before[field] ?? null));
-    const changes: Changes = Object.fromEntries(fields.map((field) => [field, shown[field]]));
+    const changes: AdjustmentChanges = Object.fromEntries(fields.map((field) => [field, shown[field]]));
     const others = (withEarlier ? earlier : []).map((one): CellEdit => {
       const { adjustment } = cellAt(one);
       // Withdrawing an excuse also clears that column's note, but only if it is the same as this cell's note.
@@ -223,7 +223,7 @@
     />
   {/if}
   {#if column.kind === 'homework' && (isExtensible || stored.until !== undefined || typed.until)}
-    {@const due = dueFor(column, row.section ?? null)}
+    {@const due = deadlineFor(column, row.section ?? null)}
     <DeadlineField
       bind:this={deadline}
       stored={stored.until ?? null}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type ComponentProps } from 'svelte';
-  import { cellOf, homeworkColumn, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
+  import { cellOf, homeworkColumnId, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
   import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
   import { protocolOfLesson } from '../../../../shared/learning/course/lesson-outlines.ts';
   import { isMistakeIn } from '../../../../shared/engine/game/outline.ts';
@@ -46,7 +46,7 @@
     { pause: () => 1000 },
   );
 
-  const assignment = $derived(view.assignments.find((one) => homeworkColumn(one.assignment) === column.id));
+  const assignment = $derived(view.assignments.find((one) => homeworkColumnId(one.assignment) === column.id));
   const lesson = $derived(assignment && 'lesson' in assignment ? assignment.assignment : null);
   const results = new Fetched(
     () => model.request('results', { assignment: lesson ?? 0 }),

@@ -3,7 +3,7 @@
   import {
     averageOf,
     cellOf,
-    isBehind,
+    isFallingBehind,
     traitsOf,
     type Gradebook,
     type GradebookColumn,
@@ -84,7 +84,7 @@
       rows: inSection(everyone, section).filter(({ dropped }) => !dropped),
     };
   });
-  const behind = $derived(cohort.rows.filter((row) => book !== null && isBehind(book, row)));
+  const behind = $derived(cohort.rows.filter((row) => book !== null && isFallingBehind(book, row)));
   const rows = $derived(
     (showsBehind ? behind : inSection(everyone, section)).filter((row) => filter === '' || fitsSearch(row, filter)),
   );

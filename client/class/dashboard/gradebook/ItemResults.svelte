@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { homeworkColumn, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
+  import { homeworkColumnId, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
   import { COURSE_ITEMS } from '../../../../shared/learning/course/course.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -22,7 +22,7 @@
     () => model.request('results', { assignment }),
     () => book,
   );
-  const students = $derived(rows.filter(({ unassigned }) => !unassigned?.includes(homeworkColumn(assignment))));
+  const students = $derived(rows.filter(({ unassigned }) => !unassigned?.includes(homeworkColumnId(assignment))));
 
   function passedWords(id: string): string {
     const passed = results.answer?.worksheets?.flatMap(({ record, solved }) => (solved?.includes(id) ? record : []));

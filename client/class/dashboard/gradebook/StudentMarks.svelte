@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { averageOf, cellOf, isCounted, totalOf, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
+  import { averageOf, cellOf, isCounted, weightedTotalOf, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Fetched } from '../../../platform/net/fetched.svelte.ts';
@@ -61,7 +61,7 @@
 </script>
 
 {#if book && row && book.columns.length > 0}
-  {@const { sum, weights } = totalOf(book, row, book.gradeBy)}
+  {@const { sum, weights } = weightedTotalOf(book, row, book.gradeBy)}
   {@const working = weights === 0 ? '' : [sum, weights].map((one) => Number(one.toFixed(2))).join(' ÷ ')}
   <MarkFigures
     figures={[

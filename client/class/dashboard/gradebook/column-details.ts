@@ -1,6 +1,6 @@
 /** Fetches what the gradebook's cells leave out: the results by concept, for a spreadsheet or for one student. */
 import { traitsOf, type GradebookRow, type WorkColumn } from '../../../../shared/class/marks/gradebook.ts';
-import { weakestOf } from '../../../../shared/class/marks/marks.ts';
+import { weakestConcepts } from '../../../../shared/class/marks/marks.ts';
 import type { Scope } from '../../../../shared/class/model/evidence.ts';
 import type { ConceptCount, Marks } from '../../../../shared/class/model/marks.ts';
 import type { Outlined } from '../../../../shared/engine/game/outline.ts';
@@ -41,7 +41,7 @@ export async function fetchWeakest(
       counts.set(concept, { asked: sum('asked'), right: sum('right'), wrong: sum('wrong'), helped: sum('helped') });
     }
   }
-  return { ok: true, concepts: weakestOf([...counts]) };
+  return { ok: true, concepts: weakestConcepts([...counts]) };
 }
 
 export async function fetchDetails(

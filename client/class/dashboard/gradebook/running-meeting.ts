@@ -1,16 +1,16 @@
 /** Handles a meeting that hasn't ended and so has no final marks, as when time runs out during its exit ticket. */
 import { cellOf, type Gradebook, type GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
-import { EXTRA_TIME_MS } from '../../../../shared/class/model/plan.ts';
+import { TICKET_GRACE_MS } from '../../../../shared/class/model/plan.ts';
 import { isGuest } from '../../../../shared/class/state/sittings.ts';
-import { traitsAt } from '../../../../shared/class/steps/traits.ts';
+import { currentTraits } from '../../../../shared/class/steps/traits.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
 import { isUnbegun } from '../../meetings/meeting-list.ts';
 
 /** Whether students can still earn marks in the current sitting. At the wrap-up, some may be finishing their tickets. */
 export function isRunning(view: DeskView): boolean {
   const { agenda, ticket } = view;
-  if (!traitsAt(agenda).isWrapUp) return !isUnbegun(view) || ticket.finished + ticket.finishing > 0;
-  return agenda.slide === 0 && ticket.finishing > 0 && (agenda.elapsed ?? 0) < EXTRA_TIME_MS;
+  if (!currentTraits(agenda).isWrapUp) return !isUnbegun(view) || ticket.finished + ticket.finishing > 0;
+  return agenda.slide === 0 && ticket.finishing > 0 && (agenda.elapsed ?? 0) < TICKET_GRACE_MS;
 }
 
 /** The index of the running meeting's column. -1 if no meeting is running, or nobody has been marked in it. */
@@ -27,7 +27,7 @@ export function withoutEarlyZeros(book: Gradebook, view: DeskView): Gradebook {
   const sitting = view.sittings?.at(-1) ?? { section: null };
   const present = new Set(view.students.map(({ record }) => record));
   const mayCome = ({ section }: GradebookRow): boolean =>
-    !traitsAt(view.agenda).isWrapUp && !isGuest(sitting, section ?? null);
+    !currentTraits(view.agenda).isWrapUp && !isGuest(sitting, section ?? null);
   const mayRise = (row: GradebookRow): boolean => {
     const { grade, state } = cellOf(book, row, index, book.gradeBy);
     // A finished ticket's mark is final.

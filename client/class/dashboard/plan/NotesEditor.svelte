@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
   import * as v from 'valibot';
-  import { digestOf, keyOf } from '../../../../shared/class/plan-edits.ts';
-  import { PLAN_LIMITS } from '../../../../shared/class/model/plan.ts';
+  import { digestOf, stepKeyOf } from '../../../../shared/class/plan-edits.ts';
+  import { AGENDA_LIMITS } from '../../../../shared/class/model/plan.ts';
   import { StoredDraft } from '../../../platform/browser/stored-draft.svelte.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
@@ -28,12 +28,12 @@
   const text = ({ own, builtIn }: StepNotes): string => own ?? textOf(builtIn);
   const all = $derived(steps.flatMap((step) => notesOf(step, lecture, view).map((notes) => ({ ...notes, step }))));
   const current = $derived(all.filter((one) => one.step === steps[at] && (one.slide ?? slide) === slide));
-  const drafted = $derived(all.find((one) => keyOf(one.step) === draft?.step && one.slide === draft.slide));
+  const drafted = $derived(all.find((one) => stepKeyOf(one.step) === draft?.step && one.slide === draft.slide));
   /** The notes being edited. If the draft's step has been removed, the draft moves to the current step. */
   const edited = $derived(draft === null ? undefined : (drafted ?? current.at(-1)));
 
   async function edit(notes: (typeof all)[number] | null): Promise<void> {
-    stored.value = notes && { step: keyOf(notes.step), slide: notes.slide, was: text(notes), text: text(notes) };
+    stored.value = notes && { step: stepKeyOf(notes.step), slide: notes.slide, was: text(notes), text: text(notes) };
     isTooBig = false;
     await tick();
     root?.querySelector<HTMLElement>('textarea, button')?.focus();
@@ -44,8 +44,8 @@
     if (draft === null || edited === undefined || saving) return;
     const sent = draft.text;
     const changed = steps.map((step) => (step === edited.step ? edited.with(sent) : step));
-    if (sent.length > PLAN_LIMITS.notes) return root?.querySelector('textarea')?.focus();
-    isTooBig = JSON.stringify(changed).length > PLAN_LIMITS.size;
+    if (sent.length > AGENDA_LIMITS.notes) return root?.querySelector('textarea')?.focus();
+    isTooBig = JSON.stringify(changed).length > AGENDA_LIMITS.size;
     if (isTooBig) return;
     saving = true;
     const refusal = await model.teach({ type: 'set-steps', steps: changed, replaces: digestOf(steps) });
@@ -74,7 +74,7 @@
         <p class="fault-text" role="alert">{drafted === undefined ? m.notes_step_gone() : m.notes_changed()}</p>
         <NoteList notes={edited.builtIn} own={edited.own} />
       {/if}
-      {#if isTooBig}<p class="fault-text" role="alert">{m.plan_fault_too_big({ number: PLAN_LIMITS.size })}</p>{/if}
+      {#if isTooBig}<p class="fault-text" role="alert">{m.plan_fault_too_big({ number: AGENDA_LIMITS.size })}</p>{/if}
       <p class="wrap-2">
         <button class="button" type="submit" aria-disabled={saving}>{m.notes_save()}</button>
         <button class="button plain" type="button" onclick={() => void edit(null)}>{m.plan_edit_discard()}</button>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PLAN_LIMITS } from '../../../../shared/class/model/plan.ts';
+  import { AGENDA_LIMITS } from '../../../../shared/class/model/plan.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import LimitedField from '../../../ui/parts/LimitedField.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
@@ -10,7 +10,7 @@
   const original = $derived(textOf(notes.builtIn));
 </script>
 
-<LimitedField label={m.notes_for({ name: notes.heading })} rows={3} most={PLAN_LIMITS.notes} {value} {oninput} />
+<LimitedField label={m.notes_for({ name: notes.heading })} rows={3} most={AGENDA_LIMITS.notes} {value} {oninput} />
 {#if original !== '' && value !== original}
   <p><SureButton sure={m.notes_restore_sure()} onsure={() => oninput(original)}>{m.notes_restore()}</SureButton></p>
 {/if}

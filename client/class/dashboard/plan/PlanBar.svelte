@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { HELD_SCENES, type Agenda } from '../../../../shared/class/model/plan.ts';
+  import { PINNED_SCREENS, type AgendaView } from '../../../../shared/class/model/plan.ts';
   import { rootClass } from '../../../platform/browser/root-class.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -64,7 +64,7 @@
   });
 
   /** Puts the join code or the seats on the projector until the class moves on. */
-  function show(scene: Agenda['held']): void {
+  function show(scene: AgendaView['held']): void {
     if (isPresenting) model.debrief.finish();
     void model.teach({ type: 'hold-wall', scene });
   }
@@ -128,7 +128,7 @@
         </button>{/if}
       <div class="row-2" role="group" aria-labelledby="{uid}-wall">
         <span class="label" id="{uid}-wall">{m.plan_wall_put()}</span>
-        {#each [...HELD_SCENES, null] as scene (scene)}
+        {#each [...PINNED_SCREENS, null] as scene (scene)}
           {#if scene === null ? isOverridden : scene !== 'seats' || view.rooms.length > 0}
             <button
               class="bare-button text-button bold"

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { digestOf } from '../../../../shared/class/plan-edits.ts';
-  import { BATTLE_PLANS, minutesOf, PLANS, type Step } from '../../../../shared/class/model/plan.ts';
+  import { BATTLE_AGENDAS, minutesOf, AGENDAS, type MeetingStep } from '../../../../shared/class/model/plan.ts';
   import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
@@ -33,9 +33,9 @@
   /** The choice that waits for confirmation. */
   let asked = $state.raw<(() => void) | null>(null);
 
-  const isCurrent = (plan: readonly Step[]): boolean => isSamePlan(plan, steps);
+  const isCurrent = (plan: readonly MeetingStep[]): boolean => isSamePlan(plan, steps);
 
-  function choose(plan: readonly Step[], id = protocol): void {
+  function choose(plan: readonly MeetingStep[], id = protocol): void {
     if (id === protocol && isCurrent(plan)) return;
     const [meeting, replaces] = [currentKey(view), digestOf(steps)];
     function replace(): void {
@@ -49,8 +49,8 @@
       });
     }
     const kept = [
-      ...Object.values(PLANS),
-      ...Object.values(BATTLE_PLANS),
+      ...Object.values(AGENDAS),
+      ...Object.values(BATTLE_AGENDAS),
       ...usual,
       sequel,
       Object.values(GAMES),
@@ -60,7 +60,7 @@
   }
 
   /** The plan length chosen before a change of protocol. It is restored for the next protocol that has a plan of that length. */
-  let change = $state.raw<{ readonly from: number; readonly plan: readonly Step[] } | null>(null);
+  let change = $state.raw<{ readonly from: number; readonly plan: readonly MeetingStep[] } | null>(null);
   const wanted = $derived(change !== null && isCurrent(change.plan) ? change.from : minutesOf(steps));
 
   function chooseProtocol(select: HTMLSelectElement): void {

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
-  import { keyOf } from '../../../../shared/class/plan-edits.ts';
-  import { minutesOf, PLAN_LIMITS, type StepKind } from '../../../../shared/class/model/plan.ts';
-  import { misfitOf } from '../../../../shared/class/steps/table.ts';
+  import { stepKeyOf } from '../../../../shared/class/plan-edits.ts';
+  import { minutesOf, AGENDA_LIMITS, type StepKind } from '../../../../shared/class/model/plan.ts';
+  import { stepRefusal } from '../../../../shared/class/steps/table.ts';
   import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
   import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
@@ -44,7 +44,7 @@
   const draft = $derived(draftOf(protocols, stored, view));
   const { steps, lessons } = $derived(draft);
   const protocol = $derived(meetingProtocol(protocols, draft));
-  const kinds = $derived(OFFERED_KINDS.filter((kind) => !misfitOf(protocol.outline, viewsOf({ kind }).blank())));
+  const kinds = $derived(OFFERED_KINDS.filter((kind) => !stepRefusal(protocol.outline, viewsOf({ kind }).blank())));
   const isSwitched = $derived(draft.protocol !== protocolIdOf(view.settings.room));
   /** The class as it will be once the draft is saved. */
   const planned = $derived({
@@ -52,7 +52,7 @@
     lessons,
     settings: isSwitched ? { ...view.settings, room: defaultSettings(protocol.outline) } : view.settings,
   });
-  const now = $derived(isCurrent ? view.agenda.steps.map(keyOf)[view.agenda.at] : null);
+  const now = $derived(isCurrent ? view.agenda.steps.map(stepKeyOf)[view.agenda.at] : null);
 
   let root = $state<HTMLElement>();
   let open = $state<string | null>(null);
@@ -86,18 +86,19 @@
 
   /** A new step goes after the open one, but not among past steps, and before the exit ticket, which continues into the wrap-up. */
   function offer(): void {
-    const after = (key: string | null | undefined): number => steps.findIndex((step) => keyOf(step) === key) + 1;
+    const after = (key: string | null | undefined): number => steps.findIndex((step) => stepKeyOf(step) === key) + 1;
     const ticket = steps.findLastIndex((step) => traitsOf(step).ticket === 'open');
     const latest = ticket === -1 ? steps.length : ticket;
     const wanted = Math.min(after(open) || steps.length - 1, latest);
-    if (steps.length >= PLAN_LIMITS.steps) said = { words: m.plan_fault_too_many_steps({ number: PLAN_LIMITS.steps }) };
+    if (steps.length >= AGENDA_LIMITS.steps)
+      said = { words: m.plan_fault_too_many_steps({ number: AGENDA_LIMITS.steps }) };
     else place = place === null ? Math.max(after(now), wanted) : null;
   }
 
   function add(kind: StepKind): void {
     const step = { ...viewsOf({ kind }).blank(), id: newId() };
     splice(place ?? steps.length, 0, step);
-    [open, place] = [keyOf(step), null];
+    [open, place] = [stepKeyOf(step), null];
     void focus('.fields input');
   }
 
@@ -105,7 +106,7 @@
     const fault = draft.fault();
     if (fault === null) return true;
     const step = steps[Number(fault.path[0])];
-    if (step !== undefined) open = checked = keyOf(step);
+    if (step !== undefined) open = checked = stepKeyOf(step);
     said = { words: formFaultWords(fault), kind: 'fault', step: step?.id };
     await focus(step === undefined ? '.said' : '.fields > [role=alert]');
     // If a field shows its own error, focus it and drop the general message.
@@ -147,7 +148,7 @@
           <span class="muted small">{m.plan_edit_place()}</span>
           <select class="select wide-select" bind:value={place}>
             <option value={0}>{m.plan_edit_first()}</option>
-            {#each steps as step, i (keyOf(step))}
+            {#each steps as step, i (stepKeyOf(step))}
               <option value={i + 1}>{m.plan_edit_after({ number: i + 1, name: titleOf(step) })}</option>
             {/each}
           </select>
@@ -178,8 +179,8 @@
       <p>{(replaces ? m.plan_file_replaces : m.plan_file_adds)({ title: localized(title) })}</p>
     {/each}
     <ol>
-      {#each steps as step, i (keyOf(step))}
-        {@const [key, name] = [keyOf(step), m.plan_edit_named({ number: i + 1, name: titleOf(step) })]}
+      {#each steps as step, i (stepKeyOf(step))}
+        {@const [key, name] = [stepKeyOf(step), m.plan_edit_named({ number: i + 1, name: titleOf(step) })]}
         <li class="line-0 ruled" aria-current={key === now ? 'step' : null}>
           <button
             class="button plain entry"

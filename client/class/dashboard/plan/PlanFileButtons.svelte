@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { playedIn, readPlan, writePlan, type PlanFile } from '../../../../shared/class/plan-file.ts';
+  import { lessonsIn, readAgendaFile, writeAgendaFile, type AgendaFile } from '../../../../shared/class/plan-file.ts';
   import { FILE_LIMITS, sizeFault } from '../../../../shared/files/text-file.ts';
   import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { saveText } from '../../../platform/browser/save-file.ts';
@@ -16,7 +16,7 @@
     draft: ReturnType<typeof draftOf>;
     /** Validates the draft and shows any error, because an invalid plan's file couldn't be loaded again. */
     check: () => Promise<boolean>;
-    onload: (plan: PlanFile) => void;
+    onload: (plan: AgendaFile) => void;
     say: (words: string, kind?: 'fault') => void;
   }
   let { model, view, draft, check, onload, say }: Props = $props();
@@ -27,14 +27,14 @@
   async function save(): Promise<void> {
     if (!(await check())) return;
     const lessons = [...draft.brought];
-    for (const { id } of playedIn(draft.steps, draft.lessons)) {
+    for (const { id } of lessonsIn(draft.steps, draft.lessons)) {
       if (lessons.some((one) => one.id === id)) continue;
       const reply = await model.request('lesson', { lesson: id });
       if (!reply.ok) return say(refusalWords(reply), 'fault');
       lessons.push(reply.lesson);
     }
     const { pictures, lacking } = await downloadPictures(draft.steps);
-    const text = writePlan({ ...draft, lessons }, pictures);
+    const text = writeAgendaFile({ ...draft, lessons }, pictures);
     const tooLarge = sizeFault('plan', new Blob([text]).size);
     if (tooLarge !== null) return say(m.plan_file_too_many_pictures({ limit: FILE_LIMITS.plan }), 'fault');
     saveText(`plan-${draft.protocol}-${view.meeting}.json`, text);
@@ -47,7 +47,7 @@
     try {
       const tooLarge = sizeFault('plan', file.size);
       if (tooLarge !== null) return refuse(planFaultWords(tooLarge));
-      const read = readPlan(protocols, new Uint8Array(await file.arrayBuffer()));
+      const read = readAgendaFile(protocols, new Uint8Array(await file.arrayBuffer()));
       if (!read.ok) return refuse(planFaultWords(read.fault));
       const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
       if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.plan).cast.title() }));

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { minutesOf, PLANS } from '../../../../shared/class/model/plan.ts';
+  import { minutesOf, AGENDAS } from '../../../../shared/class/model/plan.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -26,7 +26,7 @@
 </script>
 
 <Dialog title={m.notes_sheet({ code: formatCode(view.code) })} {onclose} low>
-  <div class="plan-sheet stack-4 breaks" class:long={steps.length > PLANS[90].length}>
+  <div class="plan-sheet stack-4 breaks" class:long={steps.length > AGENDAS[90].length}>
     <p class="screen-only"><PrintButton /></p>
     <ol>
       {#each steps as step, i (step.id)}

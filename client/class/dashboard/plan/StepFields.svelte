@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PLAN_LIMITS, type StepKind } from '../../../../shared/class/model/plan.ts';
+  import { AGENDA_LIMITS, type StepKind } from '../../../../shared/class/model/plan.ts';
   import { plainText } from '../../../../shared/engine/room/typed-text.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import LimitedField from '../../../ui/parts/LimitedField.svelte';
@@ -21,7 +21,7 @@
     return plain === '' ? null : /^\d{1,9}$/.test(plain) ? Number(plain) : 0;
   }
   let typed = $state('');
-  const isTimeWrong = $derived(step.minutes !== null && (step.minutes < 1 || step.minutes > PLAN_LIMITS.minutes));
+  const isTimeWrong = $derived(step.minutes !== null && (step.minutes < 1 || step.minutes > AGENDA_LIMITS.minutes));
 
   function setTitle(title: string): void {
     const changed: typeof step & { title?: string } = { ...step, title };
@@ -33,7 +33,7 @@
 <div class="side-by-side" style:--side="8rem">
   <LimitedField
     label={m.plan_edit_title()}
-    most={PLAN_LIMITS.title}
+    most={AGENDA_LIMITS.title}
     placeholder={stepName(step.kind)}
     value={step.title ?? ''}
     oninput={setTitle}
@@ -42,7 +42,7 @@
     numeric
     label={m.plan_edit_minutes()}
     placeholder={m.plan_free()}
-    fault={isTimeWrong ? m.plan_fault_minutes({ number: PLAN_LIMITS.minutes }) : null}
+    fault={isTimeWrong ? m.plan_fault_minutes({ number: AGENDA_LIMITS.minutes }) : null}
     value={minutesIn(typed) === step.minutes ? typed : String(step.minutes ?? '')}
     oninput={(text) => onchange({ ...step, minutes: minutesIn((typed = text)) })}
   />

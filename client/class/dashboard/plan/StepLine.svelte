@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Step } from '../../../../shared/class/model/plan.ts';
+  import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
   import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
   import { viewsOf } from '../../steps/table.ts';
 
   /** A line about a step. It may quote the instructor's own slide or question, whose formulas are then typeset. */
-  let { step, text }: { step: Step | undefined; text: string } = $props();
+  let { step, text }: { step: MeetingStep | undefined; text: string } = $props();
 
   const isRich = $derived(
     step !== undefined &&

@@ -1,5 +1,11 @@
 /** Starts a game from a meeting's arrival step, without the instructor having to edit a plan. */
-import { BATTLE_PLANS, PLANS, preparedPlans, type Agenda, type Step } from '../../../../shared/class/model/plan.ts';
+import {
+  BATTLE_AGENDAS,
+  AGENDAS,
+  presetAgendas,
+  type AgendaView,
+  type MeetingStep,
+} from '../../../../shared/class/model/plan.ts';
 import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
@@ -13,7 +19,7 @@ export const GAMES = {
   campaign: { kind: 'missions', minutes: null, optional: true },
   game: { kind: 'play', minutes: null, lesson: null },
   puzzle: { kind: 'warm-up', minutes: null },
-} as const satisfies Readonly<Record<string, Step>>;
+} as const satisfies Readonly<Record<string, MeetingStep>>;
 
 export type Game = keyof typeof GAMES;
 
@@ -26,18 +32,18 @@ export function gamesOf(outline: Outline): readonly [Game, ...Game[]] {
     : ['game', ...campaign];
 }
 
-const untimed = (kind: 'arrive' | 'discuss' | 'ticket' | 'end'): Step => ({ kind, minutes: null });
-const shortPlan = (game: Step): readonly Step[] => [
+const untimed = (kind: 'arrive' | 'discuss' | 'ticket' | 'end'): MeetingStep => ({ kind, minutes: null });
+const shortPlan = (game: MeetingStep): readonly MeetingStep[] => [
   untimed('arrive'),
   game,
   ...(['discuss', 'ticket', 'end'] as const).map(untimed),
 ];
 
-export const isShortPlan = (steps: readonly Step[]): boolean =>
+export const isShortPlan = (steps: readonly MeetingStep[]): boolean =>
   Object.values(GAMES).some((game) => isSamePlan(shortPlan(game), steps));
 
 /** Whether the class is at the game step of a short plan, whose remaining steps are optional. */
-export const isJustPlaying = ({ steps, at }: Agenda): boolean => at === 1 && isShortPlan(steps);
+export const isJustPlaying = ({ steps, at }: AgendaView): boolean => at === 1 && isShortPlan(steps);
 
 /** Whether students are arriving for a meeting that hasn't begun. */
 export function isGathering(view: DeskView): boolean {
@@ -50,9 +56,9 @@ export function isUntouched({ view, protocol: { outline, lecture } }: Omit<Meeti
   const { steps } = view.agenda;
   if (view.sittings?.some(({ held, meeting }) => held && meeting === view.meeting)) return false;
   const prepared = [
-    ...Object.values(PLANS),
-    ...Object.values(BATTLE_PLANS),
-    ...preparedPlans(outline),
+    ...Object.values(AGENDAS),
+    ...Object.values(BATTLE_AGENDAS),
+    ...presetAgendas(outline),
     ...plansAfter(outline, view.meetings.slice(0, view.meeting - 1)),
     lecture?.sequel?.steps() ?? [],
   ];
@@ -67,7 +73,7 @@ export const leadsWithOffers = (meeting: Meeting): boolean =>
   isGathering(meeting.view) && meeting.model.may('co-instructor') && isUntouched(meeting);
 
 /** The plan with this game directly after the arrival step. */
-export function planWith(game: Game, meeting: Omit<Meeting, 'model'>, newId: () => string): readonly Step[] {
+export function planWith(game: Game, meeting: Omit<Meeting, 'model'>, newId: () => string): readonly MeetingStep[] {
   const { steps } = meeting.view.agenda;
   const [arrival, second] = steps;
   if (arrival === undefined || (second && contentOf(second) === contentOf(GAMES[game]))) return steps;

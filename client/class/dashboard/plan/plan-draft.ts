@@ -1,7 +1,14 @@
 /** The plan as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
-import { digestOf, isSame, keyOf, mergeSteps, withCurrent, withIds } from '../../../../shared/class/plan-edits.ts';
-import { faultInPlan, playedIn, type PlanFault, type PlanFile } from '../../../../shared/class/plan-file.ts';
-import type { Agenda } from '../../../../shared/class/model/plan.ts';
+import {
+  digestOf,
+  isSame,
+  stepKeyOf,
+  mergeSteps,
+  withCurrentStep,
+  assignStepIds,
+} from '../../../../shared/class/plan-edits.ts';
+import { faultInAgenda, lessonsIn, type AgendaFault, type AgendaFile } from '../../../../shared/class/plan-file.ts';
+import type { AgendaView } from '../../../../shared/class/model/plan.ts';
 import type { BaseProtocols } from '../../../../shared/full-protocol.ts';
 import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
@@ -12,16 +19,16 @@ import type { Edits } from '../../model/unsaved-plan.ts';
 import { newId } from '../../../platform/net/new-id.ts';
 import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
 
-type Steps = Agenda['steps'];
+type Steps = AgendaView['steps'];
 
 /** The stored edits on top of the class's plan as it is now. */
 export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, view: DeskView) {
   const { agenda } = view;
   const { base, steps: mine, file } = stored.value ?? { base: agenda.steps, steps: agenda.steps };
   const { steps: merged, conflicts } = mergeSteps(base, mine, agenda.steps);
-  const steps = withCurrent(merged, agenda);
+  const steps = withCurrentStep(merged, agenda);
   const protocol = file?.protocol ?? protocolIdOf(view.settings.room);
-  const brought = playedIn(steps, file?.lessons ?? []);
+  const brought = lessonsIn(steps, file?.lessons ?? []);
   const lessons = [
     ...view.lessons.filter(({ id }) => !file?.lessons.some((one) => one.id === id)),
     ...(file?.lessons ?? []),
@@ -39,9 +46,9 @@ export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, vi
       const chosen = side === 'mine' ? steps : mergeSteps(base, agenda.steps, mine).steps;
       stored.value = { base: agenda.steps, steps: chosen, file };
     },
-    load: ({ steps: loaded, ...rest }: PlanFile) =>
-      (stored.value = { base: agenda.steps, steps: withIds(loaded, agenda, newId), file: rest }),
-    fault: (): PlanFault | null => faultInPlan(protocols, distinct(steps, agenda), protocol, lessons),
+    load: ({ steps: loaded, ...rest }: AgendaFile) =>
+      (stored.value = { base: agenda.steps, steps: assignStepIds(loaded, agenda, newId), file: rest }),
+    fault: (): AgendaFault | null => faultInAgenda(protocols, distinct(steps, agenda), protocol, lessons),
     /** Saving restores a meeting that has been removed meanwhile. */
     async save(model: ClassModel, { key, topic }: MeetingSummary): Promise<Refused | null> {
       const sent = stored.value;
@@ -64,7 +71,8 @@ export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, vi
 }
 
 /** Gives a new id to any step kept from a replaced plan whose id clashes with a step of the new plan. */
-function distinct(steps: Steps, agenda: Agenda): Steps {
-  const isTaken = (step: Steps[number]) => agenda.steps.some((one) => one.id === step.id && keyOf(one) !== keyOf(step));
+function distinct(steps: Steps, agenda: AgendaView): Steps {
+  const isTaken = (step: Steps[number]) =>
+    agenda.steps.some((one) => one.id === step.id && stepKeyOf(one) !== stepKeyOf(step));
   return steps.map((step) => (isTaken(step) ? { ...step, id: newId() } : step));
 }

@@ -17,7 +17,7 @@
   import { demoStep, leadProjector, rehearsedIn } from './rehearsal.ts';
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
   import { DEMO, habitOf, isOffline, REHEARSAL, type Part } from '../../../../shared/simulation/casts.ts';
-  import { traitsAt } from '../../../../shared/class/steps/traits.ts';
+  import { currentTraits } from '../../../../shared/class/steps/traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
   let { model, view }: DeskProps = $props();
@@ -50,7 +50,7 @@
   function advice(): string {
     if (!demo) return sentences([m.rehearsal_apart(), m.rehearsal_words()]);
     if (skipsTo !== null) return m.rehearsal_demo_soon();
-    return traitsAt(view.agenda).games === 'battles' ? m.rehearsal_demo_words() : m.rehearsal_words();
+    return currentTraits(view.agenda).games === 'battles' ? m.rehearsal_demo_words() : m.rehearsal_words();
   }
 
   async function end(): Promise<void> {

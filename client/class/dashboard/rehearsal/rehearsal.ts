@@ -3,7 +3,7 @@
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
 import type { RehearsalStatus } from '../../../../shared/class/parts/team.ts';
-import type { Step } from '../../../../shared/class/model/plan.ts';
+import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
 import type { Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
@@ -35,7 +35,7 @@ export function rehearsalOf({ code, rehearsal }: Pick<DeskView, 'code' | 'rehear
 }
 
 /** The step that a demo shows: the first with games, or else the first puzzle. Null if the plan has neither. */
-export function demoStep(steps: readonly Step[]): number | null {
+export function demoStep(steps: readonly MeetingStep[]): number | null {
   const step = steps.find((one) => traitsOf(one).games !== null) ?? steps.find((one) => traitsOf(one).hasPuzzle);
   return step === undefined ? null : steps.indexOf(step);
 }

@@ -6,9 +6,9 @@ import { grouped } from '../../../../shared/class/collections.ts';
 import { LONGEST_SECTION, type Section } from '../../../../shared/class/model/sections.ts';
 import {
   GROUP_SEPARATOR,
-  meetingWith,
+  withMeetsWith,
   sectionIn,
-  textOf,
+  fingerprint,
   type RosterEntry,
 } from '../../../../shared/class/students/roster.ts';
 import { nameKey, tidyText } from '../../../../shared/engine/room/names.ts';
@@ -142,12 +142,12 @@ export function groupingOf(
   );
   const isTicked = (name: string): boolean => ticks.get(name) ?? (isSection(name) || fresh.has(name));
 
-  const stored = new Map(roster.map((entry) => [textOf(entry), sectionIn(entry)]));
+  const stored = new Map(roster.map((entry) => [fingerprint(entry), sectionIn(entry)]));
   const members = students.map((entry, i): Member => {
     const cells = groupCells[i] ?? [];
     const options = inOrder(namesOf(cells, isTicked).filter(isTicked));
-    const key = textOf(entry) + JSON.stringify(options);
-    const picked = picks.has(key) ? picks.get(key) : options.find((one) => one === stored.get(textOf(entry)));
+    const key = fingerprint(entry) + JSON.stringify(options);
+    const picked = picks.has(key) ? picks.get(key) : options.find((one) => one === stored.get(fingerprint(entry)));
     return { key, entry, cells, options, section: options.length > 1 ? picked : (options[0] ?? null) };
   });
   const byGroup = grouped(groupCells, (cells) => namesOf(cells, isTicked));
@@ -165,5 +165,5 @@ export function groupingOf(
 function entryOf({ entry, cells, section = null }: Member): RosterEntry {
   if (cells.length === 0) return entry;
   // If the list of groups was too long to store, the chosen section is stored in its place.
-  return section === null ? { ...entry, meetsWith: null } : meetingWith({ section, ...entry }, section);
+  return section === null ? { ...entry, meetsWith: null } : withMeetsWith({ section, ...entry }, section);
 }

@@ -1,6 +1,6 @@
 /** Finds the rows of one student in a list that has a row for each enrolment. The order of the rows makes no difference. */
 import { grouped } from '../../../../shared/class/collections.ts';
-import { identifierKey, sameStudent, textOf, type RosterEntry } from '../../../../shared/class/students/roster.ts';
+import { identifierKey, sameStudent, fingerprint, type RosterEntry } from '../../../../shared/class/students/roster.ts';
 import { nameKey } from '../../../../shared/engine/room/names.ts';
 import { isMail, isWords, type Cells } from './roster-columns.ts';
 
@@ -15,7 +15,7 @@ interface Listed {
 
 /** `byName`: rows without any identifier are one student if they have the same name. `unclear` rows fit several students. */
 export function rowsByStudent<Row extends Listed>(rows: readonly Row[], byName: boolean) {
-  const rank = ({ entry }: Row): string => FIELDS.map((field) => (entry[field] ? 0 : 1)).join('') + textOf(entry);
+  const rank = ({ entry }: Row): string => FIELDS.map((field) => (entry[field] ? 0 : 1)).join('') + fingerprint(entry);
   const isSame = ({ entry: a }: Row, { entry: b }: Row): boolean =>
     sameStudent(a, b) || (byName && !isIdentified(a) && !isIdentified(b));
   const unclear: Row[] = [];

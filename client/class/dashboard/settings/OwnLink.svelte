@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../../shared/class/model/people.ts';
+  import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../../shared/class/model/people.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
@@ -82,9 +82,9 @@
   <input hidden readonly autocomplete="username" value={place.code} />
   <TextField
     kind="password"
-    label={m.desk_passphrase_new({ least: LEAST_PASSPHRASE })}
+    label={m.desk_passphrase_new({ least: MIN_PASSPHRASE_LENGTH })}
     bind:value={passphrase}
-    error={isShort ? m.refusal_short_passphrase({ least: LEAST_PASSPHRASE }) : null}
+    error={isShort ? m.refusal_short_passphrase({ least: MIN_PASSPHRASE_LENGTH }) : null}
     autocomplete="new-password"
   />
   <button class="button">{view.recoverable ? m.desk_passphrase_change() : m.desk_passphrase_set()}</button>

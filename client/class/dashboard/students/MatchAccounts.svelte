@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { WaitingView } from '../../../../shared/class/students/accounts.ts';
+  import type { WaitingAccountView } from '../../../../shared/class/students/accounts.ts';
   import type { RecordView } from '../../../../shared/class/students/records.ts';
   import type { Requests } from '../../../../shared/wire/schemas.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -28,7 +28,7 @@
   const students = $derived((records.all ?? []).toSorted(byName));
   const accountsOf = (id: string) => students.find(({ record }) => record === id)?.accounts;
 
-  function groupsFor({ fits }: WaitingView) {
+  function groupsFor({ fits }: WaitingAccountView) {
     const options = (isIn: (student: RecordView) => boolean) =>
       students.filter(isIn).map(({ record, name, email, id, username }) => ({
         value: record,

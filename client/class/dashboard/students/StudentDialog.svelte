@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
-  import { clashesBetween, type Clash } from '../../../../shared/class/students/adjustments.ts';
+  import { clashesBetween, type MergeClash } from '../../../../shared/class/students/adjustments.ts';
   import type { RecordCommand, RecordView } from '../../../../shared/class/students/records.ts';
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import { identifiersOf } from '../../../../shared/class/students/roster.ts';
@@ -76,12 +76,12 @@
 
   const run = (command: RecordCommand, words: () => string) => attempt(() => records.run(command), words);
 
-  function clashesOf({ from, into }: Merge): readonly Clash[] {
+  function clashesOf({ from, into }: Merge): readonly MergeClash[] {
     const find = (id: RecordId) => records.all?.find((one) => one.record === id);
     return clashesBetween(find(into), find(from));
   }
 
-  function clashWords({ column: id, field, counts, other }: Clash): string {
+  function clashWords({ column: id, field, counts, other }: MergeClash): string {
     const [kind, number = '', part] = id.split('_');
     const meeting = (part === undefined ? m.term_meeting : m.book_continued)({ meeting: Number(number) });
     const upload = view?.marking.uploads?.find((one) => one.id === id);

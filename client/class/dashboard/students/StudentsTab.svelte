@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { ClassSettings } from '../../../../shared/class/parts/rooms.ts';
-  import type { Leftovers } from '../../../../shared/class/model/people.ts';
-  import { isSeatedByCompany } from '../../../../shared/class/state/seating.ts';
+  import type { LeftoverPolicy } from '../../../../shared/class/model/people.ts';
+  import { isSizedToGroup } from '../../../../shared/class/state/seating.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, playedProtocols } from '../../model/class-protocols.ts';
@@ -107,7 +107,7 @@
         class="select"
         aria-label={m.desk_left_legend()}
         value={settings.leftovers}
-        onchange={({ currentTarget: { value } }) => void settle({ ...settings, leftovers: value as Leftovers })}
+        onchange={({ currentTarget: { value } }) => void settle({ ...settings, leftovers: value as LeftoverPolicy })}
       >
         {#each Object.entries(LEFTOVERS) as [value, words] (value)}<option {value}>{words()}</option>{/each}
       </select>
@@ -117,7 +117,7 @@
     </button>
     <p class="small muted" role="status">{view.locked ? m.desk_locked_hint() : ''}</p>
   </div>{/if}
-{#if isSeatedByCompany(protocol.outline, settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
+{#if isSizedToGroup(protocol.outline, settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
 <div class="line-2">
   <input
     class="select"

@@ -18,7 +18,7 @@
   import { attemptsCsv } from '../gradebook/attempts-csv.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import { fileSuffix, inSection } from '../../meetings/sections.ts';
-  import { isOpen } from '../../../../shared/class/state/assignments.ts';
+  import { isAssignmentOpen } from '../../../../shared/class/state/assignments.ts';
   import LaptopNote from '../../homework/LaptopNote.svelte';
   import MeetingSelect from '../../homework/MeetingSelect.svelte';
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
@@ -49,7 +49,7 @@
   const { sections = [] } = $derived(view);
   const link = $derived(`${joinLink(inviteAddress(view.lan), view.code)}/assignment/${number}`);
   const isOver = $derived(until !== null && [{ until }, ...deadlines].every((one) => one.until <= clock.now));
-  const taking = $derived(isOpen(assignment, clock.now));
+  const taking = $derived(isAssignmentOpen(assignment, clock.now));
   const summary = $derived([
     m.term_homework({ number }),
     taking ? m.assign_open() : m.assign_closed(),

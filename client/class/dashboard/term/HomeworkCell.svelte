@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
-  import { isOpen } from '../../../../shared/class/state/assignments.ts';
+  import { isAssignmentOpen } from '../../../../shared/class/state/assignments.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import { homeworkTitle } from '../../../ui/words/homework.ts';
@@ -26,7 +26,7 @@
     const due = one.until !== null && m.homework_due({ day: dayWords(one.until) });
     if ('id' in one) return [!(isDue && mayEdit) && m.draft_state(), due].filter(Boolean).join(' · ');
     const progress = book && progressOf(book, one);
-    const state = isOpen(one, now) ? [m.homework_open(), due] : [m.homework_closed()];
+    const state = isAssignmentOpen(one, now) ? [m.homework_open(), due] : [m.homework_closed()];
     return [...state, progress && progress.all > 0 && m.homework_done(progress)].filter(Boolean).join(' · ');
   }
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { minutesOf, type Step } from '../../../../shared/class/model/plan.ts';
+  import { minutesOf, type MeetingStep } from '../../../../shared/class/model/plan.ts';
   import type { DeskView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
@@ -17,7 +17,7 @@
   const unfolded = $state<Record<string, boolean>>({});
 </script>
 
-{#snippet heading(step: Step)}
+{#snippet heading(step: MeetingStep)}
   {#if step.minutes !== null}<span class="minutes small muted">
       {m.plan_edit_length({ minutes: step.minutes })}
     </span>{/if}

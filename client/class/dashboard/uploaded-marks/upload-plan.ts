@@ -9,7 +9,7 @@ import {
 import { HIGHEST_BONUS } from '../../../../shared/class/model/marks.ts';
 import {
   percentOf,
-  pointsBehind,
+  inferPoints,
   withBonus,
   type Bonus,
   type UploadedMark,
@@ -69,7 +69,7 @@ export function planUpload(
   const entries = book.rows.map((student) => {
     const cell = column ? cellOf(book, student, book.columns.indexOf(column), book.gradeBy) : null;
     const [before, stored] = [cell?.computed ?? null, student.points?.[column?.id ?? '']];
-    const points = before === null || stored === null ? null : (stored ?? pointsBehind(before, column?.outOf));
+    const points = before === null || stored === null ? null : (stored ?? inferPoints(before, column?.outOf));
     return { student, cell, before, points, keepsMark: before !== null && earlier !== 'remove' };
   });
   const gaps = gapsIn(entries, matches, filled);

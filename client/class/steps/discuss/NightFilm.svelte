@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { FilmView, Origin } from '../../../../shared/class/model/discussion.ts';
-  import { isOnRoad } from '../../../../shared/class/questions/discussion-views.ts';
+  import { isFromMarch } from '../../../../shared/class/questions/discussion-views.ts';
   import type { Verdict } from '../../../../shared/engine/game/verdict.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { fetchSession } from '../../model/replays.ts';
@@ -33,7 +33,7 @@
   const scale = $derived(size.height / HEIGHT || 1);
   const held = $derived((film.shot ?? 0) - firstShot(film));
   const page = pageProtocol();
-  const dawn = $derived(isOnRoad(film) ? undefined : page.dawn);
+  const dawn = $derived(isFromMarch(film) ? undefined : page.dawn);
 
   async function open() {
     const session = untrack(() => film.session);

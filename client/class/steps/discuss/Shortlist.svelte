@@ -1,5 +1,9 @@
 <script lang="ts">
-  import { highlightedIn, isOnRoad, type ShortlistEntry } from '../../../../shared/class/questions/discussion-views.ts';
+  import {
+    highlightedIn,
+    isFromMarch,
+    type ShortlistEntry,
+  } from '../../../../shared/class/questions/discussion-views.ts';
   import { isPlayable } from '../../../../shared/full-protocol.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
@@ -126,7 +130,7 @@
         <div class="position">
           <Fitted reflows>
             <div class="stack-2">
-              {#key chosen.id}<PositionView {question} onRoad={isOnRoad(origin)} />{/key}
+              {#key chosen.id}<PositionView {question} onRoad={isFromMarch(origin)} />{/key}
               <OptionStamps {question} key={showsAnswers ? question.key : undefined} lettered />
             </div>
           </Fitted>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { roundOf } from '../../../../shared/class/state/discussion.ts';
+  import { votingRoundOf } from '../../../../shared/class/state/discussion.ts';
   import type { StudentDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import AnswersInView from '../../../learning/questions/AnswersInView.svelte';
@@ -27,7 +27,7 @@
 
   const { number, stage, question, outcome, first, second } = $derived(discussion);
   const asked = $derived(questionWords(protocols, question));
-  const round = $derived(roundOf(stage));
+  const round = $derived(votingRoundOf(stage));
   const sending = $derived(model.pendingVote);
   const vote = $derived(round === null ? (second ?? first) : discussion[round]);
   const belief = $derived(vote === null ? undefined : outcome?.question.explanation.misconceptions[vote]);

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { ClassCommand } from '../../../../shared/class/model/class.ts';
   import { isOwn } from '../../../../shared/class/model/questions.ts';
-  import { roundOf, tallyOf } from '../../../../shared/class/state/discussion.ts';
-  import type { DeskDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
-  import { traitsAt } from '../../../../shared/class/steps/traits.ts';
+  import { votingRoundOf, tallyVotes } from '../../../../shared/class/state/discussion.ts';
+  import type { DashboardDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
+  import { currentTraits } from '../../../../shared/class/steps/traits.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -28,7 +28,7 @@
    * question creates a new component, so that its answers start hidden.
    */
   interface Props extends DeskProps {
-    discussion: DeskDiscussion;
+    discussion: DashboardDiscussion;
     onroom: (code: string) => void;
   }
   let { model, view, discussion, onroom }: Props = $props();
@@ -53,10 +53,10 @@
   const { number, stage, question, film, voted, outcome } = $derived(discussion);
   let showsAnswers = $state(false);
 
-  const hasShortlist = $derived(traitsAt(view.agenda).votes === 'shortlist');
+  const hasShortlist = $derived(currentTraits(view.agenda).votes === 'shortlist');
   const shot = $derived(film?.shot ?? null);
   const isFilming = $derived(shot !== null && stage === 'first-vote');
-  const round = $derived(isFilming ? null : roundOf(stage));
+  const round = $derived(isFilming ? null : votingRoundOf(stage));
   const present = $derived(view.students.filter(({ is }) => is === 'here').length);
   /** Once the projector shows the key, there is no reason to hide it here. */
   const keyed = $derived(outcome?.question ?? (showsAnswers ? (notes?.question ?? null) : null));
@@ -65,14 +65,14 @@
   const tallyIn = (when: 'first' | 'second') =>
     outcome?.[when] ??
     (notes &&
-      tallyOf(new Map(notes.votes.flatMap((vote) => (vote[when] === null ? [] : [[vote.student, vote[when]]])))));
+      tallyVotes(new Map(notes.votes.flatMap((vote) => (vote[when] === null ? [] : [[vote.student, vote[when]]])))));
   const rounds = $derived(
     (['first', 'second'] as const)
       .filter((when) => when === 'first' || round === when || voted[when] > 0)
       .map((when) => ({
         name: when === 'first' ? m.discuss_first() : m.discuss_second(),
         count: voted[when],
-        tally: showsAnswers || roundOf(stage) === null ? tallyIn(when) : null,
+        tally: showsAnswers || votingRoundOf(stage) === null ? tallyIn(when) : null,
       })),
   );
   const right = $derived(notes?.votes.filter(({ first }) => first === notes.question.key).length ?? 0);

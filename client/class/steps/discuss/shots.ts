@@ -1,5 +1,5 @@
 /** What each picture of a discussion's film shows and says. */
-import type { FilmView, Origin, Shot } from '../../../../shared/class/model/discussion.ts';
+import type { FilmView, Origin, FilmShot } from '../../../../shared/class/model/discussion.ts';
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { trailsOf } from '../../../../shared/engine/replay/letter-trails.ts';
 import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
@@ -58,7 +58,7 @@ export function partOfStory(
     return plain({ seq: shown.at(-1)?.at ?? 0, words: '', seats: [], letters: shown.map(({ letter }) => letter) });
   }
 
-  function beatsOf(shot: Shot, i: number): readonly Beat[] {
+  function beatsOf(shot: FilmShot, i: number): readonly Beat[] {
     if (shot === 'pause') {
       const arrivals = trails.filter(({ letter, arrived = Infinity }) => letter.to === seat && arrived <= seq);
       const latest = arrivals.toSorted((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0)).map(({ letter }) => letter);

@@ -2,8 +2,8 @@
  * Each student's votes in the meeting. The view doesn't include them, so they are fetched while the calling component is
  * mounted.
  */
-import type { DeskDiscussion, DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
-import { roundOf } from '../../../../shared/class/state/discussion.ts';
+import type { DashboardDiscussion, DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
+import { votingRoundOf } from '../../../../shared/class/state/discussion.ts';
 import type { DeskView } from '../../../../shared/wire/class-view.ts';
 import { Fetched } from '../../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
@@ -12,7 +12,7 @@ const PAUSE_MS = 2000;
 /** A changed vote doesn't show in the view's count, so an open round is also fetched after this long. */
 const QUIET_MS = 10_000;
 
-export function watchVotes(model: ClassModel, viewOf: () => DeskView, discussionOf: () => DeskDiscussion) {
+export function watchVotes(model: ClassModel, viewOf: () => DeskView, discussionOf: () => DashboardDiscussion) {
   const { number, stage, voted } = $derived(discussionOf());
   const isOnline = $derived(model.status.state === 'online');
   /** An edit of the plan may correct the key. */
@@ -21,7 +21,7 @@ export function watchVotes(model: ClassModel, viewOf: () => DeskView, discussion
   const current = new Fetched(
     () => model.request('discussion', {}),
     () => (isOnline ? [number, stage, voted.first, voted.second, step].join() : null),
-    { pause: () => PAUSE_MS, staleIn: () => (roundOf(stage) === null ? null : QUIET_MS) },
+    { pause: () => PAUSE_MS, staleIn: () => (votingRoundOf(stage) === null ? null : QUIET_MS) },
   );
   const others = new Fetched(
     () => model.request('discussion', { others: true }),

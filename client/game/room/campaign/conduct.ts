@@ -1,5 +1,5 @@
 /** What each seat did in a finished night, by the night's account. */
-import { moverOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
 import { seatingAt, type Move } from '../../../../shared/engine/replay/account.ts';
@@ -69,7 +69,7 @@ export async function conductIn(protocols: ReplayProtocols, body: StoredBody): P
     return {
       deeds: account.deeds.filter((deed) => deed.seat === seat && isByHand(deed)).map(({ type }) => type),
       moved: index.events.some(
-        (event) => moverOf(event) === seat && !('standing' in event) && isByHand({ seat, seq: event.seq }),
+        (event) => actingSeatOf(event) === seat && !('standing' in event) && isByHand({ seat, seq: event.seq }),
       ),
       slip: isBlamed ? 'broke' : isLucky ? 'lucky' : own.length > 0 ? 'other' : null,
     };

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, untrack, type Snippet } from 'svelte';
-  import type { Introduction } from '../../../../shared/class/students/identify.ts';
+  import type { SelfIdentification } from '../../../../shared/class/students/identify.ts';
   import { refused } from '../../../../shared/wire/refusal.ts';
   import { CLAIM_EXPIRY_MS } from '../../../../shared/wire/wire.ts';
   import { withBase } from '../../../platform/browser/base.ts';
@@ -49,7 +49,7 @@
   });
 
   /** Null while nobody has answered. */
-  async function ask(said: Introduction, again: boolean): Promise<{ readonly ok: true } | Refusal | null> {
+  async function ask(said: SelfIdentification, again: boolean): Promise<{ readonly ok: true } | Refusal | null> {
     const reply = await claimPlace(of, code, said, again);
     if (reply.ok) isPersonal = reply.personal === true;
     if (reply.ok) return reply.in ? reply : null;
@@ -59,7 +59,7 @@
   }
 
   /** The request expired while this page slept, unless it was approved. A retry would revive it, perhaps a week later. */
-  async function afterSleep(said: Introduction): Promise<{ readonly ok: true } | Refusal> {
+  async function afterSleep(said: SelfIdentification): Promise<{ readonly ok: true } | Refusal> {
     const reply = await enterByName(of, code, said);
     return reply.ok ? reply : refused('claim-over');
   }

@@ -1,10 +1,10 @@
 /** The questions that the server may ask before it lets somebody in, and the answers given so far. */
-import type { Introduction } from '../../../../shared/class/students/identify.ts';
+import type { SelfIdentification } from '../../../../shared/class/students/identify.ts';
 import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
 
 const QUESTIONS = ['which-student', 'name-taken', 'ask-host'] as const;
 
-export type JoinAnswer = Omit<Introduction, 'name'>;
+export type JoinAnswer = Omit<SelfIdentification, 'name'>;
 
 interface Question {
   readonly code: (typeof QUESTIONS)[number];
@@ -20,7 +20,7 @@ export class JoinQuestions {
   /** The last identifier was missing or wrong. */
   fault = $state<'missing' | 'wrong' | null>(null);
   /** The last introduction that was sent. */
-  said = $state.raw<Introduction>({ name: '' });
+  said = $state.raw<SelfIdentification>({ name: '' });
   /** True while a request for admission waits for an answer. The user has nothing to do meanwhile. */
   isWaiting = $state(false);
   #question = $state.raw<Question | null>(null);
@@ -42,7 +42,7 @@ export class JoinQuestions {
   }
 
   /** The next introduction to send. It keeps the identifier as long as the name stays the same. */
-  introduce(answer: JoinAnswer = {}): Introduction {
+  introduce(answer: JoinAnswer = {}): SelfIdentification {
     const asked = this.current?.code;
     if (asked === undefined) this.reset();
     const typed = this.identifier.trim();

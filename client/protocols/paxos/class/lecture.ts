@@ -1,5 +1,5 @@
 /** The slides, teaching notes and projector texts of a meeting on Paxos. */
-import type { Step } from '../../../../shared/class/model/plan.ts';
+import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { Lecture, Theme } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -25,7 +25,7 @@ const MARCH: Theme = {
   takeaways: [m.wall_remember_silence, m.wall_remember_notebook, m.wall_remember_rivals],
 };
 
-function themeOf(steps: readonly Step[], earlier: number): Theme | undefined {
+function themeOf(steps: readonly MeetingStep[], earlier: number): Theme | undefined {
   if (steps.some(beginsAtLongLetter)) return MULTI_PAXOS;
   return earlier === 1 && steps.some(({ kind }) => kind === 'missions') ? MARCH : undefined;
 }

@@ -1,5 +1,5 @@
 /** A meeting on Multi-Paxos, for a class that knows Paxos. It follows section 3 of Paxos Made Simple. */
-import type { Step } from '../../../../shared/class/model/plan.ts';
+import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
 import type { OwnQuestion } from '../../../../shared/class/model/questions.ts';
 import type { Concept } from '../../../../shared/protocols/paxos/questions/concepts.ts';
 import type { Notes, Theme } from '../../../class/model/protocol-parts.ts';
@@ -12,14 +12,15 @@ export const MULTI_PAXOS: Theme = {
   takeaways: [m.multi_remember_log, m.multi_remember_prepare, m.multi_remember_leader],
 };
 
-export const beginsAtLongLetter = (step: Step): boolean => 'firstNight' in step && step.firstNight === LONG_LETTER;
+export const beginsAtLongLetter = (step: MeetingStep): boolean =>
+  'firstNight' in step && step.firstNight === LONG_LETTER;
 
-export function longLetterNotes(step: Step): Notes | undefined {
+export function longLetterNotes(step: MeetingStep): Notes | undefined {
   if (!beginsAtLongLetter(step)) return undefined;
   return { goal: m.notes_long_goal, say: m.notes_long_say, tip: m.notes_long_tip };
 }
 
-export function multiPaxosSteps(): readonly Step[] {
+export function multiPaxosSteps(): readonly MeetingStep[] {
   return [
     { kind: 'arrive', minutes: 3 },
     {

@@ -1,5 +1,5 @@
 /** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
-import { moverOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
 import { redactForPlayer, type RedactionContext } from '../../../../shared/protocols/paxos/play/redact.ts';
@@ -61,7 +61,7 @@ export function followSeats(seats: SeatViews, event: GameEvent, find: (id: strin
     else if (!learnt.has(seat)) learnt.set(seat, event.at);
   }
   if (event.type === 'answered' || event.type === 'wrote') notebooks.set(event.by, event.notebook);
-  if (event.type === 'ordered' && moverOf(event) !== null) seats.ordered.add(event.by);
+  if (event.type === 'ordered' && actingSeatOf(event) !== null) seats.ordered.add(event.by);
   if (event.type === 'recovered') due.set(event.seat, event.at);
   if (scene === null) scripts.follow(event, find);
   else if (event.type === 'stepped') seats.directed = stepAt(scene, event.step)?.do !== 'play';

@@ -1,5 +1,5 @@
 /** Puts the positions and options of Paxos's questions on the board. */
-import type { Held, MoveSource } from '../../../../shared/class/model/evidence.ts';
+import type { PlayerSnapshot, MoveSource } from '../../../../shared/class/model/evidence.ts';
 import { fits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
@@ -52,7 +52,7 @@ export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Po
   };
 }
 
-export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: Held): Picture {
+export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: PlayerSnapshot): Picture {
   const answered = letter as Letter | undefined;
   const letters = [...(held.letters as readonly Letter[]), ...(answered ? [answered] : [])];
   const notebook = isAcceptor(seat) ? (held.notebook as Notebook) : null;

@@ -1,5 +1,5 @@
 /** Puts the positions and options of two-phase commit's questions on the board. */
-import type { Held, MoveSource } from '../../../../shared/class/model/evidence.ts';
+import type { PlayerSnapshot, MoveSource } from '../../../../shared/class/model/evidence.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
 import type { LetterKind, Notebook, NotebookState } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { outline } from '../../../../shared/protocols/two-phase-commit/outline.ts';
@@ -40,7 +40,7 @@ export function pictureOf({ prompt, position }: PosedQuestion): Picture {
   };
 }
 
-export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: Held): Picture {
+export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: PlayerSnapshot): Picture {
   const move = command as PlayerCommand;
   const sent = move.type === 'send' ? move.kind : move.type === 'answer' ? move.reply?.kind : undefined;
   const letters = [...held.letters, ...(letter ? [letter] : [])];

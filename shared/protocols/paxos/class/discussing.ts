@@ -17,9 +17,9 @@ import { accountOf } from '../account/account.ts';
 import { gameOf } from '../account/ballots.ts';
 import { dawnOf } from '../account/dawn.ts';
 import type { Table } from '../table/table.ts';
-import type { Discussing, Turn, Upset } from '../../../class/part.ts';
+import type { DiscussionSource, MoveInGame, AgreementFailure } from '../../../class/part.ts';
 
-export const discussing: Discussing<Move, GameEvent, GameHeader, Verdict> = {
+export const discussing: DiscussionSource<Move, GameEvent, GameHeader, Verdict> = {
   turnsIn,
   upsetIn,
   pointsIn: (record, verdict) => accountOf(verdict, sessionIndexOf(record as SessionRecord)).points,
@@ -39,9 +39,9 @@ function tableIn(record: SessionRecord, verdict: Verdict): Table | undefined {
   return table.length > MAX_ROUNDS ? undefined : table;
 }
 
-function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Turn<Move>[] {
+function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly MoveInGame<Move>[] {
   const state = newGame(header);
-  const bySeq = new Map<number, Turn<Move>>();
+  const bySeq = new Map<number, MoveInGame<Move>>();
   const broadcasts = new Set<string>();
   for (const event of events) {
     const turn = turnOf(state.referee, event);
@@ -66,7 +66,7 @@ function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Tur
   return [...bySeq.values()];
 }
 
-function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verdict): Upset | null {
+function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verdict): AgreementFailure | null {
   // Indexing the record is costly, and is needed only to find the time that an unproven announcement named.
   const hasFalseNews = verdict.outcome !== 'broken' && verdict.violations.some(({ rule }) => rule === 'O8');
   const index = hasFalseNews ? sessionIndexOf({ header, events }) : null;
@@ -79,7 +79,7 @@ function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verd
   const wasCutShort =
     new Set(orders.map(({ army }) => army)).size < header.armies &&
     (events.at(-1)?.at ?? 0) < (header.campaign?.ends ?? Infinity);
-  const causes = armies.flatMap(({ army, value, basis }): Upset['causes'] => {
+  const causes = armies.flatMap(({ army, value, basis }): AgreementFailure['causes'] => {
     const order = orders.findLast((one) => one.army === army);
     if (value === null || order === undefined) return [];
     if (armies.some((other) => other.army !== army && other.value === value)) return [];

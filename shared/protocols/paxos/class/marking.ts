@@ -12,9 +12,9 @@ import { isRequest, type Letter, type Request } from '../letters.ts';
 import { causeOf, type RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
 import { isProposer, type Seat } from '../../../engine/game/seats.ts';
-import type { Decisions, Marking, Test } from '../../../class/part.ts';
+import type { Decisions, MoveMarker, TestedConcept } from '../../../class/part.ts';
 
-export const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
+export const marking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
   moveIn,
   progressOf: ({ sent, claims }) => sent.length + claims.length,
   faultOf,
@@ -27,7 +27,7 @@ export const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> 
   hadTask,
 };
 
-function testOf(view: PlayerView, command: PlayerCommand): Test | null {
+function testOf(view: PlayerView, command: PlayerCommand): TestedConcept | null {
   const { proposer, received } = view;
   switch (command.type) {
     case 'answer': {
@@ -52,7 +52,7 @@ function testOf(view: PlayerView, command: PlayerCommand): Test | null {
   }
 }
 
-function answerTest({ acceptor }: PlayerView, request: Request): Test {
+function answerTest({ acceptor }: PlayerView, request: Request): TestedConcept {
   const rejects = dutifulAnswer(acceptor, request).reply?.kind === 'reject';
   if (request.kind === 'accept') {
     const replaces = acceptor.accepted !== null && acceptor.accepted.value !== request.value;

@@ -1,4 +1,4 @@
-import type { Columns, Playing } from '../../../class/part.ts';
+import type { MoveCsvColumns, StudentSimulator } from '../../../class/part.ts';
 import { isAcceptor } from '../../../engine/game/seats.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';
 import { isRequest } from '../letters.ts';
@@ -11,7 +11,7 @@ import { discussing } from './discussing.ts';
 import { marking } from './marking.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
 
-const playing: Playing<PlayerView, PlayerCommand> = {
+const playing: StudentSimulator<PlayerView, PlayerCommand> = {
   nextMove(view, now) {
     return isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, now, true);
   },
@@ -23,7 +23,7 @@ const playing: Playing<PlayerView, PlayerCommand> = {
   },
 };
 
-const columns: Columns<GameEvent> = {
+const columns: MoveCsvColumns<GameEvent> = {
   names: [
     ...['number', 'value', 'reported_number', 'reported_value', 'rejecter_promised'],
     ...['notebook_promised', 'notebook_number', 'notebook_value'],

@@ -1,5 +1,5 @@
 /** The march in a class. Each fort is marked and discussed as the game of Paxos that it is. */
-import type { Columns, Playing, Splitting } from '../../../class/part.ts';
+import type { MoveCsvColumns, StudentSimulator, InstanceSplitter } from '../../../class/part.ts';
 import type { HelpReceived } from '../../../engine/room/events.ts';
 import { teaching as paxos } from '../class/teaching.ts';
 import type { GameEvent } from '../play/events.ts';
@@ -15,7 +15,7 @@ const followsFromClaim = ({ type }: { readonly type: string }): boolean => type 
 const withinForts = ({ pages }: MarchView, move: MarchMove) =>
   stepsOf(move).map(({ fort, command }) => ({ view: atFort(pages, fort).view, move: command }));
 
-const splitting: Splitting<MarchView, MarchMove, MarchVerdict> = {
+const splitting: InstanceSplitter<MarchView, MarchMove, MarchVerdict> = {
   within: (view, move) => withinForts(view, move)[0] ?? null,
   verdictsIn: ({ forts }) => forts.map(({ verdict }) => verdict),
   aidsAt(record, aids, fort) {
@@ -54,7 +54,7 @@ const discussing: typeof paxos.discussing = {
     verdict.outcome === 'broken' ? paxos.discussing.upsetIn(header, events, verdict) : null,
 };
 
-const playing: Playing<MarchView, MarchMove> = {
+const playing: StudentSimulator<MarchView, MarchMove> = {
   // Unlike bots, which give people a head start, simulated students race for the citadel.
   nextMove: (view, now) => nextMove(view, now, { ...USUAL, races: true }),
   variantsOf(view, move) {
@@ -80,7 +80,7 @@ const playing: Playing<MarchView, MarchMove> = {
   isGuided: (view) => view.isTurncoat,
 };
 
-const columns: Columns<MarchEvent> = {
+const columns: MoveCsvColumns<MarchEvent> = {
   names: paxos.columns.names,
   last: ['fort'],
   cellsOf(event) {

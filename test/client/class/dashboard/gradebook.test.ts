@@ -7,9 +7,9 @@ import AssignDialog from '../../../../client/class/homework/AssignDialog.svelte'
 import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { conceptWords } from '../../../../client/ui/words/by-id.ts';
-import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import type { Evidence } from '../../../../shared/class/model/evidence.ts';
-import { marksOf, outcomeOf } from '../../../../shared/class/marks/marks.ts';
+import { marksOf, attemptOutcomeOf } from '../../../../shared/class/marks/marks.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { bookOf, homework, meeting, pair, row, TERM } from '../../support/gradebook.ts';
 import { begin, end, press, saved } from '../../support/sessions-board.ts';
@@ -47,7 +47,7 @@ async function open(gradebook = TERM, rest = {}) {
     links: { links: [] },
     evidence: {
       marks: marksOf(PROTOCOLS, ANN),
-      evidence: ANN.evidence.map((one) => ({ ...one, outcome: outcomeOf(one), misconception: null })),
+      evidence: ANN.evidence.map((one) => ({ ...one, outcome: attemptOutcomeOf(one), misconception: null })),
     },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
@@ -305,7 +305,7 @@ test('a column’s heading opens its results by concept, with evidence and an op
 
 test('a meeting’s column shows the instructor’s own questions, whose keys can be corrected', async () => {
   const { answers, taught } = await open();
-  const question = keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
+  const question = keyOwnQuestion(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
   answers['marks'] = { ...answers['marks'], own: [{ question, tally: { a: 1, b: 3 } }] };
   await press('Meeting 2');
   await screen.findByText('1 of 4 right');

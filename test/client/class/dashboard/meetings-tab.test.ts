@@ -12,7 +12,7 @@ import {
 } from '../../../../client/class/model/unsaved-plan.ts';
 import paxos from '../../../../client/protocols/paxos/index.ts';
 import { decideClass, evolveClass, NO_CLASS } from '../../../../shared/class/class.ts';
-import { BATTLE_PLANS, minutesOf, newPlan, PLANS, withIds } from '../../../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, minutesOf, newAgenda, AGENDAS, withIds } from '../../../../shared/class/model/plan.ts';
 import { findMeeting, meetingsIn, meetingSummaries } from '../../../../shared/class/state/meeting-list.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { meetingView } from '../../../../shared/wire/meeting-view.ts';
@@ -29,7 +29,7 @@ afterEach(() => {
   localStorage.clear();
 });
 
-const STEPS = withIds(PLANS[50]);
+const STEPS = withIds(AGENDAS[50]);
 const SLIDE = { id: 'own', kind: 'slides', minutes: 2, slides: ['# Quorums\n\nAny two overlap'] };
 const add = (id, protocol = 'paxos', steps = STEPS) => ({ type: 'add-meeting', id, topic: id, protocol, steps });
 const next = (from) => ({ type: 'next-meeting', from });
@@ -39,7 +39,7 @@ const field = (label) => soon(() => screen.getByLabelText(label));
 const type = async (label, value) => fireEvent.input(await field(label), { target: { value } });
 
 async function open(opened, commands, rest = {}) {
-  let state = { ...NO_CLASS, settings: CLASS_DEFAULTS, plan: newPlan([...STEPS, SLIDE]) };
+  let state = { ...NO_CLASS, settings: CLASS_DEFAULTS, plan: newAgenda([...STEPS, SLIDE]) };
   let page = null;
   const view = () => {
     const { meeting, settings, planEdits, plan, name } = state;
@@ -123,7 +123,7 @@ test('a new step goes before the exit ticket', async () => {
 });
 
 test('a meeting keeps its length through changes of protocol, and says when it can’t', async () => {
-  const { stored } = await open('a', [add('a', 'paxos', withIds(PLANS[90]))]);
+  const { stored } = await open('a', [add('a', 'paxos', withIds(AGENDAS[90]))]);
   await fireEvent.change(await field('Protocol of this meeting'), { target: { value: 'raft' } });
   await soon(() => screen.getByText(/closest agenda takes 50 minutes/));
   await fireEvent.change(await field('Protocol of this meeting'), { target: { value: 'paxos' } });
@@ -214,7 +214,7 @@ test('the unit is offered until the class has it', async () => {
 });
 
 test('after two meetings, the unit begins at week 3, in place of the meeting that the last one left', async () => {
-  const { state } = await open(null, [{ type: 'set-steps', steps: withIds(BATTLE_PLANS[50]) }, next(1), next(2)]);
+  const { state } = await open(null, [{ type: 'set-steps', steps: withIds(BATTLE_AGENDAS[50]) }, next(1), next(2)]);
   await press('Add the five-week unit');
   await soon(() => expect(state().drafts).toHaveLength(3));
   expect(meetingsIn(state()).map(({ topic }) => topic)).toEqual([

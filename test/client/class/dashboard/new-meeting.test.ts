@@ -2,19 +2,19 @@ import { cleanup, fireEvent, render, screen, waitFor } from '../../support/rende
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import TeachTab from '../../../../client/class/dashboard/plan/TeachTab.svelte';
-import { BATTLE_PLANS, PLANS, type Step } from '../../../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, AGENDAS, type MeetingStep } from '../../../../shared/class/model/plan.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/plan.ts';
 
 afterEach(cleanup);
 
-const SLIDE: Step = { kind: 'slides', minutes: 2, slides: ['Hi'] };
-const OWN = [...BATTLE_PLANS[20], SLIDE];
+const SLIDE: MeetingStep = { kind: 'slides', minutes: 2, slides: ['Hi'] };
+const OWN = [...BATTLE_AGENDAS[20], SLIDE];
 const BATTLE = { kind: 'battles', minutes: null, optional: true, sets: true } as const;
 const GO = { type: 'go', from: 0, to: 1 };
 
-function arrive(steps: readonly Step[] = BATTLE_PLANS[50], rest = {}) {
+function arrive(steps: readonly MeetingStep[] = BATTLE_AGENDAS[50], rest = {}) {
   const view = deskView({ agenda: agenda({}, steps), rooms: [], ...rest });
   const fake = fakeModel(view);
   const access = createRawSnippet(() => ({ render: () => '<p></p>' }));
@@ -44,10 +44,10 @@ describe('starting a game from the arrival step', () => {
 
   test.each([
     ['has a step of the instructor’s own', OWN, {}],
-    ['has other times', BATTLE_PLANS[20].map((step) => ({ ...step, minutes: 9 })), {}],
+    ['has other times', BATTLE_AGENDAS[20].map((step) => ({ ...step, minutes: 9 })), {}],
     [
       'another section was taught from',
-      BATTLE_PLANS[20],
+      BATTLE_AGENDAS[20],
       {
         sittings: [
           { meeting: 1, section: 'Mon', began: 1, held: true },
@@ -87,7 +87,7 @@ describe('starting a game from the arrival step', () => {
     ['raft', 'Start a puzzle', 'warm-up'],
   ])('%s, which has no battles, offers "%s"', async (protocol, name, kind) => {
     const { settings } = deskView();
-    const { taught } = arrive(PLANS[20], { settings: { ...settings, room: { ...settings.room, protocol } } });
+    const { taught } = arrive(AGENDAS[20], { settings: { ...settings, room: { ...settings.room, protocol } } });
     expect(screen.queryByRole('button', { name: /battle|story|march/ })).toBeNull();
     await click(name);
     expect(kindsOf(taught[0])[1]).toBe(kind);
@@ -104,7 +104,7 @@ describe('teaching a meeting', () => {
     const { taught, view } = arrive();
     expect(button('50 min').getAttribute('aria-pressed')).toBe('true');
     await fireEvent.change(screen.getByRole('combobox'), { target: { value: 'two-phase-commit' } });
-    expect(taught).toMatchObject([{ type: 'set-steps', protocol: 'two-phase-commit', steps: PLANS[20] }]);
+    expect(taught).toMatchObject([{ type: 'set-steps', protocol: 'two-phase-commit', steps: AGENDAS[20] }]);
     expect(JSON.stringify(taught)).not.toContain(`"id":"${view.agenda.steps[1]?.id}"`);
   });
 
@@ -113,13 +113,13 @@ describe('teaching a meeting', () => {
     await click('90 min');
     expect(taught).toEqual([]);
     await click('Replace agenda');
-    expect(taught).toMatchObject([{ steps: BATTLE_PLANS[90] }]);
+    expect(taught).toMatchObject([{ steps: BATTLE_AGENDAS[90] }]);
   });
 
   test('a plan that was only for playing is replaced without a warning', async () => {
-    const { taught } = arrive(BATTLE_PLANS.free.with(1, BATTLE));
+    const { taught } = arrive(BATTLE_AGENDAS.free.with(1, BATTLE));
     await click('90 min');
-    expect(taught).toMatchObject([{ steps: BATTLE_PLANS[90] }]);
+    expect(taught).toMatchObject([{ steps: BATTLE_AGENDAS[90] }]);
   });
 
   test('an assistant can begin the plan, and is offered no change to it', async () => {

@@ -10,11 +10,11 @@ import { BLANK_QUESTION } from '../../../../client/learning/questions/question-d
 import QuestionForm from '../../../../client/learning/questions/QuestionForm.svelte';
 import { splitText } from '../../../../client/learning/questions/words.ts';
 import { formFaultWords, planFaultWords } from '../../../../client/ui/words/plan-faults.ts';
-import { faultInPlan } from '../../../../shared/class/plan-file.ts';
-import { keyedOwn, type OwnQuestion } from '../../../../shared/class/model/questions.ts';
+import { faultInAgenda } from '../../../../shared/class/plan-file.ts';
+import { keyOwnQuestion, type OwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { NO_WORK } from '../../../../shared/class/model/evidence.ts';
 import { ticketMarks } from '../../../../shared/class/marks/marks.ts';
-import { ownQuestion } from '../../../../shared/class/steps/step-rules.ts';
+import { ownQuestionSchema } from '../../../../shared/class/steps/step-rules.ts';
 
 afterEach(cleanup);
 
@@ -47,11 +47,11 @@ test('a new question shows its faults once the form is left, and the schema acce
   await type('Option B', 'n'.repeat(201));
   expect(faults()[0]).toContain('200');
   await type('Option B', 'No');
-  expect(v.is(ownQuestion(PROTOCOLS), draft.question)).toBe(false);
+  expect(v.is(ownQuestionSchema(PROTOCOLS), draft.question)).toBe(false);
   await press('B is the right answer');
   for (const value of ['majorities', '']) await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
   expect(faults()).toEqual([]);
-  expect(v.parse(ownQuestion(PROTOCOLS), draft.question)).toEqual({
+  expect(v.parse(ownQuestionSchema(PROTOCOLS), draft.question)).toEqual({
     rich: true,
     text: 'Is it safe?',
     options: ['Yes', 'No'],
@@ -63,7 +63,7 @@ test('a missing key is marked in the form, and only a file gets advice about num
   const question = { ...QUESTION, answer: BLANK_QUESTION.answer };
   formFor(question);
   expect(screen.getByRole('radiogroup').getAttribute('aria-invalid')).toBe('true');
-  const fault = faultInPlan(PROTOCOLS, [{ kind: 'ticket', minutes: 5, questions: [question] }], 'paxos', []);
+  const fault = faultInAgenda(PROTOCOLS, [{ kind: 'ticket', minutes: 5, questions: [question] }], 'paxos', []);
   expect(formFaultWords(fault)).toBe('Step 1 › question 1: Select the right answer.');
   expect(planFaultWords(fault)).toMatch(/“answer”.*counting from 0/);
 });
@@ -90,7 +90,7 @@ test.each([
 
 test('evidence shows what was asked and answered, with markup as text', async () => {
   const markup = '<img src=x>';
-  const question = keyedOwn(paxos.outline, {
+  const question = keyOwnQuestion(paxos.outline, {
     text: `${markup} \`n\``,
     options: [markup, 'no'],
     answer: 1,
@@ -128,7 +128,7 @@ test('a student’s graded questions add up to their mark, apart from games and 
 });
 
 test('the results count the right answers to each question', () => {
-  const own = [{ question: keyedOwn(paxos.outline, QUESTION), tally: { a: 1, c: 3 } }];
+  const own = [{ question: keyOwnQuestion(paxos.outline, QUESTION), tally: { a: 1, c: 3 } }];
   render(OwnResults, {
     model: { may: () => true },
     ticket: { students: 5, finished: 4, fixed: true, own, revisit: [] },

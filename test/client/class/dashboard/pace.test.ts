@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import PlanBar from '../../../../client/class/dashboard/plan/PlanBar.svelte';
 import { startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
-import { PLANS, SLIDES, type Agenda, type Step } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS, SLIDES, type AgendaView, type MeetingStep } from '../../../../shared/class/model/plan.ts';
 import { deskView, fakeModel, ROOM } from '../../support/dashboard.ts';
 import { agenda } from '../../support/plan.ts';
 
@@ -14,13 +14,13 @@ afterEach(() => {
 
 const MISSIONS = { at: 3, games: 'on', gamesAt: 3 } as const;
 
-function barAt(position: Partial<Agenda>, steps: readonly Step[] = PLANS[50], phase = 'playing') {
+function barAt(position: Partial<AgendaView>, steps: readonly MeetingStep[] = AGENDAS[50], phase = 'playing') {
   const view = deskView({ agenda: agenda(position, steps) });
   const { model, taught } = fakeModel(view);
   Object.assign(model, { rooms: new Map([[ROOM, { view: { phase } }]]) });
   const props = { model, view, onnext: vi.fn() };
   const { rerender } = render(PlanBar, props);
-  const moveTo = (next: Partial<Agenda>) => rerender({ view: { ...view, agenda: agenda(next, steps) } });
+  const moveTo = (next: Partial<AgendaView>) => rerender({ view: { ...view, agenda: agenda(next, steps) } });
   return { ...props, taught, moveTo, rerender };
 }
 
@@ -146,7 +146,7 @@ describe('ending the games', () => {
   });
 
   test('there is no warning or delay once the games are over', async () => {
-    const { taught } = barAt(MISSIONS, PLANS[50], 'over');
+    const { taught } = barAt(MISSIONS, AGENDAS[50], 'over');
     expect(button(/^Next/).textContent).not.toContain('Ends');
     await click(/^Next/);
     expect(taught).toEqual([go(3, 4)]);
@@ -198,7 +198,7 @@ test('Page Down is left to a text field', async () => {
 });
 
 test('after the last step, Next becomes “End the meeting”, which can be undone and ignores Page Down', async () => {
-  const { moveTo, taught } = barAt({ at: 5 }, PLANS[50], 'over');
+  const { moveTo, taught } = barAt({ at: 5 }, AGENDAS[50], 'over');
   const next = button(/^Next/);
   await moveTo({ at: 6 });
   expect(button(/End the meeting/)).toBe(next);
@@ -302,12 +302,12 @@ describe('the steps', () => {
     barAt({ at: 1, elapsed: 60_000 });
     expect(screen.getByRole('button', { name: /^Briefing 6:00$/ })).toBeTruthy();
     cleanup();
-    barAt({ at: 2, elapsed: 60_000 }, PLANS.free);
+    barAt({ at: 2, elapsed: 60_000 }, AGENDAS.free);
     expect(screen.getByRole('button', { name: /^Discussion 1:0[01]$/ })).toBeTruthy();
   });
 
   test('an instructor’s title stays text', () => {
-    barAt({}, [...PLANS[20], { kind: 'slides', minutes: 2, title: '<b>Raft</b>', slides: ['Hi'] }]);
+    barAt({}, [...AGENDAS[20], { kind: 'slides', minutes: 2, title: '<b>Raft</b>', slides: ['Hi'] }]);
     expect(within(screen.getByRole('list')).getByText('<b>Raft</b>')).toBeTruthy();
   });
 });

@@ -8,7 +8,7 @@ import SlidePicture from '../../../../client/protocols/paxos/class/SlidePicture.
 import CommitPicture from '../../../../client/protocols/two-phase-commit/class/SlidePicture.svelte';
 import { lecture as commitLecture } from '../../../../client/protocols/two-phase-commit/class/lecture.ts';
 import { attendanceOf, rollOf } from '../../../../client/ui/words/identities.ts';
-import { PLANS, SLIDES, type Step } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS, SLIDES, type MeetingStep } from '../../../../shared/class/model/plan.ts';
 import { deskView, fakeModel, student } from '../../support/dashboard.ts';
 import { agenda } from '../../support/plan.ts';
 
@@ -17,10 +17,10 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const viewAt = (at: number, slide = 0, steps: readonly Step[] = PLANS[50]) =>
+const viewAt = (at: number, slide = 0, steps: readonly MeetingStep[] = AGENDAS[50]) =>
   deskView({ agenda: agenda({ at, slide }, steps) });
 
-function teachAt(at: number, slide = 0, steps: readonly Step[] = PLANS[50]) {
+function teachAt(at: number, slide = 0, steps: readonly MeetingStep[] = AGENDAS[50]) {
   const view = viewAt(at, slide, steps);
   const { model, taught } = fakeModel(view);
   const access = createRawSnippet(() => ({ render: () => '<p></p>' }));

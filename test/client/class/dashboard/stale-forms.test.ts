@@ -7,7 +7,7 @@ import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.sve
 import StudentDialog from '../../../../client/class/dashboard/students/StudentDialog.svelte';
 import Gradebook from '../../../../client/class/dashboard/gradebook/Gradebook.svelte';
 import { marksOf } from '../../../../shared/class/marks/marks.ts';
-import { changed, conflictsOf } from '../../../../shared/class/students/adjustments.ts';
+import { changeAdjustment, conflictsOf } from '../../../../shared/class/students/adjustments.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';
@@ -54,7 +54,7 @@ describe('a mark’s dialog', () => {
       if (command !== undefined) server.commands.push(command);
       for (const cell of command?.cells ?? []) {
         if (conflictsOf(server.adjustment, cell).length > 0) return refused('changed-meanwhile');
-        server.adjustment = changed(server.adjustment, cell.changes);
+        server.adjustment = changeAdjustment(server.adjustment, cell.changes);
       }
       const ann = row('Ann', { adjusted: { homework_1: { adjustment: server.adjustment, computed: pair(50) } } });
       return { ok: true, records: [], gradebook: bookOf(server.rows(ann), [homework(1)]) };

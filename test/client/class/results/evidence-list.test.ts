@@ -5,7 +5,7 @@ import EvidenceList from '../../../../client/class/results/EvidenceList.svelte';
 import OwnMarks from '../../../../client/class/student/OwnMarks.svelte';
 import { NO_WORK } from '../../../../shared/class/model/evidence.ts';
 import { ticketMarks } from '../../../../shared/class/marks/marks.ts';
-import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { allConcepts } from '../../../../shared/learning/questions/concepts.ts';
 import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
 import { workView } from '../../../../shared/wire/marks-view.ts';
@@ -50,7 +50,11 @@ test.each(allConcepts(ALL_PROTOCOLS))(
 );
 
 test('a vote and an instructor’s question show the answer, and a picture goes by its number', () => {
-  const question = keyedOwn(PROTOCOLS[0].outline, { text: 'How many?', options: ['<b>one', 'two', ''], answer: 1 });
+  const question = keyOwnQuestion(PROTOCOLS[0].outline, {
+    text: 'How many?',
+    options: ['<b>one', 'two', ''],
+    answer: 1,
+  });
   const evidence = [
     answer(null, { kind: 'vote', answered: { question, option: 'a' } }),
     ...['b', 'c'].map((option) => answer(null, { kind: 'question', answered: { question, option }, own: 0 })),

@@ -8,9 +8,9 @@ import { openSession } from '../../../../client/replay/viewer/open-session.ts';
 import { partOfStory } from '../../../../client/class/steps/discuss/shots.ts';
 import {
   filmAround,
-  candidatesIn,
-  mostInstructive,
-  questionsOn,
+  candidateMomentsIn,
+  pickBestMoments,
+  momentQuestions,
 } from '../../../../shared/class/questions/instructive-moments.ts';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { trailsOf } from '../../../../shared/engine/replay/letter-trails.ts';
@@ -38,9 +38,9 @@ test.each(EXAMPLES)(
     expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
 
     const game = { session: name, room: name, header, events: index.events, verdict, students: new Map(), stopped: [] };
-    const origins = mostInstructive(
+    const origins = pickBestMoments(
       protocol,
-      [...questionsOn(protocol, candidatesIn(protocol, game), [], String)],
+      [...momentQuestions(protocol, candidateMomentsIn(protocol, game), [], String)],
       [],
       String,
     ).flatMap(({ origin }) => origin ?? []);

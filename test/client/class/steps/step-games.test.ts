@@ -6,7 +6,7 @@ import Missions from '../../../../client/class/steps/missions.svelte';
 import PlayEditor from '../../../../client/class/steps/PlayEditor.svelte';
 import Play from '../../../../client/class/steps/play.svelte';
 import { viewsOf } from '../../../../client/class/steps/table.ts';
-import type { Games, PlayStep } from '../../../../shared/class/model/plan.ts';
+import type { GamesStatus, PlayStep } from '../../../../shared/class/model/plan.ts';
 import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { agenda } from '../../support/plan.ts';
@@ -23,7 +23,7 @@ const MISSIONS = { kind: 'missions', minutes: 10 } as const;
 const AGAIN = { type: 'go', from: 3, to: 3 };
 const button = (name: string) => screen.queryByRole('button', { name });
 
-async function classWith(games: Games, ...phases: readonly ('playing' | 'over')[]) {
+async function classWith(games: GamesStatus, ...phases: readonly ('playing' | 'over')[]) {
   rooms = await Promise.all(phases.map((phase, i) => deskRoom(`ROOM0${i}`, { phase })));
   const { model, view, teach } = fakeClass(rooms, { agenda: agenda({ at: 3, elapsed: 0, games }) });
   return { at: { model, view, protocol: paxos }, teach, onroom: vi.fn() };

@@ -10,7 +10,7 @@ import twoPhase from '../../../../client/protocols/two-phase-commit/puzzles/kit.
 import { allClassPuzzles, protocolOfPuzzle, shortestSolution } from '../../../../shared/learning/puzzles/puzzles.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { withRosterNames } from '../../../../client/class/model/roster-names.ts';
-import { keysOf } from '../../../../shared/class/students/roster.ts';
+import { rosterKeysOf } from '../../../../shared/class/students/roster.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 
 afterEach(cleanup);
@@ -51,7 +51,7 @@ test('a phone reports a burst of moves once, and repeats it every 15 seconds', (
 test('the boards name a student as the roster does, whatever they typed', async () => {
   const roster = [{ name: 'Cara Singh', id: null, email: null, username: null }];
   const students = [
-    { student: 's1', name: 'Cara', key: keysOf(roster)[0], place: null },
+    { student: 's1', name: 'Cara', key: rosterKeysOf(roster)[0], place: null },
     { student: 's2', name: 'Guest', key: 'none', place: null },
   ];
   const view = withRosterNames(deskView({ roster, students }));

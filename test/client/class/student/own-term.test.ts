@@ -2,7 +2,7 @@ import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import OwnTerm from '../../../../client/class/student/OwnTerm.svelte';
-import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
 import { generateQuestion } from '../../../../shared/protocols/paxos/questions/generate.ts';
 import type { StudentView } from '../../../../shared/wire/class-view.ts';
@@ -66,7 +66,7 @@ test('a corrected key is announced, and refreshes the marks and the answers that
   const { request, view, rerender } = await show();
   expect(screen.queryByText(/corrected/)).toBeNull();
   const question = {
-    ...keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 1 }),
+    ...keyOwnQuestion(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 1 }),
     corrections: 1,
   };
   const source = { kind: 'question', answered: { question, option: 'b' }, own: 0 };

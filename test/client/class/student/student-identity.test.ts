@@ -13,7 +13,7 @@ import {
 } from '../../../../client/platform/net/credentials.ts';
 import { classCredentials, keepPersonalLink } from '../../../../client/platform/net/student-credentials.ts';
 import AssignmentPage from '../../../../client/pages/AssignmentPage.svelte';
-import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import type { AssignmentCard } from '../../../../shared/wire/class-view.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
@@ -200,7 +200,7 @@ test('a browser that is signed out of a worksheet no longer claims to be that st
 });
 
 describe('open questions', () => {
-  const question = keyedOwn(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
+  const question = keyOwnQuestion(paxos.outline, { text: 'How many?', options: ['one', 'two'], answer: 0 });
   const sheetWith = (given) => {
     const quiz = { size: 2, answered: given === null ? 0 : 1, right: 0, current: { id: 'q', question, answer: given } };
     return { ok: true, worksheet: { quiz, solved: [] } };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { answerWords, optionLabel } from '../../../../client/learning/questions/words.ts';
 import presenter from '../../../../client/protocols/raft/questions/presenter.ts';
-import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
 import { outline } from '../../../../shared/protocols/raft/outline.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
@@ -24,6 +24,6 @@ test.each([
   ['服务器B会丢掉什么？', 'R'],
   ['P writes to B. What is lost?', 'L'],
 ])('the third option of “%s” is %s', (text, letter) => {
-  const question = keyedOwn(outline, { text, options: ['Its vote', 'Its log', 'Neither.'], answer: 2 });
+  const question = keyOwnQuestion(outline, { text, options: ['Its vote', 'Its log', 'Neither.'], answer: 2 });
   expect(answerWords([], question)).toBe(`The answer is ${letter}: “Neither”.`);
 });

@@ -6,7 +6,7 @@ import OwnResults from '../../../../client/class/results/OwnResults.svelte';
 import Markdown from '../../../../client/ui/parts/markdown/Markdown.svelte';
 import QuestionCard from '../../../../client/learning/questions/QuestionCard.svelte';
 import SlidesEditor from '../../../../client/class/steps/SlidesEditor.svelte';
-import { keyedOwn } from '../../../../shared/class/model/questions.ts';
+import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { eventually } from '../../../support/eventually.ts';
 
@@ -91,7 +91,12 @@ test.each([
 });
 
 test('a question’s summary is typeset', async () => {
-  const question = keyedOwn(paxos.outline, { text: 'Is $n=2f+1$?', options: ['Yes', 'No'], answer: 0, rich: true });
+  const question = keyOwnQuestion(paxos.outline, {
+    text: 'Is $n=2f+1$?',
+    options: ['Yes', 'No'],
+    answer: 0,
+    rich: true,
+  });
   const { container } = render(OwnResults, { ticket: { own: [{ question, tally: {} }] } });
   expect(await formulasIn(container.querySelector('summary'))).toEqual(['n=2f+1']);
 });
@@ -112,7 +117,7 @@ const card = (rich: boolean) => {
     options: ['$o$', '> 3', `![Sets](picture:${ID})`],
     explanation: '*So* $e$',
   };
-  const question = keyedOwn(paxos.outline, { ...written, answer: 0, rich });
+  const question = keyOwnQuestion(paxos.outline, { ...written, answer: 0, rich });
   return render(QuestionCard, { question, answer: 'a', onanswer: () => undefined }).container;
 };
 

@@ -1,7 +1,7 @@
 /** People play correctly by their own screens while every line misbehaves. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { STAGES } from '../../../../shared/class/model/discussion.ts';
-import { roundOf } from '../../../../shared/class/state/discussion.ts';
+import { votingRoundOf } from '../../../../shared/class/state/discussion.ts';
 import { isMistake } from '../../../../shared/engine/game/verdict.ts';
 import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
@@ -146,7 +146,7 @@ function vote({ view: { discussion }, study }) {
   if (discussion === null) return;
   const [first, second] = discussion.question.options.map(({ id }) => id);
   expect([discussion.first ?? first, discussion.second ?? second], 'votes').toEqual([first, second]);
-  const round = roundOf(discussion.stage);
+  const round = votingRoundOf(discussion.stage);
   if (round !== null && aboutEvery(3))
     void study({ type: 'vote', discussion: discussion.number, option: { first, second }[round] });
 }

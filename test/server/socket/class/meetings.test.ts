@@ -1,7 +1,7 @@
 /** A class over a term: meetings, attendance, the gradebook and the passphrase. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
-import { PLANS } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../../../shared/class/model/plan.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import { classStream } from '../../../../shared/host/base/stream-names.ts';
@@ -147,13 +147,13 @@ test('an absent student can leave the class without attending', async () => {
 });
 
 test('the next plan skips the briefing but keeps its length, and a double press starts one meeting', async () => {
-  await instructor.rule({ type: 'plan', steps: PLANS[20] });
+  await instructor.rule({ type: 'plan', steps: AGENDAS[20] });
   await nextMeeting();
   await instructor.teach({ type: 'next-meeting', from: 1 });
   await instructor.rule({ type: 'lock', on: true });
   const { meeting, plan } = instructor.desk;
   expect(meeting).toBe(2);
-  expect(plan.steps.map(({ kind }) => kind)).toEqual(PLANS[20].flatMap(({ kind }) => (kind === 'brief' ? [] : kind)));
+  expect(plan.steps.map(({ kind }) => kind)).toEqual(AGENDAS[20].flatMap(({ kind }) => (kind === 'brief' ? [] : kind)));
   expect(plan.steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0)).toBe(20);
 });
 

@@ -1,7 +1,7 @@
 /** A student is their key, and a name is only a label: at the door, in assignments, and when the roster changes. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
-import type { Introduction } from '../../../../shared/class/students/identify.ts';
+import type { SelfIdentification } from '../../../../shared/class/students/identify.ts';
 import type { RosterEntry } from '../../../../shared/class/students/roster.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
@@ -32,7 +32,7 @@ const ROSTER = [entry('王伟', '001', 'one@x.edu'), entry('王伟', '002', 'two
 const upload = (students: readonly RosterEntry[], only = false) =>
   instructor.request('roster', { students: [...students], only });
 const stranger = () => new LiveStudent(server.origin, 'stranger');
-const attend = (name: string, said: Omit<Introduction, 'name'> = {}) =>
+const attend = (name: string, said: Omit<SelfIdentification, 'name'> = {}) =>
   stranger().request('attend', { code, name, token: newToken(), ...said });
 
 async function desk() {
@@ -194,7 +194,7 @@ describe('without a roster', () => {
 });
 
 describe('in assignments', () => {
-  const attempt = (name: string, said: Omit<Introduction, 'name'> & { returning?: boolean } = {}) =>
+  const attempt = (name: string, said: Omit<SelfIdentification, 'name'> & { returning?: boolean } = {}) =>
     stranger().request('attempt', { code, assignment: 1, name, role: 'P1', token: newToken(), ...said });
   async function attempts() {
     const answer = await instructor.request('results', { assignment: 1 });

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { StudentCommand } from '../../../../shared/class/model/class.ts';
 import type { DiscussionStage } from '../../../../shared/class/model/discussion.ts';
 import type { OwnQuestion } from '../../../../shared/class/model/questions.ts';
-import type { Step } from '../../../../shared/class/model/plan.ts';
+import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
@@ -25,7 +25,7 @@ const EDITED: OwnQuestion = { text: 'Something else?', options: ['Yes', 'No'], a
 const GENERATED = 5;
 const [VOTE, TICKET, END] = [1, 2, 3];
 
-const planWith = (question: OwnQuestion, questions: readonly OwnQuestion[]): readonly Step[] => [
+const planWith = (question: OwnQuestion, questions: readonly OwnQuestion[]): readonly MeetingStep[] => [
   { id: 'a', kind: 'arrive', minutes: 1 },
   { id: 'v', kind: 'vote', minutes: 3, question },
   { id: 't', kind: 'ticket', minutes: 3, questions },
@@ -77,7 +77,7 @@ async function refresh(...students: readonly LiveStudent[]): Promise<void> {
   for (const student of students) await student.enterClass(instructor.code, student.token);
 }
 
-async function setSteps(steps: readonly Step[]): Promise<void> {
+async function setSteps(steps: readonly MeetingStep[]): Promise<void> {
   expect(await instructor.teach({ type: 'set-steps', steps })).toEqual({ ok: true });
   await refresh();
 }

@@ -4,7 +4,7 @@ import { InProcessServer, type Line } from '../../../../bench/support/in-process
 import { newToken } from '../../../../server/system/random-ids.ts';
 import type { ClassCommand } from '../../../../shared/class/model/class.ts';
 import { stageAfter } from '../../../../shared/class/state/discussion.ts';
-import { PLANS } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../../../shared/class/model/plan.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { SimulatedStudent, type StudentSocket } from '../../../../shared/simulation/student.ts';
@@ -19,7 +19,7 @@ const withoutTimes = (view: unknown): unknown =>
 async function watchedClass(seed: string) {
   const server = new InProcessServer(seed);
   const token = newToken();
-  const opened = await server.connect().ask('openClass', { token, plan: [...PLANS[20]] });
+  const opened = await server.connect().ask('openClass', { token, plan: [...AGENDAS[20]] });
   if (!opened.ok) throw new Error(opened.code);
   const { code } = opened;
 

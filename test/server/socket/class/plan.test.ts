@@ -1,12 +1,12 @@
 /** A class that is led by its plan alone: rooms begin, stand still and end with its steps. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import { FIRST_STEPS } from '../../../../shared/class/model/plan.ts';
+import { FALLBACK_STEPS } from '../../../../shared/class/model/plan.ts';
 import { instructorAt, studentsAt, type LiveInstructor, LiveStudent } from '../../../support/live-class.ts';
 import { moodyStore } from '../../../support/moody-store.ts';
 import { startServer, type LiveServer } from '../../../support/live-server.ts';
 
-const STEPS = FIRST_STEPS.map(({ kind }) => ({ kind, minutes: null }));
+const STEPS = FALLBACK_STEPS.map(({ kind }) => ({ kind, minutes: null }));
 
 let server: LiveServer;
 let instructor: LiveInstructor;

@@ -1,12 +1,12 @@
 /** The prepared Raft class, with simulated students over the wire. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
-import { PLANS, minutesOf, preparedPlans } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS, minutesOf, presetAgendas } from '../../../../shared/class/model/plan.ts';
 import { questionSet } from '../../../../shared/class/state/assignments.ts';
 import { outline } from '../../../../shared/protocols/raft/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 
-const [PLAN] = preparedPlans(outline);
+const [PLAN] = presetAgendas(outline);
 const SETTINGS = { room: defaultSettings(outline), leftovers: 'bots' };
 let live;
 
@@ -24,13 +24,13 @@ afterAll(() => live.stop());
 
 test('Raft gets no room, no seats and no step with games', async () => {
   await expect(live.ask('open', { name: 'Ada', settings: SETTINGS.room })).rejects.toThrow('bad-request');
-  const opening = { token: 'r'.repeat(32), settings: SETTINGS, plan: PLANS[50] };
+  const opening = { token: 'r'.repeat(32), settings: SETTINGS, plan: AGENDAS[50] };
   await expect(live.ask('openClass', opening)).rejects.toThrow('no-rooms');
   await expect(live.teach({ type: 'settle', settings: SETTINGS })).rejects.toThrow('no-rooms');
-  await expect(live.teach({ type: 'set-steps', steps: PLANS[50], protocol: 'raft' })).rejects.toThrow('no-rooms');
+  await expect(live.teach({ type: 'set-steps', steps: AGENDAS[50], protocol: 'raft' })).rejects.toThrow('no-rooms');
   await expect(live.teach({ type: 'set-steps', steps: PLAN })).rejects.toThrow('other-puzzle');
   await live.teach({ type: 'set-steps', steps: PLAN, protocol: 'raft' });
-  await expect(live.teach({ type: 'set-steps', steps: PLANS.free })).rejects.toThrow('no-rooms');
+  await expect(live.teach({ type: 'set-steps', steps: AGENDAS.free })).rejects.toThrow('no-rooms');
   await expect(live.teach({ type: 'seat', all: true })).rejects.toThrow('no-rooms');
 });
 
@@ -71,11 +71,11 @@ test('its questions can be homework, and the next meeting has new puzzles or can
   expect((await marksIn({ assignment: 1 }))[0].understanding).toBe(100);
   await live.teach({ type: 'next-meeting', from: 1 });
   expect(puzzlesIn((await live.view()).agenda.steps)).toEqual(['march-at-once', 'old-leader', 'patchwork']);
-  await live.teach({ type: 'set-steps', steps: PLANS[20], protocol: 'paxos' });
+  await live.teach({ type: 'set-steps', steps: AGENDAS[20], protocol: 'paxos' });
   expect((await live.view()).warmUp).toMatchObject({ puzzle: 'accept-everything', solved: 0 });
 });
 
 test('the prepared meetings go through every puzzle before one comes again', () => {
-  const puzzles = [0, 1, 2, 3, 4].flatMap((earlier) => puzzlesIn(preparedPlans(outline, earlier)[0]));
+  const puzzles = [0, 1, 2, 3, 4].flatMap((earlier) => puzzlesIn(presetAgendas(outline, earlier)[0]));
   expect(new Set(puzzles.slice(0, outline.classPuzzles.length))).toEqual(new Set(outline.classPuzzles));
 });

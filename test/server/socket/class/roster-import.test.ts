@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { groupingOf } from '../../../../client/class/dashboard/roster/roster-groups.ts';
 import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
-import { textOf } from '../../../../shared/class/students/roster.ts';
+import { fingerprint } from '../../../../shared/class/students/roster.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { accepted, entry, TermClass } from '../../../support/term-class.ts';
@@ -65,7 +65,9 @@ async function meanwhile({ pick }) {
 async function observed() {
   const [{ roster, sections = [] }, records] = [await term.desk(), await term.records()];
   return {
-    students: new Map(roster.map((one, i) => [one.id, { details: textOf(one), section: records[i].section ?? null }])),
+    students: new Map(
+      roster.map((one, i) => [one.id, { details: fingerprint(one), section: records[i].section ?? null }]),
+    ),
     sizes: new Map(sections.map((name) => [name, records.filter(({ section }) => section === name).length])),
     unlisted: records.filter(({ key }) => key === undefined).map(({ record }) => record),
   };
@@ -76,9 +78,9 @@ function promised(before, effect) {
   const { students, sizes } = structuredClone(before);
   for (const { kind, student, ...change } of effect.students) {
     const own = students.get(student.id);
-    if (kind === 'added') students.set(student.id, { details: textOf(student), section: change.section });
+    if (kind === 'added') students.set(student.id, { details: fingerprint(student), section: change.section });
     if (kind === 'removed') students.delete(student.id);
-    if (kind === 'changed') own.details = textOf(student);
+    if (kind === 'changed') own.details = fingerprint(student);
     if (kind === 'moved') own.section = change.to;
   }
   for (const { section, before: size, after } of effect.sections) {

@@ -4,8 +4,8 @@ import { attendanceAt, sparesAbsentees, understandingAt } from '../../../../clie
 import { progressOf } from '../../../../client/class/meetings/term.ts';
 import { weekAfter } from '../../../../client/class/meetings/dates.ts';
 import { endCommand, homeworkAfter, standingOf, usualDeadline } from '../../../../client/class/meetings/term.ts';
-import { isBehind } from '../../../../shared/class/marks/gradebook.ts';
-import { partsOf } from '../../../../shared/class/material/parts.ts';
+import { isFallingBehind } from '../../../../shared/class/marks/gradebook.ts';
+import { splitMaterial } from '../../../../shared/class/material/parts.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';
 import { accepted, DAY, entry, STEPS, TermClass } from '../../../support/term-class.ts';
@@ -181,7 +181,7 @@ test.each([1, 500, 700, 100_000])('homework finds its meeting when material trav
   const [first, ...rest] = material.meetings;
   await copy.teach({ type: 'set-dates', dates: first.dates.map((date) => ({ ...date, meeting: 1 })) });
   // Material in one part is added after the class's own meetings. Several parts are for filling a new class.
-  const parts = partsOf(material, size);
+  const parts = splitMaterial(material, size);
   const isWhole = parts.some((one) => one.meetings.length === 3 && one.homework.length === 3);
   const sent = isWhole
     ? parts
@@ -260,7 +260,7 @@ test('a sitting for the wrong section is pointed out, and can be corrected after
   await term.teach({ ...correction, ended: true });
   expect(await marks()).toEqual([100, 100, 'missing', 'pending']);
   const book = await term.book();
-  expect(book.rows.filter((row) => isBehind(book, row)).map(({ name }) => name)).toEqual(['Cy']);
+  expect(book.rows.filter((row) => isFallingBehind(book, row)).map(({ name }) => name)).toEqual(['Cy']);
 });
 
 async function twoSections() {

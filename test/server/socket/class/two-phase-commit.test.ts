@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
 import { actsCsv } from '../../../../client/class/dashboard/games/exports.ts';
 import { questionSet } from '../../../../shared/class/state/assignments.ts';
-import { PLANS } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../../../shared/class/model/plan.ts';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
@@ -24,7 +24,7 @@ const mean = (numbers) => numbers.reduce((sum, one) => sum + one, 0) / numbers.l
 
 beforeAll(async () => {
   live = await openSimulatedClass(HABITS, 'commit', 50);
-  await live.teach({ type: 'plan', steps: PLANS[20], ...COMMIT });
+  await live.teach({ type: 'plan', steps: AGENDAS[20], ...COMMIT });
   await live.followPlan();
   desk = await live.view();
   ({ marks } = await live.ask('marks', { scope: { meeting: 1 } }));
@@ -59,7 +59,7 @@ test('each game of a room has another officer', () => {
 test('a room that keeps the rules commits on its first night, and is blocked during its second', async () => {
   const room = await openSimulatedClass(HABITS.slice(0, 4), 'blocked', 20);
   onTestFinished(room.stop);
-  await room.teach({ type: 'plan', steps: PLANS[20], ...COMMIT });
+  await room.teach({ type: 'plan', steps: AGENDAS[20], ...COMMIT });
   await room.pass(2);
   await room.teach({ type: 'step', from: 0, to: 3, campaign: true });
   await room.pass(420);
@@ -103,7 +103,7 @@ test('the spreadsheet of moves has the notebook’s state instead of ballot numb
 });
 
 test('the protocol can’t change once the meeting has begun, and there is no pause for guesses', async () => {
-  await expect(live.teach({ type: 'plan', steps: PLANS[20], protocol: 'paxos' })).rejects.toThrow('meeting-begun');
+  await expect(live.teach({ type: 'plan', steps: AGENDAS[20], protocol: 'paxos' })).rejects.toThrow('meeting-begun');
   await expect(live.teach({ type: 'freeze', rooms: desk.rooms })).rejects.toThrow('not-offered');
 });
 
@@ -111,7 +111,7 @@ test('its questions can be homework, and the next meeting can be on Paxos alone'
   await live.teach({ type: 'assign', task: questionSet(['blocking']), title: null, until: null });
   await live.pass(300);
   await live.teach({ type: 'next-meeting', from: 1 });
-  await live.teach({ type: 'plan', steps: PLANS[20].map((step) => ({ ...step, minutes: 1 })), protocol: 'paxos' });
+  await live.teach({ type: 'plan', steps: AGENDAS[20].map((step) => ({ ...step, minutes: 1 })), protocol: 'paxos' });
   await live.followPlan();
 
   const second = await live.ask('marks', { scope: { meeting: 2 } });

@@ -1,5 +1,5 @@
 /** Reads a running night for its card on the dashboard: how each fort stands, and what each player has left undone. */
-import { moverOf } from '../../../../../shared/class/marks/acts-spreadsheet.ts';
+import { actingSeatOf } from '../../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { WatchedGame } from '../../../../../shared/engine/diagram/watched-game.ts';
 import { letterOf } from '../../../../../shared/engine/game/message-log.ts';
 import { redact } from '../../../../../shared/engine/game/redact.ts';
@@ -49,7 +49,7 @@ export function newReader(game: WatchedGame): GameReader {
       const own = event as MarchEvent;
       if (own.type === 'ordered') orderedAt[own.fort - 1] = own.at;
       if (event.type === 'seated' && !hasMoved.has(event.seat)) hasMoved.set(event.seat, false);
-      const mover = moverOf(event);
+      const mover = actingSeatOf(event);
       if (mover !== null && hasMoved.has(mover)) hasMoved.set(mover, true);
       for (const view of views) {
         const seen = redact(event, { role: 'player', seat: view.seat }, find) ?? reveal(own, view.seat);
