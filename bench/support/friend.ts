@@ -1,7 +1,7 @@
 /** A simulated friend in a battle, or in Paxos's old campaign. It knows only the frames that its page would get. */
 import type { PlayerEvent, RedEvent } from '../../shared/engine/game/redact.ts';
 import { acceptorsOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '../../shared/engine/game/seats.ts';
-import type { Json } from '../../shared/host/base/json-text.ts';
+import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import { firstKnownAt } from '../../shared/protocols/paxos/knowledge.ts';
@@ -192,7 +192,7 @@ export class Friend {
     });
   };
 
-  readonly #take = (frame: Json): void => {
+  readonly #take = (frame: RawJson): void => {
     for (const event of (JSON.parse(frame.text) as LogFrame).events) {
       if (this.play !== null) protocol.viewEvent(this.play, event as PlayerEvent);
       else if (this.#habits.command && this.view?.you.role === 'red') this.#habits.command(event as RedEvent, this);

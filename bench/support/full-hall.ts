@@ -6,12 +6,12 @@ import type { MeetingStep } from '../../shared/class/model/plan.ts';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { habitOf, REHEARSAL } from '../../shared/simulation/casts.ts';
+import { habitOf, REHEARSAL_STUDENTS } from '../../shared/simulation/casts.ts';
 import { SimulatedStudent } from '../../shared/simulation/student.ts';
 import type { StudentView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
-import { RECONNECTION, type Answer, type Answered } from '../../shared/wire/wire.ts';
+import { RECONNECTION, type Answer, type ResponseCallback } from '../../shared/wire/wire.ts';
 import type { ServerProcess } from './server-process.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
 import { rounded } from './speed.ts';
@@ -67,7 +67,7 @@ class Page {
     });
   }
 
-  emit<Name extends RequestName>(name: Name, request: Requests[Name], take: Answered<Name>): void {
+  emit<Name extends RequestName>(name: Name, request: Requests[Name], take: ResponseCallback<Name>): void {
     const from = performance.now();
     this.unanswered += 1;
     this.socket.emit(String(name), request, (answer: Answer<Name>) => {
@@ -240,7 +240,7 @@ export class FullHall {
     this.#pages.push(page);
     await page.ask('look', { code });
     await page.ask('attend', { code, name, token });
-    const habit = habitOf(REHEARSAL[i % REHEARSAL.length] ?? { habit: 'correct' }, CONCEPTS);
+    const habit = habitOf(REHEARSAL_STUDENTS[i % REHEARSAL_STUDENTS.length] ?? { habit: 'correct' }, CONCEPTS);
     const options = { code, name, token, habit, seed: name, pace: () => PACE };
     const student = new SimulatedStudent(PROTOCOLS.filter(isTeachable), page, options);
     const look = (): void => void (page.socket.connected && student.tick(this.#now()));

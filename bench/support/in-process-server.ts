@@ -24,7 +24,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
-import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
+import { WIRE_VERSION, type Answer, type ResponseCallback, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { COMPAT } from '../../server/compat/api.ts';
@@ -72,7 +72,7 @@ export class Line {
     this.#events.on(event, listener);
   }
 
-  emit<Name extends RequestName>(name: Name, request: Requests[Name], take: Answered<Name>): void {
+  emit<Name extends RequestName>(name: Name, request: Requests[Name], take: ResponseCallback<Name>): void {
     const acknowledge = (reply: unknown): void => {
       const answer = this.#carry(name, false, [reply])[0] as Answer<Name>;
       if (!answer.ok) count(this.#refusals, `${name} ${answer.code}`);

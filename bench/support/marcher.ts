@@ -1,5 +1,5 @@
 /** A simulated player on the march. It knows only the frames that its page would get. */
-import type { Json } from '../../shared/host/base/json-text.ts';
+import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import type { MarchMove, SeenEvent } from '../../shared/protocols/paxos/march/events.ts';
@@ -90,7 +90,7 @@ export class Marcher {
     });
   };
 
-  readonly #take = (frame: Json): void => {
+  readonly #take = (frame: RawJson): void => {
     for (const event of (JSON.parse(frame.text) as { events: SeenEvent[] }).events) {
       this.seen.push(event);
       if (this.play !== null) viewEvent(this.play, event);

@@ -20,7 +20,7 @@ import { Dice } from '../../shared/engine/game/dice.ts';
 import { masterySet } from '../../shared/class/state/assignments.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';
-import type { ClassView, DeskView } from '../../shared/wire/class-view.ts';
+import type { ClassView, DashboardView } from '../../shared/wire/class-view.ts';
 import type { EvidenceView, MarksView } from '../../shared/wire/marks-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
@@ -164,7 +164,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
 
   const token = tokenOf('instructor');
   const { code } = await ask('openClass', { token, plan: [...BATTLE_AGENDAS[minutes]] });
-  const view = async (): Promise<DeskView> => (await ask('enterClass', { code, token })).class as DeskView;
+  const view = async (): Promise<DashboardView> => (await ask('enterClass', { code, token })).class as DashboardView;
   await view();
   const students = new Dice(seed).shuffled(all).map((habit, i) => {
     const name = `Student ${i + 1}`;

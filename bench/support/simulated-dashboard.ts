@@ -1,6 +1,6 @@
 /** Makes the requests of an instructor's dashboard that stays on its Now tab: it enters the class and every room. */
 import { votingRoundOf } from '../../shared/class/state/discussion.ts';
-import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { LastViews } from '../../shared/wire/view-patches.ts';
@@ -36,7 +36,7 @@ export class SimulatedDashboard {
     });
   }
 
-  get view(): DeskView {
+  get view(): DashboardView {
     if (this.#last === null) throw new Error('The dashboard has not entered its class.');
     return this.#last.desk;
   }
@@ -46,7 +46,7 @@ export class SimulatedDashboard {
     return new Promise((resolve, reject) => {
       this.#line.emit('enterClass', { ...this.#place, patches: true }, (answer) => {
         if (!answer.ok) return reject(new Error(`The dashboard was refused: ${answer.code}`));
-        this.#last = new LastViews(answer.class as DeskView);
+        this.#last = new LastViews(answer.class as DashboardView);
         for (const code of this.view.rooms) this.#enterRoom(code, this.#sessions.get(code) ?? null);
         resolve();
       });

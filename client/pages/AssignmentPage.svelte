@@ -1,14 +1,14 @@
 <script lang="ts">
   import { plainText } from '../../shared/engine/room/typed-text.ts';
   import { m } from '../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../../shared/wire/altered-links.ts';
+  import { findJoinCode } from '../../shared/wire/altered-links.ts';
   import { route } from '../platform/browser/navigation.ts';
   import OpenAssignment from '../class/student/OpenAssignment.svelte';
   import StudentIdentity, { type Identity } from '../class/student/StudentIdentity.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
   /** Describes an assignment to anyone who has its link. The visitor need not be in the class. */
-  const code = $derived(codeFrom(String(route.params.code ?? '')));
+  const code = $derived(findJoinCode(String(route.params.code ?? '')));
   const number = $derived(Number.parseFloat(plainText(route.params.number ?? '')));
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../../shared/wire/altered-links.ts';
+  import { findJoinCode } from '../../shared/wire/altered-links.ts';
   import type { OpenHomework } from '../../shared/wire/class-view.ts';
   import { formatCode } from '../platform/net/credentials.ts';
   import Later from '../ui/parts/Later.svelte';
@@ -15,7 +15,7 @@
   const protocols = playableProtocols();
   const prefetch = (): void => prefetchAfterJoining('class', protocols);
 
-  const code = $derived(codeFrom(route.params.code ?? ''));
+  const code = $derived(findJoinCode(route.params.code ?? ''));
 </script>
 
 {#if code === null}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { HAS_SIGN_IN } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../../shared/wire/altered-links.ts';
+  import { findJoinCode } from '../../shared/wire/altered-links.ts';
   import type { Credential } from '../platform/net/credentials.ts';
   import { goToDesk, route } from '../platform/browser/navigation.ts';
   import { preferTiedToken, recallOwnClass, takeNext } from '../platform/net/instructor-credentials.ts';
@@ -10,7 +10,7 @@
   import InDashboard from './InDashboard.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
-  const code = $derived(codeFrom(route.params.code ?? ''));
+  const code = $derived(findJoinCode(route.params.code ?? ''));
 
   let place = $state.raw<Credential | null>(null);
 

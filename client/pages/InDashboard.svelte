@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { homeworkColumnId } from '../../shared/class/marks/gradebook.ts';
-  import type { DebriefPlace } from '../../shared/wire/debrief.ts';
+  import type { DebriefPosition } from '../../shared/wire/debrief.ts';
   import { keepFocusNear } from '../platform/browser/keep-focus.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import { hidden } from '../class/model/hidden.svelte.ts';
@@ -50,7 +50,7 @@
   import MeetingsTab from '../class/dashboard/term/MeetingsTab.svelte';
   import MeetingSummary from '../class/dashboard/term/MeetingSummary.svelte';
   import { fullDayWords } from '../ui/words/dates.ts';
-  import type { ShownMeeting } from '../../shared/wire/meeting-view.ts';
+  import type { MeetingWithSteps } from '../../shared/wire/meeting-view.ts';
   import DashboardNotices from '../class/dashboard/students/DashboardNotices.svelte';
 
   interface Props {
@@ -81,7 +81,7 @@
 
   const protocols = classProtocols();
   const protocol = $derived(view && meetingProtocol(protocols, view.settings.room));
-  let edited = $state.raw<ShownMeeting>();
+  let edited = $state.raw<MeetingWithSteps>();
   let readsPlan = $state(false);
   let planHeight = $state(0);
 
@@ -99,7 +99,7 @@
     return view && game ? gameWords(game, view) : '';
   }
 
-  function lead(session: string, room: string | null, from?: DebriefPlace): void {
+  function lead(session: string, room: string | null, from?: DebriefPosition): void {
     debriefOf(room)?.begin(startOf(session, from));
     address.lead(session);
   }
@@ -242,7 +242,7 @@
             {view}
             opened={address.meeting}
             onopen={(key) => address.openMeeting(key)}
-            onlead={(session: string, from?: DebriefPlace) => lead(session, null, from)}
+            onlead={(session: string, from?: DebriefPosition) => lead(session, null, from)}
             onteach={() => address.showStep()}
             onresults={(assignment: number) => (address.column = homeworkColumnId(assignment))}
           />

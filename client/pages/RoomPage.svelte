@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { m } from '../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../../shared/wire/altered-links.ts';
+  import { findJoinCode } from '../../shared/wire/altered-links.ts';
   import {
     formatCode,
     forgetPlace,
@@ -22,7 +22,7 @@
   const protocols = playableProtocols();
   const prefetch = (): void => prefetchAfterJoining('room', protocols);
 
-  const code = $derived(codeFrom(route.params.code ?? ''));
+  const code = $derived(findJoinCode(route.params.code ?? ''));
   let place = $derived<Credential | null>(code === null ? null : recallPlace(code));
 
   // With `?player=new`, this tab joins as somebody else. The query is then removed, so that a reload keeps the new player.

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import type { ScreenReport, StuckOn, StudentView } from '../../shared/wire/class-view.ts';
+  import type { ScreenReport, StuckReport, StudentView } from '../../shared/wire/class-view.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
   import { tabMemory } from '../platform/browser/storage.ts';
   import { m } from '../platform/i18n/generated/messages.js';
@@ -20,7 +20,7 @@
   import type { ClassModel } from '../class/model/class-model.svelte.ts';
   import NewSeat from '../class/student/NewSeat.svelte';
   import NudgeNotice from '../class/student/NudgeNotice.svelte';
-  import { stumbles } from '../../shared/wire/stumbles.ts';
+  import { newStuckReporter } from '../../shared/wire/stumbles.ts';
   import WaitingRoom from '../class/student/WaitingRoom.svelte';
 
   interface Props {
@@ -41,7 +41,7 @@
   const refusal = $derived(ticket !== null || puzzle !== null ? null : model.refusal);
 
   /** Undefined until there is something to report. */
-  let stuck = $state.raw<StuckOn | null>();
+  let stuck = $state.raw<StuckReport | null>();
   let screen = $state.raw<ScreenReport | null>();
   $effect(() => {
     const report = { on: stuck ?? null, ...(screen && { screen }) };
@@ -54,7 +54,7 @@
       if (overlay.warning ?? overlay.hint) screen = { session: play.header.id, ...overlay };
       else screen &&= null;
     };
-    play.objected = stumbles(
+    play.objected = newStuckReporter(
       play.header.id,
       room.now,
       (on) => (stuck = on),

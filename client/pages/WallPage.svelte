@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../../shared/wire/altered-links.ts';
+  import { findJoinCode } from '../../shared/wire/altered-links.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { route } from '../platform/browser/navigation.ts';
   import { recallOwnClass } from '../platform/net/instructor-credentials.ts';
@@ -9,7 +9,7 @@
   import InWall from './InWall.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
-  const code = $derived(codeFrom(route.params.code ?? ''));
+  const code = $derived(findJoinCode(route.params.code ?? ''));
 
   let place = $state.raw<Credential | null>(null);
 

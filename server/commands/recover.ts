@@ -10,7 +10,7 @@ import {
 } from '../../shared/host/class/recovery.ts';
 import type { ReadingDeps } from '../../shared/host/class/snapshots.ts';
 import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { codeFrom } from '../../shared/wire/altered-links.ts';
+import { findJoinCode } from '../../shared/wire/altered-links.ts';
 import { configFrom, type Config } from '../config.ts';
 import { fileIn, openFolder } from '../store/open-data-folder.ts';
 import { nameOf, openDatabase } from '../store/open-postgres.ts';
@@ -78,7 +78,7 @@ function codeIn(operands: readonly string[], isList: boolean): string | null {
   if (isList && typed !== '') throw new UsageError('Give either a class code or --list, not both.');
   if (isList) return null;
   if (typed === '') throw new UsageError("Give the class's code. To find it, use --list.");
-  const code = codeFrom(typed);
+  const code = findJoinCode(typed);
   if (code === null) throw new UsageError(`"${typed}" is not a class code, such as K7Q4MX. To find it, use --list.`);
   return code;
 }

@@ -9,7 +9,7 @@ import type { Adjustment, AdjustmentChanges } from '../../shared/class/students/
 import { recordOf, type RecordCommand, type Register } from '../../shared/class/students/records.ts';
 import { pointsOf, withBonus, type UploadedMark } from '../../shared/class/students/uploaded-marks.ts';
 import type { RequestSchemas } from '../../shared/wire/schemas.ts';
-import { mark, markList, record, uploadShapes } from '../../shared/wire/student-schemas.ts';
+import { markSchema, markListSchema, record, uploadShapes } from '../../shared/wire/student-schemas.ts';
 import { BONUS_SINCE, EXCUSES_SINCE, MARK_DETAILS_SINCE, RECORDS_SINCE } from '../../shared/wire/wire.ts';
 import { MARKS } from '../socket/handlers/marks.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
@@ -161,11 +161,11 @@ function mapValues<Value>(all: Readonly<Record<string, Value>>, change: (one: Va
 export function olderUploads(today: RequestSchemas['uploads']): RequestSchemas['uploads'] {
   const given = v.strictObject({
     record,
-    mark: v.nullable(v.union([mark, v.literal('excused')])),
-    seen: v.exactOptional(v.nullable(mark)),
+    mark: v.nullable(v.union([markSchema, v.literal('excused')])),
+    seen: v.exactOptional(v.nullable(markSchema)),
   });
   const shapes = uploadShapes.options.map(({ entries }) =>
-    v.strictObject('marks' in entries ? { ...entries, marks: markList(given) } : entries),
+    v.strictObject('marks' in entries ? { ...entries, marks: markListSchema(given) } : entries),
   );
   const earlier = v.strictObject({ command: v.variant('type', shapes) });
   // `earlier` accepts nothing that `today` refuses, so it never has an output.

@@ -3,7 +3,7 @@
  * something else, they are told.
  */
 import { secondEditionIn, UNCHECKED } from '../../shared/compat/march/protocol.ts';
-import { ROOM } from '../../shared/host/requests/room-requests.ts';
+import { ROOM_HANDLERS } from '../../shared/host/requests/room-requests.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/engine/room/events.ts';
 import { sameName } from '../../shared/engine/room/names.ts';
@@ -43,7 +43,7 @@ export const OLDER_PROGRAMS = {
   },
 
   enter: async (session, request) => {
-    const result = await ROOM.enter(session, request);
+    const result = await ROOM_HANDLERS.enter(session, request);
     const room = session.deps.rooms.running(request.code);
     const member = room?.state.class === null ? room.memberWith(session.deps.tokenHash(request.token)) : null;
     if (room === null || member === null) return result;
@@ -71,7 +71,7 @@ export const OLDER_PROGRAMS = {
     // An older bot expects to keep the seat that it names from one single game to the next, as a program does in a battle.
     const namesSeat = command.type === 'sit' && command.seat !== 'any' && command.seat !== 'needed';
     const stays = namesSeat && session.version < BATTLES_SINCE && room?.state.settings.battle;
-    return ROOM.arrange(session, stays ? { ...request, command: { ...command, program: true } } : request);
+    return ROOM_HANDLERS.arrange(session, stays ? { ...request, command: { ...command, program: true } } : request);
   },
 
   act: (session, request) => {
@@ -80,9 +80,9 @@ export const OLDER_PROGRAMS = {
     // A program can still be at such a seat, with the token of a page that took it.
     if (night?.night === 'turncoat' && (type === 'accuse' || type === 'ambush'))
       return refused('old-version', { advice: NIGHT_ADVICE });
-    if (type !== 'attack' || night === null || night.night === 'turncoat') return ROOM.act(session, request);
+    if (type !== 'attack' || night === null || night.night === 'turncoat') return ROOM_HANDLERS.act(session, request);
     const command = { ...request.command, [UNCHECKED]: true };
-    return ROOM.act(session, { ...request, command });
+    return ROOM_HANDLERS.act(session, { ...request, command });
   },
 } satisfies Partial<Handlers>;
 

@@ -16,7 +16,7 @@ import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type {
   ClassGame,
   ClassGames,
-  GameAbout,
+  GameSearchFacts,
   GameView,
   ListedGame,
   ShareRequests,
@@ -55,7 +55,7 @@ export async function listGames(
     return text.includes('"type":"ended"') && hasMove(text) ? { text } : null;
   }
 
-  function playersOf({ room }: PlayedGame, text: string): GameAbout['players'] {
+  function playersOf({ room }: PlayedGame, text: string): GameSearchFacts['players'] {
     const seated = (text.match(/^.*"type":"seated".*$/gm) ?? []).flatMap(
       (line) => personSeated(JSON.parse(line) as Seated) ?? [],
     );

@@ -11,9 +11,9 @@ import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import {
   SHARE_DAYS,
   type GameView,
-  type Link,
-  type Offer,
-  type Shared,
+  type ShareLink,
+  type ShareOptions,
+  type OpenedShare,
   type ShareRequests,
 } from '../../shared/wire/shares.ts';
 import type { Classes } from '../../shared/host/class/classes.ts';
@@ -46,7 +46,10 @@ export interface Sharing {
 }
 
 /** Returns the views of the game that this member may share. People may share only the views that they may see. */
-export async function offerTo(request: ShareRequests['shares/offer'], sharing: Sharing): Promise<Offer | Refused> {
+export async function offerTo(
+  request: ShareRequests['shares/offer'],
+  sharing: Sharing,
+): Promise<ShareOptions | Refused> {
   const access = await accessTo(request, sharing);
   if ('ok' in access) return access;
   const { everything, seats, sight } = access;
@@ -82,7 +85,7 @@ export async function accessTo(
 }
 
 /** Creates a link, if the offer allows the requested view and duration. */
-export async function makeLink(request: ShareRequests['shares'], sharing: Sharing): Promise<Link | Refused> {
+export async function makeLink(request: ShareRequests['shares'], sharing: Sharing): Promise<ShareLink | Refused> {
   const offer = await offerTo(request, sharing);
   if ('ok' in offer) return offer;
   const { session, seat, days } = request;
@@ -93,7 +96,7 @@ export async function makeLink(request: ShareRequests['shares'], sharing: Sharin
 }
 
 /** Reads the linked game from the store. Refuses if the game has been deleted since the link was made. */
-export async function openLink(link: string, sharing: Sharing): Promise<Shared | Refused> {
+export async function openLink(link: string, sharing: Sharing): Promise<OpenedShare | Refused> {
   const grant = grantIn(link, await sharing.linkKey());
   if (grant === null) return refused('bad-link');
   const { session, seat, until } = grant;

@@ -8,7 +8,7 @@ import { DamagedStream, type Store } from '../../shared/host/base/store.ts';
 import type { Forks } from '../../shared/host/room/fork.ts';
 import { tidyName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
-import { FIRST_FAULT, FORK, PICTURE_UPLOAD } from '../../shared/wire/schemas.ts';
+import { FIRST_FAULT, FORK_REQUEST, PICTURE_UPLOAD } from '../../shared/wire/schemas.ts';
 import { SHARES, type ShareAnswers, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
@@ -114,7 +114,7 @@ export function createRoutes(options: RoutesOptions): Router {
   }
 
   post('/forks', {
-    schema: FORK,
+    schema: FORK_REQUEST,
     bytes: limits.forkBytes,
     count: rateLimits.forks.count,
     // The declared size consumes no quota. A game is up to twice as long when encoded as JSON.

@@ -4,10 +4,16 @@ import { io, type Socket } from 'socket.io-client';
 import type { Seat } from '../../shared/engine/game/seats.ts';
 import { outline } from '../../shared/protocols/paxos/outline.ts';
 import { protocolIdOf } from '../../shared/engine/game/protocol-id.ts';
-import { RETRY, type Refused } from '../../shared/wire/refusal.ts';
+import { RETRY_CODES, type Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests, WireCommand } from '../../shared/wire/schemas.ts';
-import { WIRE_VERSION, type Answer, type LogFrame, type OutReason, type VerdictFrame } from '../../shared/wire/wire.ts';
+import {
+  WIRE_VERSION,
+  type Answer,
+  type LogFrame,
+  type EjectReason,
+  type VerdictFrame,
+} from '../../shared/wire/wire.ts';
 import { newToken } from '../system/random-ids.ts';
 import { refusalWords } from './commentary.ts';
 
@@ -103,7 +109,7 @@ export class RoomConnection {
         ? await this.#request('act', { id, command }, (done) => done.ok && done.log !== null && this.#seeLog(done.log))
         : null;
       if (answer?.ok === true) return null;
-      if (answer !== null && !RETRY.has(answer.code) && answer.code !== 'paused') return answer;
+      if (answer !== null && !RETRY_CODES.has(answer.code) && answer.code !== 'paused') return answer;
       if (answer?.code === 'moved' || answer?.code === 'not-entered') this.#enterAgain();
       await sleep(waitAfter(answer));
     }
@@ -133,7 +139,7 @@ export class RoomConnection {
     socket.on('room', (room: RoomView) => this.#seeRoom(room));
     socket.on('log', (frame: LogFrame) => this.#seeLog(frame));
     socket.on('verdict', this.#listener.verdict);
-    socket.on('out', (reason: OutReason) => {
+    socket.on('out', (reason: EjectReason) => {
       if (reason === 'moved') this.#enterAgain();
       else this.#fail(new SeatError(reason === 'removed' ? REMOVED : 'Somebody else has taken over this seat.'));
     });
@@ -242,7 +248,7 @@ export class RoomConnection {
   async #persist<Ok extends { ok: true }>(send: () => Promise<Ok | Refused | null>): Promise<Ok | Refused> {
     while (this.#state !== 'closed') {
       const answer = await send();
-      if (answer !== null && (answer.ok || !RETRY.has(answer.code))) return answer;
+      if (answer !== null && (answer.ok || !RETRY_CODES.has(answer.code))) return answer;
       await sleep(waitAfter(answer));
     }
     throw new SeatError('The connection is closed.');

@@ -1,11 +1,11 @@
 /** The session of one socket. It rate-limits and dispatches requests, and tracks the entered rooms and class. */
 import * as v from 'valibot';
 import { DamagedStream } from '../../shared/host/base/store.ts';
-import { INSTRUCTOR, type ClassSubscriber, type Who } from '../../shared/host/class/class-presence.ts';
+import { INSTRUCTOR, type ClassSubscriber, type ClassViewerId } from '../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../shared/host/class/classroom.ts';
-import { Json } from '../../shared/host/base/json-text.ts';
-import { give, type Reply, type Result } from '../../shared/host/requests/result.ts';
-import { EnteredRooms, type RoomReader } from '../../shared/host/requests/entered-rooms.ts';
+import { RawJson } from '../../shared/host/base/json-text.ts';
+import { sendResult, type HandlerReply, type Result } from '../../shared/host/requests/result.ts';
+import { EnteredRooms, type SubscribingClient } from '../../shared/host/requests/entered-rooms.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/engine/room/events.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
@@ -17,7 +17,7 @@ import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import { RequestQueue } from '../limits/request-queue.ts';
 import { classSubscriber, RoomSocket, canTakeMore, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
-import type { Deputy } from '../../shared/host/room/room-view.ts';
+import type { DeputyHost } from '../../shared/host/room/room-view.ts';
 import type { Authorship, TeacherId } from '../../shared/class/model/team.ts';
 import type { DesignChecks } from '../judge/design-checks.ts';
 import type { Named } from '../../shared/engine/game/protocol-id.ts';
@@ -50,7 +50,7 @@ const WRITES: ReadonlySet<RequestName> = new Set(['act', 'arrange', 'teach', 'st
 /** Multiplies an instructor's rate limit. An instructor enters all rooms of a class at once, and acts in all. */
 const INSTRUCTOR_FACTOR = 10;
 
-type Acknowledge = (answer: Reply<RequestName>) => void;
+type Acknowledge = (answer: HandlerReply<RequestName>) => void;
 
 /**
  * The compiler checks that each request has a handler, with the right payload and response. Commands are decided in
@@ -80,7 +80,7 @@ export interface ClassPlace {
   readonly subscriber: ClassSubscriber;
 }
 
-export class Session implements RoomReader {
+export class Session implements SubscribingClient {
   readonly deps: SessionDeps;
   readonly throttle: GuessAndOpenLimits;
   readonly places: EnteredRooms;
@@ -156,12 +156,12 @@ export class Session implements RoomReader {
     return { by: place.subscriber.teacher, at: place.classroom.now() };
   }
 
-  subscribe(code: string, member: Member, deputy?: Deputy): RoomSocket {
+  subscribe(code: string, member: Member, deputy?: DeputyHost): RoomSocket {
     if (this.#class === null) this.throttle.uses(code);
     return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes * this.#limitFactor, this, deputy);
   }
 
-  enterClass(classroom: Classroom, who: Who, teacher?: TeacherId): ClassSubscriber {
+  enterClass(classroom: Classroom, who: ClassViewerId, teacher?: TeacherId): ClassSubscriber {
     const { waitingBytes, requestsAtOnce } = this.deps.limits;
     this.#leaveClass();
     // A term's gradebook alone can be larger than all that a player is ever sent.
@@ -264,7 +264,8 @@ export class Session implements RoomReader {
 
   #handle<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
     const result = this.deps.checkAccess(name, payload, this.#class) ?? this.deps.handlers[name](this, payload);
-    const serving = result instanceof Promise ? result.then((late) => give(late, respond)) : give(result, respond);
+    const serving =
+      result instanceof Promise ? result.then((late) => sendResult(late, respond)) : sendResult(result, respond);
     serving?.catch((error: unknown) => {
       this.#fail(name, payload, respond, error);
     });
@@ -283,8 +284,8 @@ export class Session implements RoomReader {
     }
   }
 
-  #answer(request: string, acknowledge: Acknowledge | null, answer: Reply<RequestName>): void {
-    const refusal = answer instanceof Json || answer.ok ? null : answer;
+  #answer(request: string, acknowledge: Acknowledge | null, answer: HandlerReply<RequestName>): void {
+    const refusal = answer instanceof RawJson || answer.ok ? null : answer;
     if (refusal !== null) this.deps.metrics.refusals.add(refusal.code);
     if (!canTakeMore(this.#socket, this.deps.limits.waitingBytes * this.#limitFactor)) return;
     if (acknowledge !== null) acknowledge(answer);

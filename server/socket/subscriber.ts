@@ -1,16 +1,16 @@
 /** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
 import type { Socket as BareSocket } from 'socket.io';
 import type { Member } from '../../shared/engine/room/events.ts';
-import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';
+import type { FollowerCounts, DebriefCursor } from '../../shared/wire/debrief.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LastViews } from '../../shared/wire/view-patches.ts';
-import type { ClientToServer, LogFrame, OutReason, ServerToClient, VerdictFrame } from '../../shared/wire/wire.ts';
+import type { ClientToServer, LogFrame, EjectReason, ServerToClient, VerdictFrame } from '../../shared/wire/wire.ts';
 import { isAtServer } from '../system/network-addresses.ts';
-import type { Json } from '../../shared/host/base/json-text.ts';
+import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { ClassSubscriber } from '../../shared/host/class/class-presence.ts';
 import { givesUp, isTooOld } from './known-protocols.ts';
-import { withoutGame, type Deputy } from '../../shared/host/room/room-view.ts';
+import { withoutGame, type DeputyHost } from '../../shared/host/room/room-view.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
 
@@ -49,14 +49,14 @@ interface Owner {
 /** A room subscriber. A server may have thousands, so this is a class whose instances share their methods. */
 export class RoomSocket implements RoomSubscriber {
   readonly member: Member;
-  readonly deputy: Deputy | undefined;
+  readonly deputy: DeputyHost | undefined;
   readonly atServer: boolean;
   readonly #socket: Socket;
   readonly #code: string;
   readonly #mostWaiting: number;
   readonly #owner: Owner;
 
-  constructor(socket: Socket, code: string, member: Member, mostWaiting: number, owner: Owner, deputy?: Deputy) {
+  constructor(socket: Socket, code: string, member: Member, mostWaiting: number, owner: Owner, deputy?: DeputyHost) {
     this.deputy = deputy;
     this.member = member;
     this.atServer = isAtServer(socket.handshake);
@@ -82,7 +82,7 @@ export class RoomSocket implements RoomSubscriber {
     }
   }
 
-  log(frame: Json): void {
+  log(frame: RawJson): void {
     // The frame is already JSON text. The cast gives it the type of its content.
     if (this.#canSend()) this.#socket.emit('log', frame as unknown as LogFrame);
   }
@@ -95,11 +95,11 @@ export class RoomSocket implements RoomSubscriber {
     if (this.#canSend()) this.#socket.emit('led', { room: this.#code, cursor });
   }
 
-  followers(followers: Followers): void {
+  followers(followers: FollowerCounts): void {
     if (this.#canSend()) this.#socket.emit('followers', { room: this.#code, ...followers });
   }
 
-  out(reason: OutReason): void {
+  out(reason: EjectReason): void {
     this.#owner.places.lose(this);
     this.#socket.emit('out', reason, this.#code);
     if (reason === 'moved') forceReconnect(this.#socket);

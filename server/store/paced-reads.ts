@@ -1,6 +1,6 @@
 /** Limits the number of concurrent log reads, so that a commit does not wait behind all of them. */
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { heldInSteps } from '../../shared/host/base/time-slicing.ts';
+import { charsBeingRead } from '../../shared/host/base/time-slicing.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 
 const AT_ONCE = 4;
@@ -15,7 +15,7 @@ export function pacingReads(store: Store, clock: Pick<Clock, 'soon'>, most: numb
       if (free > 0) free -= 1;
       else await new Promise<void>((go) => waiting.push(go));
       try {
-        while (heldInSteps(clock) > most)
+        while (charsBeingRead(clock) > most)
           await new Promise<void>((go) => {
             clock.soon(go);
           });

@@ -3,12 +3,12 @@ import { types, type CustomTypesConfig, type Pool, type PoolClient } from 'pg';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
 import {
   checkAppends,
-  groupsOf,
+  appendGroupsOf,
   DamagedStream,
   type Append,
-  type Kept,
+  type AppendResult,
   type Store,
-  type Stretch,
+  type StoredChunk,
 } from '../../shared/host/base/store.ts';
 import { isKey } from '../../shared/host/base/stream-names.ts';
 import { wallTime } from '../system/system-clock.ts';
@@ -187,7 +187,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
   /** True if the last commit failed but may have been stored. Its connection may have broken before the response. */
   let isInDoubt = false;
 
-  async function commitOnce(appends: readonly Append[]): Promise<readonly Kept[]> {
+  async function commitOnce(appends: readonly Append[]): Promise<readonly AppendResult[]> {
     const streams = new Set(await append(writing, appends));
     if (isInDoubt && streams.size < appends.length) {
       const { rows: stored } = await writing.query<{ stream: string }>(ALREADY_STORED, [...columnsOf(appends)]);
@@ -197,10 +197,10 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
   }
 
   /** Commits group by group, because one statement can append to each stream only once. */
-  async function commitByGroup(appends: readonly Append[]): Promise<readonly Kept[]> {
+  async function commitByGroup(appends: readonly Append[]): Promise<readonly AppendResult[]> {
     return inTransaction(async (client) => {
-      const kept: Kept[] = [];
-      for (const group of groupsOf(appends)) {
+      const kept: AppendResult[] = [];
+      for (const group of appendGroupsOf(appends)) {
         const streams = await append(client, group);
         for (const { stream } of group) kept.push(streams.includes(stream) ? 'kept' : 'stale');
       }
@@ -208,7 +208,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
     });
   }
 
-  async function commit(appends: readonly Append[]): Promise<readonly Kept[]> {
+  async function commit(appends: readonly Append[]): Promise<readonly AppendResult[]> {
     const isEachOnce = new Set(appends.map(({ stream }) => stream)).size === appends.length;
     try {
       const kept = await (isEachOnce ? commitOnce : commitByGroup)(appends);
@@ -227,7 +227,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
     return rowCount === 1;
   }
 
-  async function readKey(stream: string): Promise<readonly Stretch[]> {
+  async function readKey(stream: string): Promise<readonly StoredChunk[]> {
     const { rows } = await reading.query<{ bytes: Buffer; sum: number }>(
       'SELECT textsend(lines) AS bytes, sum & 4294967295 AS sum FROM three_armies.log WHERE stream = $1',
       [stream],
@@ -243,7 +243,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
     return new Map(rows.map(({ member, name }) => [member, unescapeNul(name)]));
   }
 
-  async function readStream(stream: string, after: number): Promise<readonly Stretch[]> {
+  async function readStream(stream: string, after: number): Promise<readonly StoredChunk[]> {
     const { rows } = await reading.query<FoundRow>(READ, [stream, after]);
     const [head] = rows;
     if (head?.intact !== true && (await rebuildHead(stream))) return readStream(stream, after);
@@ -253,7 +253,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
     if (head.wanted >= head.length) return [];
     if (head.after === null) throw damaged(stream, `the chunk containing line ${head.wanted + 1} is missing`);
     let at = head.after;
-    const stretches = rows.map(({ after: start, commands, lines, sum }): Stretch => {
+    const stretches = rows.map(({ after: start, commands, lines, sum }): StoredChunk => {
       if (start !== at || !isIntact({ stream, after: at, commands, lines, sum })) {
         throw damaged(stream, `the chunk after line ${at} is missing or corrupt`);
       }
@@ -368,6 +368,6 @@ function nameColumns(stream: string, names: ReadonlyMap<string, string>): unknow
 
 /** The group number of each append, in the order of `sorted`. */
 function tiesOf(appends: readonly Append[], sorted: readonly Append[]): readonly (number | undefined)[] {
-  const ties = new Map(groupsOf(appends).flatMap((group, i) => group.map((one) => [one, i] as const)));
+  const ties = new Map(appendGroupsOf(appends).flatMap((group, i) => group.map((one) => [one, i] as const)));
   return sorted.map((one) => ties.get(one));
 }

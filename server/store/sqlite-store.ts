@@ -19,9 +19,9 @@ import {
   appendInGroups,
   DamagedStream,
   type Append,
-  type Kept,
+  type AppendResult,
   type Store,
-  type Stretch,
+  type StoredChunk,
 } from '../../shared/host/base/store.ts';
 
 interface LinkedRow extends Row {
@@ -73,7 +73,7 @@ export function sqliteStore(
     return { ...rebuilt, sum: headChecksum(rebuilt) };
   }
 
-  function append({ stream, after, lines, commands, quiet = false }: Append): Kept {
+  function append({ stream, after, lines, commands, quiet = false }: Append): AppendResult {
     const found = headOf(stream);
     if ((found?.length ?? 0) !== after) return 'stale';
     const added = { stream, after, commands: commands.join(' '), lines: lines.join('\n') };
@@ -97,8 +97,8 @@ export function sqliteStore(
   );
 
   /** Walks back from the end. Rows that do not join up are damaged. The position always falls, so it cannot loop. */
-  function read(stream: string, after: number): readonly Stretch[] {
-    const stretches: Stretch[] = [];
+  function read(stream: string, after: number): readonly StoredChunk[] {
+    const stretches: StoredChunk[] = [];
     const top = headOf(stream);
     if (top !== undefined && !isIntactHead(top)) throw damaged(stream, 'its head row is corrupt');
     const { length: end, last } = top ?? { length: 0, last: null };
@@ -117,7 +117,7 @@ export function sqliteStore(
     return stretches.reverse();
   }
 
-  function readKey(stream: string): readonly Stretch[] {
+  function readKey(stream: string): readonly StoredChunk[] {
     const found = lastRow.get(stream);
     const line = found === undefined ? null : correctedKey(stream, found.bytes, Number(found.sum));
     if (line === null) throw damaged(stream, 'the key is corrupt');

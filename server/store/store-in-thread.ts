@@ -1,7 +1,7 @@
 /** A SQLite store in a worker thread. The server goes on while that thread waits for the disk. */
 import { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
-import type { Store, Stretch } from '../../shared/host/base/store.ts';
+import type { Store, StoredChunk } from '../../shared/host/base/store.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import type { OnDamage } from './correct-row.ts';
 import type { Repair } from './sqlite-repair.ts';
@@ -36,9 +36,9 @@ export async function storeInThread(
 
   let readings = 0;
   /** Asks for one chunk after another, so that the server goes on between them. */
-  async function read(stream: string, after?: number): Promise<readonly Stretch[]> {
+  async function read(stream: string, after?: number): Promise<readonly StoredChunk[]> {
     const reading = (readings += 1);
-    const stretches: Stretch[] = [];
+    const stretches: StoredChunk[] = [];
     let chunk = await thread.firstChunk(stream, after, reading);
     for (; chunk !== null; chunk = chunk.isLast ? null : await thread.nextChunk(reading))
       stretches.push(stretchOf(chunk));

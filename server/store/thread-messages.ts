@@ -1,5 +1,5 @@
 /** What passes between the server and the store's thread: streams in chunks, and errors. */
-import { DamagedStream, type Stretch } from '../../shared/host/base/store.ts';
+import { DamagedStream, type StoredChunk } from '../../shared/host/base/store.ts';
 
 /** A part of a long stream. It is a few long strings, so it unpacks fast. */
 export interface Chunk {
@@ -12,7 +12,7 @@ export interface Chunk {
 /** In characters. */
 const CHUNK_SIZE = 512 * 1024;
 
-export function* chunksOf(stretches: readonly Stretch[]): Generator<Chunk, undefined> {
+export function* chunksOf(stretches: readonly StoredChunk[]): Generator<Chunk, undefined> {
   for (let i = 0; i < stretches.length;) {
     const after = stretches[i]?.after ?? 0;
     const lines: string[] = [];
@@ -28,7 +28,7 @@ export function* chunksOf(stretches: readonly Stretch[]): Generator<Chunk, undef
   }
 }
 
-export function stretchOf({ after, lines, commands }: Chunk): Stretch {
+export function stretchOf({ after, lines, commands }: Chunk): StoredChunk {
   return { after, lines: lines.split('\n'), commands: commands === '' ? [] : commands.split(' ') };
 }
 

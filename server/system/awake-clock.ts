@@ -5,19 +5,19 @@
  * The system's monotonic clock runs on through sleep on some systems, and stands still on others. The wall clock always runs
  * on. So a standstill shows as a gap between two readings, which are otherwise never more than a heartbeat apart.
  */
-import { every, type Clock, type Standstill } from '../../shared/host/base/clock.ts';
+import { every, type Clock, type HostDowntime } from '../../shared/host/base/clock.ts';
 
 const HEARTBEAT_MS = 1000;
 /** A shorter gap may be a busy moment, and is too short to cost anybody a seat or a mark. */
 const SHORTEST_STANDSTILL_MS = 5000;
 
 export function awakeClock(system: Clock, wallTime: () => number): Clock {
-  const listeners: ((standstill: Standstill) => void)[] = [];
+  const listeners: ((standstill: HostDowntime) => void)[] = [];
   let [lastTime, lastWallTime] = [system.now(), wallTime()];
   let skipped = 0;
 
   /** Notifies the listeners later, because the caller may be in the middle of a decision that they must not interrupt. */
-  function announce(standstill: Standstill): void {
+  function announce(standstill: HostDowntime): void {
     for (const listener of listeners) queueMicrotask(() => listener(standstill));
   }
 

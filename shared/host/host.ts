@@ -8,7 +8,7 @@ import type { Registry } from './base/registry.ts';
 import { Classes } from './class/classes.ts';
 import { Classroom } from './class/classroom.ts';
 import type { HostDeps } from './base/deps.ts';
-import { deleteOld } from './retention.ts';
+import { deleteExpired } from './retention.ts';
 import { createRoomHost, type RoomHost } from './room-host.ts';
 import { Room } from './room/room.ts';
 import type { Rooms } from './room/rooms.ts';
@@ -96,7 +96,7 @@ export function createHost(
       for (const one of stored) if (!one.gone && !lengths.get(classStream(one.code))) classes.dropWithRooms(one);
     },
     deleteOld: () =>
-      deleteOld({
+      deleteExpired({
         reader,
         protocols,
         store,

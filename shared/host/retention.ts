@@ -45,7 +45,7 @@ interface ClassSummary extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 
  * Deletes expired streams and returns their names. A class is notified before its games are deleted. The class itself
  * is deleted after them.
  */
-export async function deleteOld(options: RetentionOptions): Promise<readonly string[]> {
+export async function deleteExpired(options: RetentionOptions): Promise<readonly string[]> {
   const { store, limits, now, inUse } = options;
   const streams = new Set(await store.idleSince(Number.MAX_SAFE_INTEGER));
   const { classes, complete } = await classesIn(options, streams);

@@ -2,7 +2,7 @@
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { Habit } from './habits.ts';
 
-export interface Part {
+export interface StudentProfile {
   /** A number is the index, among the protocol's concepts, of the one that the student misunderstands. */
   readonly habit: Habit | number;
   /** Replaces the usual time for a move, in milliseconds. */
@@ -12,17 +12,17 @@ export interface Part {
 }
 
 /** Enough students to fill the rooms, except for one seat that is left for the instructor's own phone. */
-export const REHEARSAL: readonly Part[] = (
+export const REHEARSAL_STUDENTS: readonly StudentProfile[] = (
   ['correct', 4, 'correct', 2, 'guesser', 6, 4, 'correct', 3, 'help-only', 1] as const
 ).map((habit) => ({ habit }));
 
 const QUICK = [300, 900] as const;
 const CALM = [3000, 7000] as const;
-const usual = (habit: Part['habit'] = 'correct'): Part => ({ habit, pace: CALM });
-const quick = (habit: Habit): Part => ({ habit, pace: QUICK });
+const usual = (habit: StudentProfile['habit'] = 'correct'): StudentProfile => ({ habit, pace: CALM });
+const quick = (habit: Habit): StudentProfile => ({ habit, pace: QUICK });
 
 /** Each row is a room. In its first battle, officers and generals alternate along the row, beginning with an officer. */
-const DEMO_ROOMS: readonly (readonly Part[])[] = [
+const DEMO_ROOMS: readonly (readonly StudentProfile[])[] = [
   [usual(), usual('stuck'), usual(), usual(), usual(), usual()],
   [usual(), usual(), usual(4), usual(), usual(), usual()],
   (['stubborn', 'correct', 'stubborn', 'correct', 'stubborn', 'correct'] as const).map(quick),
@@ -30,16 +30,16 @@ const DEMO_ROOMS: readonly (readonly Part[])[] = [
 ];
 
 /** The demo's students. Within a minute of their first battles, one is stuck, one is offline, and a room has broken agreement. */
-export const DEMO: readonly Part[] = [0, 1, 2, 3, 4, 5].flatMap((seat) =>
+export const DEMO_STUDENTS: readonly StudentProfile[] = [0, 1, 2, 3, 4, 5].flatMap((seat) =>
   DEMO_ROOMS.flatMap((room) => room[seat] ?? []),
 );
 
 /** A phone that `drops` is offline for most of every two minutes. `elapsed`: milliseconds since the games began. */
-export function isOffline({ drops }: Part, elapsed: number): boolean {
+export function isOffline({ drops }: StudentProfile, elapsed: number): boolean {
   const inCycle = elapsed % 120_000;
   return drops === true && inCycle > 8000 && inCycle < 80_000;
 }
 
-export function habitOf({ habit }: Part, concepts: readonly Concept[]): Habit {
+export function habitOf({ habit }: StudentProfile, concepts: readonly Concept[]): Habit {
   return typeof habit === 'number' ? (concepts[habit % concepts.length] ?? 'correct') : habit;
 }

@@ -60,7 +60,13 @@ function guessAt({ options }: PosedOwnQuestion, habit: Habit, dice: Dice): strin
 }
 
 /** The first attempt at a move whose correct form is `right`. */
-export function moveFor(protocols: ClassProtocols, habit: Habit, view: PlayerView, right: Move, dice: Dice): Move {
+export function firstAttemptAt(
+  protocols: ClassProtocols,
+  habit: Habit,
+  view: PlayerView,
+  right: Move,
+  dice: Dice,
+): Move {
   const { marking, playing, splitting } = playedIn(protocols, view.header).teaching;
   const tested = splitting ? splitting.within(view, right) : { view, move: right };
   const concept = tested === null ? undefined : marking.testOf(tested.view, tested.move)?.concept;

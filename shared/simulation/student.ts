@@ -14,12 +14,12 @@ import type { PlayerView } from '../engine/game/view.ts';
 import { shortestSolution } from '../learning/puzzles/puzzles.ts';
 import { messengerKey } from '../engine/game/state.ts';
 import { Dice } from '../engine/game/dice.ts';
-import type { StuckOn, StudentView } from '../wire/class-view.ts';
+import type { StuckReport, StudentView } from '../wire/class-view.ts';
 import type { RoomView } from '../wire/room-view.ts';
 import type { RequestName, Requests } from '../wire/schemas.ts';
-import type { Answer, Answered, LogFrame, ServerToClient } from '../wire/wire.ts';
-import { asksForHelp, moveFor, optionFor, type Habit } from './habits.ts';
-import { stumbles } from '../wire/stumbles.ts';
+import type { Answer, ResponseCallback, LogFrame, ServerToClient } from '../wire/wire.ts';
+import { asksForHelp, firstAttemptAt, optionFor, type Habit } from './habits.ts';
+import { newStuckReporter } from '../wire/stumbles.ts';
 import type { RuleId } from '../engine/game/verdict.ts';
 
 type On<Name extends keyof ServerToClient> = (event: Name, listener: ServerToClient[Name]) => void;
@@ -29,7 +29,7 @@ export interface StudentSocket {
     On<'room'> &
     On<'log'> &
     ((event: 'out' | 'outOfClass' | 'disconnect', listener: () => void) => void);
-  emit: <Name extends RequestName>(name: Name, request: Requests[Name], answer: Answered<Name>) => void;
+  emit: <Name extends RequestName>(name: Name, request: Requests[Name], answer: ResponseCallback<Name>) => void;
 }
 
 export interface StudentOptions {
@@ -85,7 +85,7 @@ export class SimulatedStudent {
   /** The move that the referee stopped, and that the student now corrects. */
   #stopped: string | null = null;
   /** Reports repeated objections in a game, as the page does. */
-  #stumbles: { readonly session: string; readonly note: ReturnType<typeof stumbles> } | null = null;
+  #stumbles: { readonly session: string; readonly note: ReturnType<typeof newStuckReporter> } | null = null;
   /** What the dashboard knows of the student's trouble. */
   #report: Requests['stuck'] = { on: null };
   /** The assignments that the student has opened. Null until the first question of one has been fetched. */
@@ -260,7 +260,7 @@ export class SimulatedStudent {
     const level = playing.isGuided?.(view) === true ? 'guided' : view.header.level;
     if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredLetterId(right) });
     const hasLearnt = habit === 'stuck' ? this.#class?.hint !== undefined : this.#stopped === key;
-    const command = hasLearnt ? right : moveFor(this.#protocols, habit, view, right, this.#dice);
+    const command = hasLearnt ? right : firstAttemptAt(this.#protocols, habit, view, right, this.#dice);
     const fault = command === right ? null : playing.warningOn(view, command);
     const objection = fault !== null && isWarnedOf({ ...view.header, level }, fault) ? fault : null;
     const warning = objection === null ? undefined : playing.screenWarning?.(view, command);
@@ -278,9 +278,9 @@ export class SimulatedStudent {
   }
 
   #noteObjection(session: string, rule: RuleId | null): void {
-    const tell = (on: StuckOn | null): void => void this.#ask('stuck', (this.#report = { ...this.#report, on }));
+    const tell = (on: StuckReport | null): void => void this.#ask('stuck', (this.#report = { ...this.#report, on }));
     if (this.#stumbles?.session !== session)
-      this.#stumbles = { session, note: stumbles(session, () => this.#now - this.#clockOffset, tell) };
+      this.#stumbles = { session, note: newStuckReporter(session, () => this.#now - this.#clockOffset, tell) };
     this.#stumbles.note(rule);
   }
 
@@ -357,7 +357,11 @@ export class SimulatedStudent {
   }
 
   /** `take` gets the answer in wire order among the frames. Code that awaits the promise may see a later frame first. */
-  #ask<Name extends RequestName>(name: Name, request: Requests[Name], take?: Answered<Name>): Promise<Answer<Name>> {
+  #ask<Name extends RequestName>(
+    name: Name,
+    request: Requests[Name],
+    take?: ResponseCallback<Name>,
+  ): Promise<Answer<Name>> {
     return new Promise((resolve) => {
       this.#socket.emit(name, request, (answer) => {
         take?.(answer);

@@ -88,7 +88,7 @@ const IN_LINK = /.*\/(?:room|class|desk)\/([a-z\d]{6,10})(?![a-z\d])/is;
 const AMONG_WORDS = [/\b[A-Z\d]{3}[ -]?[A-Z\d]{3}\b/g, /\b(?=[a-z]*\d)(?=\d*[a-z])[a-z\d]{6}\b/gi];
 
 /** Finds the code in typed or pasted text: on its own, in a link or in a sentence. Null if there isn't exactly one. */
-export function codeFrom(typed: string): string | null {
+export function findJoinCode(typed: string): string | null {
   const text = plainText(decodeLink(typed));
   if (text.includes('/')) return IN_LINK.exec(text)?.[1]?.toUpperCase() ?? null;
   const found = new Set(AMONG_WORDS.flatMap((pattern) => text.match(pattern) ?? []).map(normalizeCode));

@@ -17,7 +17,7 @@ import { agendaSchema } from '../class/steps/table.ts';
 import { tidyLine } from '../class/tidy-line.ts';
 import type { ClassSettings } from '../class/parts/rooms.ts';
 import type { SeatPlace } from '../class/model/people.ts';
-import { column, moment, record, student } from './student-schemas.ts';
+import { columnIdSchema, moment, record, student } from './student-schemas.ts';
 import type { BaseProtocols } from '../full-protocol.ts';
 import { LONGEST_SECTION } from '../class/model/sections.ts';
 import { LONGEST_TOPIC, MOST_DATES } from '../class/model/meetings.ts';
@@ -29,7 +29,7 @@ const replaces = v.exactOptional(v.pipe(v.string(), v.maxLength(16)));
 
 /** Not just digits, so that it can't be mistaken for a meeting's number in a URL. */
 const meetingId = v.pipe(v.string(), v.regex(/^(?!\d{1,9}$)[\w-]{1,40}$/));
-export const meetingKey = v.union([number, meetingId]);
+export const meetingKeySchema = v.union([number, meetingId]);
 
 const assignmentTerms = {
   title: v.nullable(homeworkTitleSchema),
@@ -39,7 +39,7 @@ const assignmentTerms = {
   leftOut: v.exactOptional(v.boolean()),
   draft: v.exactOptional(number),
   after: v.exactOptional(wholeNumber),
-  meeting: v.exactOptional(v.nullable(meetingKey)),
+  meeting: v.exactOptional(v.nullable(meetingKeySchema)),
   scheme,
 };
 
@@ -65,7 +65,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
     role: v.picklist(['player', 'partner', 'watcher', 'red']),
   });
 
-  const { soundLesson, task, draft } = homeworkSchemas(protocols, moment, meetingKey);
+  const { soundLesson, task, draft } = homeworkSchemas(protocols, moment, meetingKeySchema);
 
   const puzzleMoves = {
     puzzle: v.picklist(allPuzzles(protocols)),
@@ -101,13 +101,13 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       recess: v.exactOptional(v.literal(true)),
     }),
     v.strictObject({ type: v.literal('name-class'), name: topic, seen: v.exactOptional(topic) }),
-    v.strictObject({ type: v.literal('set-topic'), meeting: meetingKey, topic, seen: v.exactOptional(topic) }),
+    v.strictObject({ type: v.literal('set-topic'), meeting: meetingKeySchema, topic, seen: v.exactOptional(topic) }),
     v.strictObject({
       type: v.literal('set-dates'),
       dates: v.pipe(
         v.array(
           v.strictObject({
-            meeting: meetingKey,
+            meeting: meetingKeySchema,
             section: v.nullable(section),
             at: v.nullable(moment),
             day: v.exactOptional(calendarDay),
@@ -147,7 +147,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       until: v.nullable(moment),
       seen: v.exactOptional(v.nullable(moment)),
     }),
-    v.strictObject({ type: v.literal('count-column'), column, on: v.boolean() }),
+    v.strictObject({ type: v.literal('count-column'), column: columnIdSchema, on: v.boolean() }),
     v.strictObject({ type: v.picklist(['lock', 'require-links', 'hold-nights']), on: v.boolean() }),
     v.strictObject({
       type: v.literal('count-activity'),
@@ -190,7 +190,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       until: v.nullable(moment),
       seen: v.exactOptional(v.strictObject({ open: v.boolean(), until: v.nullable(moment) })),
     }),
-    v.strictObject({ type: v.literal('move-assignment'), assignment: number, meeting: v.nullable(meetingKey) }),
+    v.strictObject({ type: v.literal('move-assignment'), assignment: number, meeting: v.nullable(meetingKeySchema) }),
     v.strictObject({ type: v.literal('drop-assignment'), assignment: number }),
     v.strictObject({ type: v.literal('save-draft'), homework: draft, replaces: v.exactOptional(number) }),
     v.strictObject({ type: v.literal('drop-draft'), draft: number }),
@@ -205,7 +205,7 @@ export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unk
       steps: agendaSchema(protocols),
       protocol: v.exactOptional(protocolId(protocols)),
       replaces,
-      meeting: v.exactOptional(meetingKey),
+      meeting: v.exactOptional(meetingKeySchema),
     }),
     v.strictObject({
       type: v.literal('go'),

@@ -40,10 +40,10 @@ export interface ClassCard {
 }
 
 /** `away`: the student does not have the class open. `gone`: away for more than five minutes. */
-export type Whereabouts = 'here' | 'away' | 'gone';
+export type PresenceInClass = 'here' | 'away' | 'gone';
 
 /** A player can't get past the referee's objections. */
-export interface StuckOn {
+export interface StuckReport {
   readonly session: string;
   readonly rule: RuleId;
   /** Since this game time. */
@@ -70,13 +70,13 @@ export interface StudentOfClass {
   /** The name of their record, if it is off the roster and a merge has given it another name. */
   readonly recordName?: string;
   readonly place: SeatPlace | null;
-  readonly is: Whereabouts;
+  readonly is: PresenceInClass;
   /** Seconds away when this view was sent. 0 if the student is here. */
   readonly awayFor: number;
   /** On the roster, where there is one. */
   readonly listed: boolean;
   /** Reported by the student's page. Missing if the student is not stuck. */
-  readonly stuck?: StuckOn;
+  readonly stuck?: StuckReport;
   readonly screen?: ScreenReport;
   /** An instructor has sent them a hint in this game or puzzle. */
   readonly hinted?: true;
@@ -144,7 +144,7 @@ export type HomeworkSummary = Pick<AssignmentHeading, 'title' | 'until'> &
   ({ readonly lesson: Pick<Lesson, 'title'> } | { readonly task: Task });
 
 /** The `draft` request returns it in full. */
-export type DraftView = HomeworkSummary & { readonly id: number; readonly meeting?: MeetingKey };
+export type HomeworkDraftView = HomeworkSummary & { readonly id: number; readonly meeting?: MeetingKey };
 
 interface AssignmentStatus extends AssignmentHeading {
   /** The meeting that it follows, which may since have been removed. */
@@ -201,24 +201,24 @@ export interface AttemptView {
 }
 
 /** A request to rejoin as this student, for example from another browser or phone. */
-export interface ClaimView {
+export interface RejoinRequestView {
   /** An increasing id. An answer applies to the claim that the instructor saw, never to a newer one. */
   readonly claim: number;
   readonly student: Student;
   /** Seconds waited when this view was sent. */
   readonly since: number;
   /** Why `admitClaims` leaves this claim for the instructor to answer by itself. */
-  readonly doubt?: ClaimDoubt;
+  readonly doubt?: RejoinDoubt;
 }
 
 /**
  * `contested`: another device has asked for the same student. `connected`: the student has the class open. `personal`: they
  * joined with a personal link or have a campus account. `absent`: they haven't been in this sitting.
  */
-export type ClaimDoubt = 'contested' | 'connected' | 'personal' | 'absent';
+export type RejoinDoubt = 'contested' | 'connected' | 'personal' | 'absent';
 
 /** Retention periods for automatic deletion, in days. */
-export interface Keeping {
+export interface RetentionDays {
   /** The instructor's choice. Null: the server's default. */
   readonly chosen: number | null;
   /** For finished games, counted from their end. */
@@ -241,7 +241,7 @@ export interface Keeping {
 export type ColleagueView = Omit<Colleague, 'link'> & { readonly name: string | null };
 
 /** The instructor's view. The instructor hosts every room, and enters each one separately with the same token. */
-export interface DeskView {
+export interface DashboardView {
   readonly role: 'instructor';
   /** The colleague whose view this is. Missing for the owner. */
   readonly you?: Teacher;
@@ -272,7 +272,7 @@ export interface DeskView {
   readonly marching?: true;
   readonly students: readonly StudentOfClass[];
   /** Pending requests to rejoin, oldest first. Each student has at most one. */
-  readonly claims: readonly ClaimView[];
+  readonly claims: readonly RejoinRequestView[];
   /** Codes, in order of opening. */
   readonly rooms: readonly string[];
   /** The rooms whose logs cannot be read. */
@@ -284,7 +284,7 @@ export interface DeskView {
   readonly lessons: readonly Pick<Lesson, 'id' | 'title'>[];
   readonly assignments: readonly AssignmentView[];
   /** Missing until the class has had one. */
-  readonly drafts?: readonly DraftView[];
+  readonly drafts?: readonly HomeworkDraftView[];
   readonly warmUp: WarmUpView;
   readonly ticket: TicketView;
   /** During a step of battles, and in the discussion that follows it. */
@@ -295,7 +295,7 @@ export interface DeskView {
   readonly countables?: readonly CountableActivity[] | undefined;
   /** The `marks` request returns the marks. `changes` increases whenever they may have changed. */
   readonly marking: Pick<GradebookState, 'gradeBy' | 'changes' | 'uploads'>;
-  readonly keeping: Keeping;
+  readonly keeping: RetentionDays;
   readonly warnings: readonly LimitWarning[];
   /** Null outside a discussion. The `discussion` request returns the answer and the votes by name. */
   readonly discussion: DashboardDiscussion | null;
@@ -381,7 +381,7 @@ export interface StudentView {
   readonly stalled: boolean;
 }
 
-export type ClassView = DeskView | StudentView;
+export type ClassView = DashboardView | StudentView;
 
 export type { Student };
 

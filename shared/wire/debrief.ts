@@ -12,15 +12,15 @@ export interface DebriefCursor {
 }
 
 /** Where a debrief can begin. */
-export type DebriefPlace = Pick<DebriefCursor, 'seq' | 'at'>;
-export const BEGINNING: DebriefPlace = { seq: 0, at: 0 };
+export type DebriefPosition = Pick<DebriefCursor, 'seq' | 'at'>;
+export const DEBRIEF_START: DebriefPosition = { seq: 0, at: 0 };
 
 /** What a follower does: follows the presenter, looks elsewhere in the same game, or does something else. */
-export const STANCES = ['follows', 'wanders', 'away'] as const;
-export type Stance = (typeof STANCES)[number];
+export const FOLLOWER_STATES = ['follows', 'wanders', 'away'] as const;
+export type FollowerState = (typeof FOLLOWER_STATES)[number];
 
 /** Counts people, not tabs. The presenter is not counted. */
-export interface Followers {
+export interface FollowerCounts {
   readonly follow: number;
   readonly wander: number;
 }
@@ -32,6 +32,6 @@ export interface DebriefFrame {
   readonly cursor: DebriefCursor | null;
 }
 
-export interface FollowersFrame extends Followers {
+export interface FollowersFrame extends FollowerCounts {
   readonly room: string | null;
 }

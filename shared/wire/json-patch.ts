@@ -47,7 +47,7 @@ export function patchBetween(before: unknown, after: unknown): Patch {
 }
 
 /** Applies a patch. It doesn't change `before`, and shares its unchanged parts, so that a page redraws only what has changed. */
-export function patched(before: unknown, patch: Patch): unknown {
+export function applyJsonPatch(before: unknown, patch: Patch): unknown {
   if (isList(patch)) {
     const [kind, ...rest] = patch;
     if (kind !== 'list') return rest[0];
@@ -55,13 +55,13 @@ export function patched(before: unknown, patch: Patch): unknown {
       if (piece.length === 1) return piece;
       const [from, count, change] = piece;
       const run = (before as readonly unknown[]).slice(from, from + count);
-      return change === undefined ? run : [patched(run[0], change)];
+      return change === undefined ? run : [applyJsonPatch(run[0], change)];
     });
   }
   if (!isFields(patch)) return patch;
   const fields = before as Fields;
   const changes = Object.entries(patch).map(
-    ([name, change]) => [name, patched(fieldOf(fields, name), change)] as const,
+    ([name, change]) => [name, applyJsonPatch(fieldOf(fields, name), change)] as const,
   );
   return Object.fromEntries([...new Map([...Object.entries(fields), ...changes])].filter(([, is]) => is !== undefined));
 }

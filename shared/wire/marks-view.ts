@@ -50,14 +50,19 @@ export interface EvidenceView {
 }
 
 /** One student's marks, with every attempt behind them. */
-export interface WorkView {
+export interface StudentMarksView {
   readonly marks: Marks;
   readonly evidence: readonly EvidenceView[];
   /** What the participation mark counts. Older clients aren't sent it. */
   readonly activities?: readonly ActivityView[];
 }
 
-export function workView(protocols: QuestionSources, state: ClassState, scope: Scope, who: string): WorkView {
+export function studentMarksView(
+  protocols: QuestionSources,
+  state: ClassState,
+  scope: Scope,
+  who: string,
+): StudentMarksView {
   const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
   const marks = studentMarksIn(protocols, state, scope, who);
   const isTicketOnly = 'meeting' in scope && marks.graded !== undefined;

@@ -10,7 +10,7 @@ import { talliesIn } from '../class/state/discussion.ts';
 import { sittingOf, ticketSittings } from '../class/state/sittings.ts';
 import type { Attendee } from '../class/marks/attendance.ts';
 
-export type ShownMeeting = MeetingSummary & Pick<AgendaView, 'steps'>;
+export type MeetingWithSteps = MeetingSummary & Pick<AgendaView, 'steps'>;
 
 export interface PastVote extends Tallies {
   readonly number: number;
@@ -20,7 +20,7 @@ export interface PastVote extends Tallies {
   readonly question: ClassQuestion;
 }
 
-export interface MeetingView extends ShownMeeting {
+export interface MeetingView extends MeetingWithSteps {
   /** The questions on which somebody voted. Those of the current sitting are listed once their answers are revealed. */
   readonly votes: readonly PastVote[];
   /** The students whom the reader may see. Missing while the meeting is only prepared. */
@@ -32,7 +32,7 @@ export interface MeetingView extends ShownMeeting {
 }
 
 /** An assistant with `sections` gets the results of only those sections' sittings. */
-export function meetingView(state: ClassState, shown: ShownMeeting, sections: Teacher['sections']): MeetingView {
+export function meetingView(state: ClassState, shown: MeetingWithSteps, sections: Teacher['sections']): MeetingView {
   const isIncluded = (sitting: number): boolean => {
     const { meeting, section } = sittingOf(state, sitting);
     return meeting === shown.number && (sections === null || sections.includes(section ?? ''));

@@ -156,14 +156,14 @@ export function refused(code: WireRefusal, params: Refused['params'] = {}): Refu
  * `holders`: the names of those whom the newcomer may be. If namesakes are among them, the parameter `names` lists them,
  * one per line. `only`: the newcomer cannot join as a namesake.
  */
-export function nameTaken(name: string, holders: readonly string[], only = false): Refused {
+export function nameTakenRefusal(name: string, holders: readonly string[], only = false): Refused {
   const names = holders.filter((other) => isNamesake(other, name));
   const isNumbered = names.some((other) => !sameName(other, name));
   return refused('name-taken', { name, ...(isNumbered && { names: names.join('\n') }), ...(only && { only: 1 }) });
 }
 
 /** A student's vote, answer or solution gets one of these if it arrives after its activity or round has closed. */
-export const CLOSED: ReadonlySet<string> = new Set<WireRefusal>(['vote-closed', 'not-offered']);
+export const CLOSED_CODES: ReadonlySet<string> = new Set<WireRefusal>(['vote-closed', 'not-offered']);
 
 /** After these codes, the client should retry the same command unchanged. */
-export const RETRY: ReadonlySet<WireRefusal> = new Set(['store-down', 'moved', 'too-fast', 'not-entered']);
+export const RETRY_CODES: ReadonlySet<WireRefusal> = new Set(['store-down', 'moved', 'too-fast', 'not-entered']);

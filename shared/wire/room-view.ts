@@ -32,14 +32,14 @@ export interface WatcherView {
 }
 
 /** A request for admission to a room. */
-export interface KnockView {
+export interface JoinRequestView {
   readonly claim: number;
   readonly name: string | null;
   /** The member that the requester claims to be. Null for a new person. */
   readonly member: Member | null;
 }
 
-export interface You {
+export interface OwnMemberView {
   readonly member: Member;
   readonly name: string | null;
   readonly host: boolean;
@@ -101,7 +101,7 @@ export interface VersusView {
 }
 
 /** The set of four to which the room's current or last battle belongs. */
-export interface SetView {
+export interface BattleSetView {
   /** The trick of that battle. */
   readonly trick: Trick;
   /** Its finished battles. */
@@ -213,7 +213,7 @@ export interface RoomView {
   readonly red: WatcherView | null;
   /** Everyone else. */
   readonly watchers: readonly WatcherView[];
-  readonly you: You;
+  readonly you: OwnMemberView;
   /** The game that is on, or was on last. */
   readonly game: GameView | null;
   readonly lesson: LessonView | null;
@@ -226,7 +226,7 @@ export interface RoomView {
   /** Null unless its class has it play one battle after another. */
   readonly series: SeriesView | null;
   /** Null unless the current or last game is a battle of a set. */
-  readonly set: SetView | null;
+  readonly set: BattleSetView | null;
   /** After a battle: milliseconds since it ended, when this view was sent. Null otherwise, and after a restart. */
   readonly sinceDawn: number | null;
   /** Null without the setting `versus`, and in a class. */
@@ -244,7 +244,7 @@ export interface RoomView {
   /** The server cannot write at the moment. Nothing is lost, but the room makes no progress. */
   readonly stalled: boolean;
   /** The pending admission requests that this member may answer, oldest first. */
-  readonly claims: readonly KnockView[];
+  readonly claims: readonly JoinRequestView[];
   /** This member may have the record of the last game. */
   readonly record: boolean;
 }

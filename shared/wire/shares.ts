@@ -8,14 +8,14 @@ import type { Seat } from '../engine/game/seats.ts';
 import type { Quadrant } from '../engine/game/verdict.ts';
 import type { GameLabel } from '../engine/room/battle-set.ts';
 import type { PlayedGame } from './class-view.ts';
-import { code, session, token } from './schemas.ts';
+import { code, sessionIdSchema, token } from './schemas.ts';
 import type { PlayerLog } from '../engine/replay/perspective.ts';
 
 /** How many days a link may last. */
 export const SHARE_DAYS = [1, 7, 30] as const;
 export type ShareDays = (typeof SHARE_DAYS)[number];
 
-const asking = { code, token, session };
+const asking = { code, token, session: sessionIdSchema };
 
 export const SHARES = {
   /** Asks which parts of the game this token may share. */
@@ -31,7 +31,7 @@ export const SHARES = {
 
 export type ShareRequests = { readonly [Name in keyof typeof SHARES]: v.InferOutput<(typeof SHARES)[Name]> };
 
-export interface Offer {
+export interface ShareOptions {
   /** The whole record. */
   readonly everything: boolean;
   /** The seats whose views may be shared. */
@@ -41,17 +41,17 @@ export interface Offer {
 }
 
 /** `until`: milliseconds since 1970. */
-export interface Link {
+export interface ShareLink {
   readonly link: string;
   readonly until: number;
 }
 
 /** Either a whole record with players replaced by their seats, or one seat's log. */
 export type GameView = { readonly text: string } | { readonly log: PlayerLog };
-export type Shared = { readonly until: number } & GameView;
+export type OpenedShare = { readonly until: number } & GameView;
 
 /** The facts by which a game can be searched for. They reveal no more than the asker would learn by opening the game. */
-export interface GameAbout extends GameLabel {
+export interface GameSearchFacts extends GameLabel {
   /** The times that were proposed, reported or ordered. */
   readonly times: readonly string[];
   /** Null for a reader who has only their own log. */
@@ -61,7 +61,7 @@ export interface GameAbout extends GameLabel {
 }
 
 export interface ListedGame extends PlayedGame {
-  readonly about?: GameAbout;
+  readonly about?: GameSearchFacts;
 }
 
 export interface ClassGames {
@@ -74,9 +74,9 @@ export interface ClassGames {
 export type ClassGame = GameView & Pick<PlayedGame, 'room' | 'lesson'> & { readonly place: Seat | 'red' | null };
 
 export interface ShareAnswers {
-  readonly 'shares/offer': Offer;
-  readonly shares: Link;
+  readonly 'shares/offer': ShareOptions;
+  readonly shares: ShareLink;
   readonly 'shares/games': ClassGames;
   readonly 'shares/game': ClassGame;
-  readonly shared: Shared;
+  readonly shared: OpenedShare;
 }

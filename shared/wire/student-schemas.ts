@@ -15,7 +15,10 @@ export const student = v.pipe(v.string(), v.regex(/^s[1-9]\d{0,8}$/));
 /** A student's pseudonym in homework. */
 export const person = v.pipe(v.string(), v.regex(/^p[1-9]\d{0,8}$/));
 export const record = v.pipe(v.string(), v.regex(/^r[sp]?[1-9]\d{0,8}$/));
-export const column = v.pipe(v.string(), v.regex(/^(meeting_1_continued|(meeting|homework|upload)_[1-9]\d{0,2})$/));
+export const columnIdSchema = v.pipe(
+  v.string(),
+  v.regex(/^(meeting_1_continued|(meeting|homework|upload)_[1-9]\d{0,2})$/),
+);
 /** Milliseconds since 1970. */
 export const moment = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8.64e15));
 
@@ -36,7 +39,7 @@ const rosterEntry: v.GenericSchema<unknown, RosterEntry> = v.strictObject({
 });
 
 /** Has either `students` or `names`, the form that wire version 1 introduced. */
-export const roster = v.pipe(
+export const rosterSchema = v.pipe(
   v.strictObject({
     students: v.exactOptional(v.pipe(v.array(rosterEntry), v.maxLength(MOST_NAMES))),
     names: v.exactOptional(v.pipe(v.array(rawName), v.maxLength(MOST_NAMES))),
@@ -49,24 +52,24 @@ export const roster = v.pipe(
   v.check(({ students, names }) => (students === undefined) !== (names === undefined)),
 );
 
-export const mark = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
+export const markSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(100));
 const note = tidyLine(LONGEST_NOTE);
 
 const adjustment = v.strictObject({
-  understanding: v.exactOptional(mark),
-  participation: v.exactOptional(mark),
+  understanding: v.exactOptional(markSchema),
+  participation: v.exactOptional(markSchema),
   excused: v.exactOptional(v.literal(true)),
   note: v.exactOptional(note),
   until: v.exactOptional(moment),
 });
 
 const cellEdit = v.strictObject({
-  column,
+  column: columnIdSchema,
   // The notes of merged records are joined, so the one that was seen may be longer than any that can be entered.
   seen: v.strictObject({ ...adjustment.entries, note: v.exactOptional(v.string()) }),
   changes: v.strictObject({
-    understanding: v.exactOptional(v.nullable(mark)),
-    participation: v.exactOptional(v.nullable(mark)),
+    understanding: v.exactOptional(v.nullable(markSchema)),
+    participation: v.exactOptional(v.nullable(markSchema)),
     excused: v.exactOptional(v.nullable(v.literal(true))),
     note: v.exactOptional(v.nullable(note)),
     until: v.exactOptional(v.nullable(moment)),
@@ -79,13 +82,13 @@ const title = v.pipe(
   v.string(),
 );
 const percent = v.pipe(v.number(), v.minValue(0), v.maxValue(HIGHEST_BONUS));
-export const markList = <Given extends { readonly record: string }>(given: v.GenericSchema<unknown, Given>) =>
+export const markListSchema = <Given extends { readonly record: string }>(given: v.GenericSchema<unknown, Given>) =>
   v.pipe(
     v.array(given),
     v.maxLength(5 * MOST_NAMES),
     v.check((all) => new Set(all.map((one) => one.record)).size === all.length),
   );
-const marks = markList(
+const marks = markListSchema(
   v.strictObject({
     record,
     mark: v.nullable(v.union([percent, v.picklist(['excused', 'rescaled'])])),
@@ -98,17 +101,17 @@ const bonus = v.exactOptional(v.picklist(['keep', 'cap']));
 
 export const uploadShapes = v.variant('type', [
   v.strictObject({ type: v.literal('add'), title, marks, outOf, bonus }),
-  v.strictObject({ type: v.literal('update'), column, marks, outOf, bonus }),
+  v.strictObject({ type: v.literal('update'), column: columnIdSchema, marks, outOf, bonus }),
   v.strictObject({
     type: v.literal('set'),
-    column,
+    column: columnIdSchema,
     changes: v.strictObject({
       title: v.exactOptional(title),
       weight: v.exactOptional(v.pipe(v.number(), v.gtValue(0), v.maxValue(HIGHEST_WEIGHT))),
       missingIsZero: v.exactOptional(v.boolean()),
     }),
   }),
-  v.strictObject({ type: v.literal('drop'), column }),
+  v.strictObject({ type: v.literal('drop'), column: columnIdSchema }),
 ]);
 
 export const uploadCommand: v.GenericSchema<unknown, UploadCommand> = v.pipe(
@@ -134,7 +137,7 @@ export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant(
   v.strictObject({
     type: v.literal('adjust'),
     record,
-    columns: v.pipe(v.array(column), v.minLength(1), v.maxLength(200)),
+    columns: v.pipe(v.array(columnIdSchema), v.minLength(1), v.maxLength(200)),
     adjustment,
   }),
 ]);

@@ -1,6 +1,6 @@
 /** Reports to the dashboard which rule keeps stopping a player. */
 import type { RuleId } from '../engine/game/verdict.ts';
-import type { StuckOn } from './class-view.ts';
+import type { StuckReport } from './class-view.ts';
 
 /** The number of objections in a row, with no move in between. */
 const MANY = 3;
@@ -11,10 +11,10 @@ const LONG_MS = 10_000;
 type Timer = (ms: number, task: () => void) => () => void;
 
 /** Call the returned function with the rule of each objection, and with null for each move. `now`: game time. */
-export function stumbles(
+export function newStuckReporter(
   session: string,
   now: () => number,
-  tell: (on: StuckOn | null) => void,
+  tell: (on: StuckReport | null) => void,
   after?: Timer,
 ): (rule: RuleId | null) => void {
   let tries = 0;

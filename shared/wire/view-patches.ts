@@ -2,8 +2,8 @@
  * A dashboard is sent the changes to its views of the class and the rooms. Both ends of its connection remember the last
  * views, starting from the response to `enterClass`.
  */
-import type { DeskView } from './class-view.ts';
-import { isSameJson, patchBetween, patched, type Patch } from './json-patch.ts';
+import type { DashboardView } from './class-view.ts';
+import { isSameJson, patchBetween, applyJsonPatch, type Patch } from './json-patch.ts';
 import type { RoomView } from './room-view.ts';
 
 export interface PatchFrame {
@@ -18,19 +18,19 @@ export interface PatchFrame {
 
 export class LastViews {
   #number = 0;
-  #desk: DeskView;
+  #desk: DashboardView;
   readonly #rooms = new Map<string, RoomView>();
 
-  constructor(desk: DeskView) {
+  constructor(desk: DashboardView) {
     this.#desk = desk;
   }
 
-  get desk(): DeskView {
+  get desk(): DashboardView {
     return this.#desk;
   }
 
   /** The server's frame for a new view of the class. Null if only time has passed, which the page counts itself. */
-  deskFrame(view: DeskView): PatchFrame | null {
+  deskFrame(view: DashboardView): PatchFrame | null {
     const seconds = secondsBetween(this.#desk, view);
     const before = aged(this.#desk, seconds);
     const [was, is] = [before.agenda.elapsed, view.agenda.elapsed];
@@ -58,29 +58,29 @@ export class LastViews {
   }
 
   /** The client's view after this frame. Null if an earlier frame is missing. */
-  take({ number, room, seconds = 0, patch }: PatchFrame): DeskView | RoomView | null {
+  take({ number, room, seconds = 0, patch }: PatchFrame): DashboardView | RoomView | null {
     const before = room === undefined ? aged(this.#desk, seconds) : this.#rooms.get(room);
     if (number !== this.#number + 1 || before === undefined) return null;
     this.#number = number;
-    const view = patched(before, patch) as DeskView | RoomView;
+    const view = applyJsonPatch(before, patch) as DashboardView | RoomView;
     if ('role' in view) this.#keepDesk(view);
     else this.keepRoom(view);
     return view;
   }
 
-  #keepDesk(view: DeskView): void {
+  #keepDesk(view: DashboardView): void {
     this.#desk = view;
     for (const code of this.#rooms.keys()) if (!view.rooms.includes(code)) this.#rooms.delete(code);
   }
 }
 
 /** Everybody's `awayFor` ticks at the same moment, so those who have stayed away all show the same difference. */
-function secondsBetween(before: DeskView, after: DeskView): number {
+function secondsBetween(before: DashboardView, after: DashboardView): number {
   const away = new Map(before.students.filter(({ is }) => is !== 'here').map((one) => [one.student, one.awayFor]));
   return after.students.reduce((most, one) => Math.max(most, one.awayFor - (away.get(one.student) ?? Infinity)), 0);
 }
 
-function aged(view: DeskView, seconds: number): DeskView {
+function aged(view: DashboardView, seconds: number): DashboardView {
   if (seconds === 0) return view;
   const students = view.students.map((one) => (one.is === 'here' ? one : { ...one, awayFor: one.awayFor + seconds }));
   return { ...view, students };

@@ -22,8 +22,8 @@ import type { WorksheetView } from '../class/questions/worksheets.ts';
 import type { Member } from '../engine/room/events.ts';
 import type { Refused, WireRefusal } from './refusal.ts';
 import type { AssignmentCard, AttemptView, ClassCard, ClassView, WorksheetResult } from './class-view.ts';
-import type { Followers, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
-import type { MarksView, WorkView } from './marks-view.ts';
+import type { FollowerCounts, FollowersFrame, DebriefCursor, DebriefFrame } from './debrief.ts';
+import type { MarksView, StudentMarksView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 import type { PatchFrame } from './view-patches.ts';
@@ -91,9 +91,9 @@ export const SLOW_FOR_RED_SINCE = 10;
 /** The first version that knows sets of battles, in which the red army also captures and raids. */
 export const SETS_SINCE = 10;
 /** The first version that knows the second marking scheme, in which students who are offline at the first step count as absent. */
-export const SCHEME_SINCE = 10;
+export const MARKING_SCHEME_SINCE = 10;
 /** The first version that knows the settings `drawn`, `versus`, `predictions` and `standingOrders`. */
-export const TOGETHER_SINCE = 11;
+export const BATTLE_OPTIONS_SINCE = 11;
 /** The first version whose students can skip a question. */
 export const SKIPS_SINCE = 11;
 /** The first version that knows homework with `inARow`, and the briefing on a campaign. */
@@ -129,13 +129,13 @@ export interface VerdictFrame {
 }
 
 /** How a game will end once its scene's closing questions are answered. */
-export interface Ending extends VerdictFrame {
+export interface PendingEnding extends VerdictFrame {
   /** The record, as if the game had ended now. Null if this member won't be allowed to fetch it. */
   readonly text: string | null;
 }
 
 /** Maps a member's pseudonym in a room to the student's pseudonym in the class. */
-export type Players = Readonly<Record<Member, Student>>;
+export type StudentsByMember = Readonly<Record<Member, Student>>;
 
 export interface GameReview {
   /** Each time that a student took a seat, in order. */
@@ -144,7 +144,7 @@ export interface GameReview {
 }
 
 /** `moved`: the client must enter again. `elsewhere`: another browser took over this membership. */
-export type OutReason = 'removed' | 'moved' | 'elsewhere';
+export type EjectReason = 'removed' | 'moved' | 'elsewhere';
 
 interface Joined {
   readonly code: string;
@@ -154,7 +154,7 @@ interface Joined {
 }
 
 /** A class that an instructor's campus account opens. */
-export interface TiedClass {
+export interface AccountClass {
   readonly code: string;
   readonly token: string;
   readonly name?: string;
@@ -176,7 +176,7 @@ interface Data {
   readonly act: { readonly log: LogFrame | null };
   readonly arrange: object;
   readonly record: { readonly name: string; readonly text: string };
-  readonly ending: Ending;
+  readonly ending: PendingEnding;
   /** `tied`: the account of the request's `proof` now opens the class. */
   readonly openClass: { readonly code: string; readonly token: string; readonly tied?: true };
   readonly attend: Joined;
@@ -221,7 +221,7 @@ interface Data {
   };
   /** Null while the account waits for the instructor. */
   readonly accountLink: { readonly link: string | null };
-  readonly accountClasses: { readonly classes: readonly TiedClass[] };
+  readonly accountClasses: { readonly classes: readonly AccountClass[] };
   readonly tieAccount: { readonly labels: readonly string[] };
   readonly waitingAccounts: { readonly accounts: readonly WaitingAccountView[] };
   readonly nudge: object;
@@ -232,7 +232,7 @@ interface Data {
     /** The end time in milliseconds since 1970. Null until the game is over. */
     readonly ended: number | null;
     /** Maps the record's pseudonyms to students. It may be incomplete for old classes. */
-    readonly players: Players;
+    readonly players: StudentsByMember;
     /** Only on request, and once the game is over. */
     readonly review?: GameReview;
   };
@@ -241,9 +241,9 @@ interface Data {
   /** By session, as above; null for a game that cannot be read. */
   readonly deeds: { readonly games: Readonly<Record<string, readonly StudentActivity[] | null>> };
   readonly marks: MarksView;
-  readonly evidence: WorkView;
+  readonly evidence: StudentMarksView;
   /** Null if an earlier attempt earned the marks. */
-  readonly attemptEvidence: { readonly work: WorkView | null };
+  readonly attemptEvidence: { readonly work: StudentMarksView | null };
   readonly gradebook: { readonly gradebook: Gradebook };
   readonly ownTerm: { readonly gradebook: Gradebook };
   readonly lesson: { readonly lesson: Lesson };
@@ -261,17 +261,17 @@ interface Data {
   /** `worksheets` is present for puzzles and generated questions, which have no attempts. */
   readonly results: { readonly attempts: readonly AttemptView[]; readonly worksheets?: readonly WorksheetResult[] };
   readonly deleteSession: object;
-  readonly lead: Followers;
+  readonly lead: FollowerCounts;
   readonly follow: object;
   readonly debrief: { readonly session: string; readonly text: string };
 }
 
 export type Answer<Name extends RequestName> = ({ readonly ok: true } & Data[Name]) | Refused;
 /** The response to a refused act may also carry new log events. */
-export type Answered<Name extends RequestName> = (answer: Answer<Name>) => void;
+export type ResponseCallback<Name extends RequestName> = (answer: Answer<Name>) => void;
 
 export type ClientToServer = {
-  [Name in RequestName]: (request: Requests[Name], answer: Answered<Name>) => void;
+  [Name in RequestName]: (request: Requests[Name], answer: ResponseCallback<Name>) => void;
 };
 
 export interface ServerToClient {
@@ -285,12 +285,12 @@ export interface ServerToClient {
     readonly params: Refused['params'];
   }) => void;
   /** This socket is no longer in the room. It was removed, or must enter again. */
-  readonly out: (reason: OutReason, room: string) => void;
+  readonly out: (reason: EjectReason, room: string) => void;
   readonly class: (view: ClassView) => void;
   /** Replaces `class` and most `room` frames for an instructor who has asked for patches. */
   readonly patch: (frame: PatchFrame) => void;
   /** This socket is no longer in the class. See `out`. */
-  readonly outOfClass: (reason: OutReason) => void;
+  readonly outOfClass: (reason: EjectReason) => void;
   /** The instructor asks this student to go on. */
   readonly nudged: () => void;
   /** The presenter's current position in the debrief. */

@@ -21,7 +21,7 @@ import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { findBuiltInLesson } from '../../shared/learning/lessons/built-in.ts';
 import { ROLES } from '../../shared/protocols/labs.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
-import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../shared/wire/class-view.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { isInstalled } from '../../tools/programs.ts';
 import { eventually } from '../support/eventually.ts';
@@ -59,7 +59,7 @@ function tablesOf(files: Readonly<Record<string, string>>): object {
 
 function instructorsEntry({ returnVisit }: ReturnType<typeof readReleases>[number]) {
   const entry = returnVisit.find(
-    ({ answer }) => (answer as { class?: DeskView } | undefined)?.class?.role === 'instructor',
+    ({ answer }) => (answer as { class?: DashboardView } | undefined)?.class?.role === 'instructor',
   );
   return (entry?.payload ?? {}) as { code: string; token: string };
 }

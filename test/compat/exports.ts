@@ -8,7 +8,7 @@ import type { csvOf } from '../../client/class/dashboard/games/acts-csv.ts';
 import type { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
 import type { countedColumns } from '../../shared/class/marks/gradebook.ts';
 import type { ReadResult } from '../../shared/engine/game/record.ts';
-import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../shared/wire/class-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
 import type { Action, Step } from './transcript.ts';
@@ -56,7 +56,7 @@ async function dashboardOf(code: ExportCode, steps: readonly Step[], ask: Ask, w
     if (!answer.ok) throw new Error(`${name}: ${JSON.stringify(answer)}`);
     return answer as Extract<Answer<Name>, { ok: true }>;
   };
-  const desk = (await request('enterClass', entry.payload as Requests['enterClass'])).class as DeskView;
+  const desk = (await request('enterClass', entry.payload as Requests['enterClass'])).class as DashboardView;
   const { gradebook } = await request('gradebook', {});
   const { text, verdict, players } = answerIn(own, 'session');
   const game = desk.played.find(({ session }) => session === verdict?.session);

@@ -1,5 +1,5 @@
 /** Exports all the marks of the class in `scenario-marks.ts`, as the dashboard has done since release 0.4.0. */
-import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../shared/wire/class-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
 import { RETURN_VISIT, type Driver } from './driver.ts';
@@ -26,7 +26,7 @@ export async function dashboardAt(driver: Driver, code: string) {
     if (!answer.ok) throw new Error(`${name}: ${JSON.stringify(answer)}`);
     return answer as Extract<Answer<Name>, { ok: true }>;
   };
-  const desk = (await request('enterClass', { code, token: tokenOf('teacher') })).class as DeskView;
+  const desk = (await request('enterClass', { code, token: tokenOf('teacher') })).class as DashboardView;
   return { request, desk };
 }
 

@@ -5,7 +5,7 @@
  */
 import * as fs from 'node:fs';
 import path from 'node:path';
-import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../shared/wire/class-view.ts';
 import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn } from './exports.ts';
 import { assign, doHomework, type Homework } from './homework.ts';
@@ -148,7 +148,7 @@ async function rounds(recording: Recording, toTheEnd: boolean): Promise<void> {
 function gradesIn(code: ReleaseCode, steps: readonly Step[]) {
   const desk = Object.values(steps.at(-1)?.views?.['teacher'] ?? {}).find(
     (view) => 'roster' in view,
-  ) as unknown as DeskView;
+  ) as unknown as DashboardView;
   const games = Object.values(answerIn(steps, 'deeds').games).map((activity) => ({ round: 1, activity }));
   const [assignment] = desk.assignments;
   if (assignment === undefined || 'task' in assignment) throw new Error('The class has lost its assignment.');

@@ -1,6 +1,6 @@
 /** What the parts of the scenario share: the recorder's interface, scripted clients and room settings. */
 import type { WorksheetView } from '../../shared/class/questions/worksheets.ts';
-import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
+import type { DashboardView, StudentView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { Action } from './transcript.ts';
 
@@ -12,7 +12,7 @@ export interface Reply {
   readonly link: string;
   readonly links: readonly { readonly link: string }[];
   readonly room: RoomView;
-  readonly class: DeskView & Pick<StudentView, 'quiz'>;
+  readonly class: DashboardView & Pick<StudentView, 'quiz'>;
   readonly worksheet: WorksheetView;
   readonly digest: string;
   readonly material: object;

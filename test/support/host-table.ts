@@ -1,7 +1,7 @@
 /** People and bots at a table of a host that runs in this very process: no server and no socket is between them. */
 import { NO_METRICS } from '../../shared/host/base/deps.ts';
 import type { createHost, Host, HostParts } from '../../shared/host/host.ts';
-import type { Json } from '../../shared/host/base/json-text.ts';
+import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { JudgedGame } from '../../shared/host/base/judge-game.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
@@ -103,7 +103,7 @@ export async function hostTable(
   for (const [seat, member] of members) {
     const log: PlayerEvent[] = [];
     logs.set(seat, log);
-    const take = (frame: Json | Refused | null): void => {
+    const take = (frame: RawJson | Refused | null): void => {
       if (frame !== null && 'text' in frame)
         log.push(...((JSON.parse(frame.text) as LogFrame).events as PlayerEvent[]));
     };

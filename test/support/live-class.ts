@@ -4,7 +4,7 @@ import { newToken } from '../../server/system/random-ids.ts';
 import type { ClassCommand } from '../../shared/class/model/class.ts';
 import type { ClassSettings } from '../../shared/class/parts/rooms.ts';
 import { CLASS_DEFAULTS } from './class-state.ts';
-import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
+import type { DashboardView, StudentView } from '../../shared/wire/class-view.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
 import { LivePlayer, type LineOptions } from './live-player.ts';
 import type { LiveServer } from './live-server.ts';
@@ -56,7 +56,7 @@ export class LiveStudent extends LivePlayer {
 }
 
 export class LiveInstructor extends LivePlayer {
-  get desk(): DeskView {
+  get desk(): DashboardView {
     if (this.class?.role !== 'instructor') throw new Error('not the instructor of a class');
     return this.class;
   }

@@ -1,6 +1,6 @@
 /** Further sockets for a place that somebody has in a room already. */
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { RETRY } from '../../shared/wire/refusal.ts';
+import { RETRY_CODES } from '../../shared/wire/refusal.ts';
 import { ConnectionError, LivePlayer } from './live-player.ts';
 
 /** Another tab: it holds nothing yet. */
@@ -31,7 +31,7 @@ export async function tryToComeBack(origin: string, player: LivePlayer, name: st
     await tab.connected();
     const answer = await tab.enter();
     if (answer.ok) return tab;
-    if (!RETRY.has(answer.code)) throw new Error(`${name}: ${answer.code}`);
+    if (!RETRY_CODES.has(answer.code)) throw new Error(`${name}: ${answer.code}`);
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
   }

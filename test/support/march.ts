@@ -3,7 +3,7 @@ import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { sha256 } from '../../shared/engine/game/chance.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { seatsOf } from '../../shared/engine/game/seats.ts';
-import { Game } from '../../shared/host/room/game.ts';
+import { RunningGame } from '../../shared/host/room/game.ts';
 import { nextMove } from '../../shared/protocols/paxos/march/bots.ts';
 import { hosted } from '../../shared/compat/march/hosted.ts';
 import { campaignSettings } from '../../shared/engine/room/campaign.ts';
@@ -24,7 +24,7 @@ export class Night {
     );
     this.header = { ...gameHeader(hosted.outline, { ...settings, ...dealt }, 'night', seed), campaign: {}, ...header };
     const chairs = new Map(this.seats.map((seat, i) => [seat, { member: `m${i + 1}`, bot: false }]));
-    this.game = Game.begin(
+    this.game = RunningGame.begin(
       { protocol: hosted, header: this.header, clock: this.clock, sha256, keep: 1, speed: 1 },
       chairs,
     );

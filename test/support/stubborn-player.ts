@@ -5,7 +5,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import type { ViewEvent } from '../../shared/protocols/paxos/play/redact.ts';
-import { RETRY } from '../../shared/wire/refusal.ts';
+import { RETRY_CODES } from '../../shared/wire/refusal.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
 import { ConnectionError, type LivePlayer } from './live-player.ts';
 import { tryToComeBack } from './live-return.ts';
@@ -52,7 +52,7 @@ export class StubbornPlayer {
         this.acknowledged.push(command);
         return;
       }
-      if (answer !== null && !RETRY.has(answer.code)) throw new Error(`${this.name} was refused: ${answer.code}`);
+      if (answer !== null && !RETRY_CODES.has(answer.code)) throw new Error(`${this.name} was refused: ${answer.code}`);
       await this.return();
     }
   }

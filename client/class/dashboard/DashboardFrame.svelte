@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import CodeAndStatus from '../../ui/parts/CodeAndStatus.svelte';
@@ -20,7 +20,7 @@
     code: string;
     model: ClassModel;
     /** Null until the class has opened. */
-    view: DeskView | null;
+    view: DashboardView | null;
     address: DashboardAddress;
     /** The id of the tab panel. */
     panel: string;

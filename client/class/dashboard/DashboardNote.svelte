@@ -3,7 +3,7 @@
   import { HAS_SIGN_IN, withBase } from '../../platform/browser/base.ts';
   import { isAtPublicUrl } from '../../platform/browser/public-url.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../../../shared/wire/altered-links.ts';
+  import { findJoinCode } from '../../../shared/wire/altered-links.ts';
   import { formatCode, type Credential } from '../../platform/net/credentials.ts';
   import { secretIn } from '../../platform/net/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -32,7 +32,7 @@
   async function recover(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (recovering) return;
-    const wanted = codeFrom(typed);
+    const wanted = findJoinCode(typed);
     // The instructor's own link needs no passphrase.
     const secret = passphrase === '' ? secretIn(typed) : null;
     if (wanted === null) error = { at: 'code', words: m.join_code_missing };

@@ -3,7 +3,7 @@
   import { conceptsTaught } from '../../../shared/class/questions/ticket-contents.ts';
   import { masterySet } from '../../../shared/class/state/assignments.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView, DraftView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView, HomeworkDraftView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
@@ -48,7 +48,7 @@
   const toMeet = $derived(sectionsToMeet(view, meeting));
 
   let forms = $state<HomeworkForms>();
-  const lastIn = ({ assignments }: DeskView): number => assignments.at(-1)?.assignment ?? 0;
+  const lastIn = ({ assignments }: DashboardView): number => assignments.at(-1)?.assignment ?? 0;
   const last = $derived(lastIn(view));
   /** Stays true until the view includes the new homework, which is after the server's reply. */
   let isSending = $derived((void last, false));
@@ -56,14 +56,14 @@
   const deadlineOf = (until: number | null): number | null =>
     (until ?? 0) > Date.now() ? until : usualDeadline(view, meeting, Date.now());
 
-  async function contentsOf(draft: DraftView | null): Promise<HomeworkDraft | null> {
+  async function contentsOf(draft: HomeworkDraftView | null): Promise<HomeworkDraft | null> {
     if (draft === null) return usual && { task: usual, title: m.homework_usual_title({ meeting }), until: null };
     const reply = await model.request('draft', { draft: draft.id });
     if (!reply.ok) model.refusal = reply;
     return reply.ok ? reply.homework : null;
   }
 
-  async function assign(draft: DraftView | null): Promise<void> {
+  async function assign(draft: HomeworkDraftView | null): Promise<void> {
     if (isSending) return;
     isSending = true;
     const after = last;
@@ -87,7 +87,7 @@
   }
 </script>
 
-{#snippet offer(title: string, about: string, draft: DraftView | null)}
+{#snippet offer(title: string, about: string, draft: HomeworkDraftView | null)}
   {@const until = deadlineOf(draft?.until ?? null)}
   <div class="spread wrap-2">
     <div class="stretched">

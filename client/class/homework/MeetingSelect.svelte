@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
   import { positionIn } from '../../../shared/class/state/meeting-list.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { meetingTitle } from '../meetings/meeting-list.ts';
 
   interface Props {
-    view: DeskView;
+    view: DashboardView;
     value: MeetingKey | null;
     onchange: (meeting: MeetingKey | null) => void;
   }

@@ -1,9 +1,9 @@
 <script lang="ts" module>
   import { deadlineFor, isAcceptingWork } from '../../../shared/class/state/assignments.ts';
-  import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
+  import type { AssignmentView, DashboardView } from '../../../shared/wire/class-view.ts';
 
   /** The two newest assignments that are open to the students in the room. More QR codes would be too small to scan. */
-  export function projectedHomework({ assignments, recess, sittings }: DeskView): readonly AssignmentView[] {
+  export function projectedHomework({ assignments, recess, sittings }: DashboardView): readonly AssignmentView[] {
     const section = (recess ?? sittings?.at(-1))?.section ?? null;
     return assignments
       .filter((one) => !one.records && isAcceptingWork(one, Date.now(), 0, section))
@@ -20,7 +20,7 @@
   import { homeworkTitle } from '../../ui/words/homework.ts';
 
   /** Homework on the projector, each with the QR code of its link. */
-  let { view, homework }: { view: DeskView; homework: readonly AssignmentView[] } = $props();
+  let { view, homework }: { view: DashboardView; homework: readonly AssignmentView[] } = $props();
 </script>
 
 <section>

@@ -2,7 +2,7 @@
 import { inCourseOrder } from '../../../shared/learning/course/course.ts';
 import type { Lesson, Text } from '../../../shared/learning/lessons/lesson.ts';
 import type { RoomLesson } from '../../../shared/engine/game/setting-table.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { ClassProtocols } from '../model/class-protocols.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
 
@@ -23,7 +23,7 @@ export function builtInLesson(protocols: ClassProtocols, id: string | null): Les
 }
 
 /** The lessons of these protocols. The class's own are among them if one of the protocols has custom lessons. */
-export function choicesOf(protocols: ClassProtocols, ofClass: DeskView['lessons']): readonly Choice[] {
+export function choicesOf(protocols: ClassProtocols, ofClass: DashboardView['lessons']): readonly Choice[] {
   const own = protocols.some(({ lessonFiles }) => lessonFiles !== undefined) ? ofClass : [];
   return [
     ...inCourseOrder(builtInLessons(protocols)).map((lesson) => choice('ladder', lesson, lesson)),
@@ -36,7 +36,7 @@ function choice(from: Choice['from'], { id, title }: Pick<Lesson, 'id' | 'title'
 }
 
 /** The title of a played game's lesson. Falls back to the id if the class has dropped the lesson. */
-export function titleWith(protocols: ClassProtocols, id: string, ofClass: DeskView['lessons']): string {
+export function titleWith(protocols: ClassProtocols, id: string, ofClass: DashboardView['lessons']): string {
   const title = ofClass.find((one) => one.id === id)?.title ?? builtInLesson(protocols, id)?.title;
   return title === undefined ? id : localized(title);
 }

@@ -8,7 +8,7 @@ import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { CHAPTERS, type ChapterId } from '../../../shared/learning/course/course.ts';
 import { allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { nearestPlan } from '../meetings/meeting-list.ts';
 import type { ClassProtocols } from '../model/class-protocols.ts';
@@ -113,7 +113,7 @@ export const nextWeek = (meetings: readonly MeetingSummary[]): number =>
  * Whether the class already has the unit. It is recognised by its topics (even if reordered), by its sequence of
  * protocols (even if renamed or translated), or by its last homework (even if it began at a later week).
  */
-export function hasUnit({ meetings, assignments, drafts = [] }: DeskView, unit: Material): boolean {
+export function hasUnit({ meetings, assignments, drafts = [] }: DashboardView, unit: Material): boolean {
   const weeks = unit.meetings;
   const named = weeks.filter(({ topic }) => meetings.some((one) => one.topic === topic));
   const startsAt = (at: number): boolean => weeks.every(({ protocol }, i) => meetings[at + i]?.protocol === protocol);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import SectionSelect from './SectionSelect.svelte';
@@ -8,7 +8,7 @@
   import type { Section } from '../../../shared/class/model/sections.ts';
 
   /** Asks which section is meeting. Shown until the first step is taken or a room is opened, or longer if unanswered. */
-  let { model, view }: { model: Pick<ClassModel, 'teach' | 'may' | 'needsSitting'>; view: DeskView } = $props();
+  let { model, view }: { model: Pick<ClassModel, 'teach' | 'may' | 'needsSitting'>; view: DashboardView } = $props();
 
   const uid = $props.id();
   const { sittings = [] } = $derived(view);

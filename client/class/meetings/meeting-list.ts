@@ -5,27 +5,27 @@ import { positionIn } from '../../../shared/class/state/meeting-list.ts';
 import { currentTraits, traitsOf } from '../../../shared/class/steps/traits.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Lecture } from '../model/protocol-parts.ts';
 
 const USUAL_MINUTES = 50;
 
-export const currentKey = ({ meetings, meeting }: DeskView): MeetingKey => meetings[meeting - 1]?.key ?? meeting;
+export const currentKey = ({ meetings, meeting }: DashboardView): MeetingKey => meetings[meeting - 1]?.key ?? meeting;
 
 /** A meeting's number and topic. A removed meeting is numbered as if it were restored, at the end of the list. */
-export function meetingTitle({ meetings }: DeskView, { key, topic }: MeetingSummary): string {
+export function meetingTitle({ meetings }: DashboardView, { key, topic }: MeetingSummary): string {
   const meeting = positionIn(meetings, key) || meetings.length + 1;
   return [m.term_meeting({ meeting }), topic].filter(Boolean).join(' · ');
 }
 
 /** Whether the current meeting's whole plan can still be replaced. */
-export function isUnbegun({ agenda: { at, finished, games } }: DeskView): boolean {
+export function isUnbegun({ agenda: { at, finished, games } }: DashboardView): boolean {
   return at === 0 && finished.length === 0 && games === 'none';
 }
 
 /** Whether the current meeting has begun, and hasn't reached its wrap-up. */
-export function isLive(view: DeskView): boolean {
+export function isLive(view: DashboardView): boolean {
   return !view.otherSection && !isUnbegun(view) && !currentTraits(view.agenda).isWrapUp;
 }
 
@@ -45,7 +45,10 @@ export function nearestPlan(outline: Outline, minutes: number, earlier: Earlier)
 }
 
 /** The lecture adapted to this meeting. A meeting that includes the briefing always gets the introductory version. */
-export function lectureFor(lecture: Lecture, { agenda: { steps }, meetings, meeting, settings }: DeskView): Lecture {
+export function lectureFor(
+  lecture: Lecture,
+  { agenda: { steps }, meetings, meeting, settings }: DashboardView,
+): Lecture {
   if (steps.some((step) => traitsOf(step).introduces && !('campaign' in step))) return lecture;
   const earlier = meetings.slice(0, meeting - 1).filter(({ protocol }) => protocol === protocolIdOf(settings.room));
   const theme = lecture.themeOf?.(steps, earlier.length);

@@ -1,9 +1,9 @@
 /** The sections that a dashboard offers, and the meeting that each is due to hold. */
 import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
-import type { DeskView, SittingView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView, SittingView } from '../../../shared/wire/class-view.ts';
 import { safeName } from '../../platform/browser/save-file.ts';
 
-export function ownSections({ sections = [], you }: Pick<DeskView, 'sections' | 'you'>): readonly Section[] {
+export function ownSections({ sections = [], you }: Pick<DashboardView, 'sections' | 'you'>): readonly Section[] {
   return sections.filter((one) => you?.sections?.includes(one) ?? true);
 }
 

@@ -6,19 +6,25 @@ import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/mee
 import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';
 import { currentTraits } from '../../../shared/class/steps/traits.ts';
-import type { AssignmentView, DeskView, DraftView, Keeping, SittingView } from '../../../shared/wire/class-view.ts';
+import type {
+  AssignmentView,
+  DashboardView,
+  HomeworkDraftView,
+  RetentionDays,
+  SittingView,
+} from '../../../shared/wire/class-view.ts';
 import { timeOf, weekAfter } from './dates.ts';
 import { isUnbegun } from './meeting-list.ts';
 import { hasHeld, meetingDue, ownSections } from './sections.ts';
 
 /** The groups that meet. Null stands for the whole class. */
-export function groupsOf(view: DeskView): readonly (Section | null)[] {
+export function groupsOf(view: DashboardView): readonly (Section | null)[] {
   const sections = ownSections(view);
   return sections.length > 1 || view.you?.sections ? sections : [null];
 }
 
 /** Every sitting so far. The current one counts as held once it has begun. */
-export function sittingsSoFar(view: DeskView): readonly SittingView[] {
+export function sittingsSoFar(view: DashboardView): readonly SittingView[] {
   const all =
     view.sittings ??
     view.meetings.slice(0, view.meeting).map(({ began }, i) => {
@@ -30,7 +36,7 @@ export function sittingsSoFar(view: DeskView): readonly SittingView[] {
 /** `due`: it is the next meeting for this section. `skipped`: the section has since held a later one. */
 export type Standing = 'live' | 'held' | 'due' | 'skipped' | 'later';
 
-export function standingOf(view: DeskView, sitting: Sitting): Standing {
+export function standingOf(view: DashboardView, sitting: Sitting): Standing {
   const sittings = sittingsSoFar(view);
   const isRunning = !currentTraits(view.agenda).isWrapUp && hasHeld(sittings.slice(-1), sitting);
   if (isRunning) return 'live';
@@ -42,14 +48,14 @@ export function standingOf(view: DeskView, sitting: Sitting): Standing {
 }
 
 /** The sections that are due to hold a meeting, and haven't begun it. */
-export function sectionsToMeet(view: DeskView, meeting = view.meeting): readonly Section[] {
+export function sectionsToMeet(view: DashboardView, meeting = view.meeting): readonly Section[] {
   return groupsOf(view).flatMap((section) =>
     section !== null && standingOf(view, { meeting, section }) === 'due' ? section : [],
   );
 }
 
 /** Ends the current sitting. Who meets next is left open. */
-export function endCommand(view: DeskView): ClassCommand {
+export function endCommand(view: DashboardView): ClassCommand {
   const { meeting, sittings = [] } = view;
   return sectionsToMeet(view).length > 0
     ? { type: 'hold-meeting', from: sittings.length, meeting, recess: true }
@@ -63,10 +69,10 @@ export function plannedDay({ dates = [] }: Pick<MeetingSummary, 'dates'>, sectio
   return dateOf(section) ?? dateOf(null) ?? earliest;
 }
 
-export type HomeworkView = AssignmentView | DraftView;
+export type HomeworkView = AssignmentView | HomeworkDraftView;
 
 /** The homework that follows a meeting. With null, the homework that follows no meeting. */
-export function homeworkAfter(view: DeskView, meeting: MeetingKey | null): readonly HomeworkView[] {
+export function homeworkAfter(view: DashboardView, meeting: MeetingKey | null): readonly HomeworkView[] {
   const position = positionIn(view.meetings, meeting);
   return [...view.assignments, ...(view.drafts ?? [])].filter(
     (one) => positionIn(view.meetings, one.meeting) === position,
@@ -79,7 +85,7 @@ const DAY_MS = 86_400_000;
  * The usual deadline for a meeting's homework: a week after the last section meets. A section without a date is taken to
  * meet weekly. Null for a later meeting that has no date at all.
  */
-export function usualDeadline(view: DeskView, key: MeetingKey | null, now: number): number | null {
+export function usualDeadline(view: DashboardView, key: MeetingKey | null, now: number): number | null {
   const meeting = positionIn(view.meetings, key);
   const summary = view.meetings[meeting - 1];
   const isLater = meeting > view.meeting && summary?.began === null;
@@ -98,7 +104,7 @@ export function usualDeadline(view: DeskView, key: MeetingKey | null, now: numbe
  * revise. Meetings without dates are taken to be weekly. Null if the default does that, or the instructor has chosen a period.
  */
 export function periodForTerm(
-  { chosen, over, most }: Keeping,
+  { chosen, over, most }: RetentionDays,
   meetings: readonly Partial<Pick<MeetingSummary, 'dates' | 'began'>>[],
 ): KeepDays | null {
   const times = meetings.flatMap(({ dates = [], began }) => [...dates.map(({ at }) => at), began ?? []].flat());

@@ -3,22 +3,22 @@ import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
 import { protocolIn, protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
-import type { ShownMeeting } from '../../../shared/wire/meeting-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
+import type { MeetingWithSteps } from '../../../shared/wire/meeting-view.ts';
 import { Fetched } from '../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import { classProtocols } from '../model/class-protocols.ts';
 
 interface Options {
   /** The meeting as the caller already has it. */
-  readonly known?: ShownMeeting;
+  readonly known?: MeetingWithSteps;
   /** Unless this is set, the current meeting isn't fetched, because the view already has its plan. */
   readonly withResults?: boolean;
 }
 
 export function watchMeeting(
   model: ClassModel,
-  viewOf: () => DeskView,
+  viewOf: () => DashboardView,
   key: MeetingKey,
   { known, withResults = false }: Options,
 ) {
@@ -43,7 +43,7 @@ export function watchMeeting(
     return last;
   });
 
-  const asCurrent = $derived.by((): DeskView => {
+  const asCurrent = $derived.by((): DashboardView => {
     if (isCurrent || meeting === null) return view;
     return {
       ...view,

@@ -7,8 +7,8 @@ import type { ClassCommand, StudentCommand } from '../../../shared/class/model/c
 import { MARKING_SCHEME } from '../../../shared/class/model/marks.ts';
 import { votingRoundOf } from '../../../shared/class/state/discussion.ts';
 import type { DiscussionStage } from '../../../shared/class/model/discussion.ts';
-import type { ClassView, SittingView, DeskView } from '../../../shared/wire/class-view.ts';
-import { CLOSED, refused, type Refused } from '../../../shared/wire/refusal.ts';
+import type { ClassView, SittingView, DashboardView } from '../../../shared/wire/class-view.ts';
+import { CLOSED_CODES, refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { wasOpenedByUser } from '../../platform/browser/opened-by-user.ts';
 import type { RoomProtocols } from '../../replay/library/room-games.ts';
@@ -47,7 +47,7 @@ const WITHIN_STEP: ReadonlySet<ClassCommand['type']> = new Set([
 /** The props shared by an instructor's components. `view` may differ from the model's, for example by using roster names. */
 export interface DeskProps {
   readonly model: ClassModel;
-  readonly view: DeskView;
+  readonly view: DashboardView;
 }
 
 export class ClassModel {
@@ -82,7 +82,9 @@ export class ClassModel {
   #isArriving = false;
   /** The answer to the instructor's latest command. Commands are answered in order. */
   #lastAnswer: Promise<unknown> = Promise.resolve();
-  #withdrawal: { readonly refusal: Refused | Offline | null; readonly isDone: (view: DeskView) => boolean } | undefined;
+  #withdrawal:
+    | { readonly refusal: Refused | Offline | null; readonly isDone: (view: DashboardView) => boolean }
+    | undefined;
 
   /** The model takes ownership of the connection. */
   constructor(protocols: RoomProtocols, connection: Connection, place: Credential) {
@@ -182,7 +184,7 @@ export class ClassModel {
   };
 
   /** Clears the last refusal as soon as a view shows that a colleague has already done what was refused. */
-  withdrawRefusalIf(isDone: (view: DeskView) => boolean): void {
+  withdrawRefusalIf(isDone: (view: DashboardView) => boolean): void {
     this.#withdrawal = { refusal: this.refusal, isDone };
     this.#withdrawRefusal();
   }
@@ -251,7 +253,8 @@ export class ClassModel {
       'study',
       { id, command: { ...command, ...(round !== null && { round }) } },
       (reply) => {
-        if (!reply.ok && CLOSED.has(reply.code) && command.type !== 'pose' && command.type !== 'skip') this.#noteLate();
+        if (!reply.ok && CLOSED_CODES.has(reply.code) && command.type !== 'pose' && command.type !== 'skip')
+          this.#noteLate();
       },
     );
   }

@@ -1,5 +1,5 @@
 /** The dashboard calls a student by the name on their record, whatever they typed. Games and the projector keep the typed one. */
-import type { ClassView, DeskView } from '../../../shared/wire/class-view.ts';
+import type { ClassView, DashboardView } from '../../../shared/wire/class-view.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import { allStudents, rosterLabels } from '../../ui/words/identities.ts';
 
@@ -25,7 +25,7 @@ function renamed<One extends Named>(one: One, names: RosterNames): One {
   return name === undefined ? one : { ...one, name };
 }
 
-export function withRosterNames(view: DeskView): DeskView {
+export function withRosterNames(view: DashboardView): DashboardView {
   const names = rosterNames(view);
   if (names.size === 0) return view;
   return {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { asTyped, inviteAddress, joinLink } from '../../platform/net/invite-address.svelte.ts';
@@ -8,7 +8,7 @@
   import WallName from './WallName.svelte';
 
   /** Shows how to join the class, and who is here. */
-  let { view }: { view: DeskView } = $props();
+  let { view }: { view: DashboardView } = $props();
 
   const home = $derived(inviteAddress(view.lan));
   const present = $derived(view.students.filter(({ is }) => is === 'here'));

@@ -2,7 +2,7 @@
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { countStars } from '../../../shared/engine/game/verdict.ts';
   import { nightOf } from '../../../shared/engine/room/campaign.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import type { NightView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
@@ -15,7 +15,7 @@
 
   /** A tile for each room, as large as fits: who sits there, and its rank and stars by its finished nights. */
   interface Props {
-    view: DeskView;
+    view: DashboardView;
     /** Given during missions. With many rooms, the stars then take the names' place. */
     progress?: readonly RoomProgress[];
   }

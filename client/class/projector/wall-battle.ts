@@ -1,4 +1,4 @@
-import type { SetView } from '../../../shared/wire/room-view.ts';
+import type { BattleSetView } from '../../../shared/wire/room-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Battle } from '../../ui/board/battle.ts';
 import { battleTitle } from '../../ui/words/story.ts';
@@ -8,7 +8,7 @@ import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
 export interface WallBattle {
   readonly title: string;
   /** A battle that somebody played alone has no winner here, because that would say whether they erred. */
-  readonly set: Pick<SetView, 'battles'> | null;
+  readonly set: Pick<BattleSetView, 'battles'> | null;
   /** Null until the battle is over, when the players learn how it went too. It never says who erred. */
   readonly dawn: { readonly words: string; readonly battle: Battle } | null;
 }

@@ -1,6 +1,6 @@
 /** The current meeting's exit ticket as the dashboard shows it. It is kept current while the calling component is mounted. */
 import { TICKET_CELLS, type TicketColumn } from '../../../shared/class/questions/ticket-answers.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { Fetched } from '../../platform/net/fetched.svelte.ts';
 import { conceptWords } from '../../ui/words/by-id.ts';
@@ -22,7 +22,7 @@ function headingOf(column: TicketColumn): string {
 
 export type TicketResults = ReturnType<typeof watchTicket>;
 
-export function watchTicket(model: ClassModel, viewOf: () => DeskView) {
+export function watchTicket(model: ClassModel, viewOf: () => DashboardView) {
   const view = $derived(viewOf());
   const shuffle = String(Math.random());
   const choices = $state({ showsAnswers: false, column: null as number | null });

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Activity } from '../../../shared/class/model/evidence.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { Ticking } from '../../ui/parts/ticking.svelte.ts';
@@ -8,7 +8,7 @@
   import ActivityName from './ActivityName.svelte';
 
   /** Asks which of a meeting's activities count, before it ends. By default, an activity counts if it was open for long enough. */
-  let { model, view }: { model: Pick<ClassModel, 'teach' | 'seenAt'>; view: DeskView } = $props();
+  let { model, view }: { model: Pick<ClassModel, 'teach' | 'seenAt'>; view: DashboardView } = $props();
 
   const uid = $props.id();
   const clock = new Ticking(() => performance.now());

@@ -1,6 +1,6 @@
 /** How far each room has come in the current step's missions, and whether it is time to move on. */
 import type { Outline } from '../../../shared/engine/game/outline.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import type { CampaignTotal } from '../../../shared/engine/room/state.ts';
 import { awaitsFirstNight } from '../../game/model/room-view.ts';
@@ -23,7 +23,7 @@ export interface RoomProgress {
 
 /** Leaves out rooms that haven't begun, such as those without students. */
 export function missionProgress(
-  { rooms, played }: Pick<DeskView, 'rooms' | 'played'>,
+  { rooms, played }: Pick<DashboardView, 'rooms' | 'played'>,
   viewOf: (code: string) => Pick<RoomView, 'protocol' | 'mission' | 'campaign' | 'game' | 'phase'> | null,
 ): readonly RoomProgress[] {
   return rooms.flatMap((code, i) => {

@@ -3,7 +3,7 @@ import { compareStruggles, type Struggle } from '../../../shared/class/marks/dia
 import type { PuzzleAttempt } from '../../../shared/class/model/puzzle-attempts.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { DeskView, ScreenReport, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { DashboardView, ScreenReport, StuckReport, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomSummary } from './room-summary.ts';
 import type { RoomCardModel } from './room-card-model.svelte.ts';
@@ -71,7 +71,7 @@ export interface Person {
 }
 
 export function peopleOf(
-  { students, claims }: Pick<DeskView, 'students' | 'claims'>,
+  { students, claims }: Pick<DashboardView, 'students' | 'claims'>,
   rooms: readonly SeenRoom[],
 ): readonly Person[] {
   return students.map((one) => {
@@ -130,7 +130,7 @@ function troubleAt(
   seat: Seat,
   room: SeenRoom,
   { session, idle, moved, outbidding }: RoomSummary,
-  stuck: StuckOn | undefined,
+  stuck: StuckReport | undefined,
 ): Trouble | null {
   // A mistake is more informative than an undone task, so it comes first.
   if (stuck !== undefined && stuck.session === session) {

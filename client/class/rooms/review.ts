@@ -5,7 +5,7 @@ import type { Verdict } from '../../../shared/engine/game/verdict.ts';
 import { gameTimesOf, isRoomGoalMet } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
-import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
+import { DEBRIEF_START, type DebriefPosition } from '../../../shared/wire/debrief.ts';
 import type { PlayedProtocol } from '../model/class-protocols.ts';
 import { replayOf } from '../../replay/viewer/replay-part.ts';
 import type { Reader, Story } from '../../replay/viewer/story.ts';
@@ -19,7 +19,7 @@ export interface Review {
   /** Null if the lesson has no goal for the whole room. */
   readonly isGoalMet: boolean | null;
   /** The moment right before the turning point, so that the class can be asked what comes next. */
-  readonly from: DebriefPlace;
+  readonly from: DebriefPosition;
   readonly story: (names?: Pick<Reader, 'people' | 'red'>) => Story;
 }
 
@@ -45,7 +45,7 @@ export function reviewOf(
   };
   // A march's debrief begins at the start, with the road of forts.
   const turn = progress !== null ? 0 : turnOf(account, story());
-  const { seq, at } = record.events.findLast((event) => event.seq < turn) ?? BEGINNING;
+  const { seq, at } = record.events.findLast((event) => event.seq < turn) ?? DEBRIEF_START;
   const isGoalMet = isRoomGoalMet(protocol, goals, verdict, gameTimesOf(record.events));
   return { account, isPlain, isGoalMet, from: { seq, at }, story };
 }

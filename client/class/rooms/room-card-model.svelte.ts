@@ -11,7 +11,7 @@ import { gameTimesOf, isRoomGoalMet } from '../../../shared/learning/lessons/goa
 import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import { seatingAt } from '../../../shared/engine/replay/account.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import { roomWithNames, rosterNames, type RosterNames } from '../model/roster-names.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
@@ -137,7 +137,7 @@ export class RoomCardModel {
     if ([...names].join() !== [...this.#names].join()) this.#names = names;
   }
 
-  look(desk: DeskView): void {
+  look(desk: DashboardView): void {
     const at = performance.now();
     this.number = desk.rooms.indexOf(this.code) + 1;
     const { view } = this.model;
@@ -212,7 +212,7 @@ const CARDS = new WeakMap<RoomModel, RoomCardModel>();
 /** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */
 export function watchRooms(
   protocols: PlayedProtocols,
-  of: () => { readonly model: Pick<ClassModel, 'rooms' | 'view'>; readonly view: DeskView },
+  of: () => { readonly model: Pick<ClassModel, 'rooms' | 'view'>; readonly view: DashboardView },
 ) {
   let cards = $state.raw<readonly RoomCardModel[]>([]);
   $effect.pre(() => {

@@ -2,7 +2,7 @@
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
 import { seatsIn } from '../../../shared/class/state/seating.ts';
-import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { DashboardView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { SeatView } from '../../../shared/wire/room-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../ui/words/protocol-words.ts';
@@ -12,7 +12,7 @@ interface OptionGroup {
   readonly options: readonly { readonly label: string; readonly value: ClassCommand }[];
 }
 
-export function waitingIn({ students }: DeskView): readonly StudentOfClass[] {
+export function waitingIn({ students }: DashboardView): readonly StudentOfClass[] {
   return students.filter(({ place }) => place === null);
 }
 
@@ -21,11 +21,11 @@ export function nameWords({ name }: Pick<StudentOfClass, 'name'>): string {
 }
 
 /** Rooms are numbered in the order they were opened. */
-export function roomWords({ rooms }: DeskView, room: string): string {
+export function roomWords({ rooms }: DashboardView, room: string): string {
   return m.desk_room({ number: rooms.indexOf(room) + 1 });
 }
 
-export function placeWords(cast: Cast, view: DeskView, place: SeatPlace | null): string {
+export function placeWords(cast: Cast, view: DashboardView, place: SeatPlace | null): string {
   if (place === null) return m.desk_waiting_room();
   return m.desk_place({ room: roomWords(view, place.room), as: roleWords(cast, place) });
 }
@@ -45,7 +45,11 @@ export function roleWords(cast: Cast, { role, seat }: SeatPlace): string {
 }
 
 /** Options by room: free seats, occupied seats (as a partner), and roles without a seat. */
-export function movesFor(cast: Cast, view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
+export function movesFor(
+  cast: Cast,
+  view: DashboardView,
+  { student, place: own }: StudentOfClass,
+): readonly OptionGroup[] {
   return view.rooms.map((room) => {
     const inside = view.students.filter(({ place }) => place?.room === room);
     const holder = (seat: SeatPlace['seat'], role: SeatPlace['role']) =>
@@ -69,7 +73,11 @@ export function movesFor(cast: Cast, view: DeskView, { student, place: own }: St
 }
 
 /** The other students by room. Two who wait have nothing to swap. */
-export function swapsFor(cast: Cast, view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
+export function swapsFor(
+  cast: Cast,
+  view: DashboardView,
+  { student, place: own }: StudentOfClass,
+): readonly OptionGroup[] {
   return [...view.rooms, ...(own === null ? [] : [undefined])].map((room) => ({
     label: room === undefined ? m.desk_waiting_room() : roomWords(view, room),
     options: view.students

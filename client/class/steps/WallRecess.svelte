@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { asTyped, inviteAddress } from '../../platform/net/invite-address.svelte.ts';
   import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
 
   /** The projector between two meetings. The class's code leads to the homework too, for those who can't scan. */
-  let { view }: { view: DeskView } = $props();
+  let { view }: { view: DashboardView } = $props();
 
   const homework = $derived(projectedHomework(view));
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import HomeworkOffer from '../homework/HomeworkOffer.svelte';
   import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
   import { lectureFor } from '../meetings/meeting-list.ts';
@@ -11,7 +11,7 @@
   import { traitsOf } from '../../../shared/class/steps/traits.ts';
 
   /** How many students are finishing the ticket. The key points would give answers away, so they wait for them, or for Next. */
-  const finishing = ({ agenda, ticket }: DeskView): number => (agenda.slide === 0 ? ticket.finishing : 0);
+  const finishing = ({ agenda, ticket }: DashboardView): number => (agenda.slide === 0 ? ticket.finishing : 0);
 
   export const info: StepInfo<'end'> = {
     about: m.plan_about_end,

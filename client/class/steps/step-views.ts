@@ -2,7 +2,7 @@
 import type { Snippet, Component } from 'svelte';
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { StepKind, StepOf } from '../../../shared/class/model/plan.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { DeskProps } from '../model/class-model.svelte.ts';
 import type { ClassProtocol } from '../model/class-protocols.ts';
 import type { Lecture, Notes } from '../model/protocol-parts.ts';
@@ -52,7 +52,7 @@ export interface StepInfo<Kind extends StepKind> {
   /** What this kind of step is for, where the editor offers it. */
   readonly about: () => string;
   /** A line about this step, shown below its name. */
-  readonly summary?: (step: StepOf<Kind>, view: DeskView, protocol: ClassProtocol) => string;
+  readonly summary?: (step: StepOf<Kind>, view: DashboardView, protocol: ClassProtocol) => string;
   /** The instructor's own slides and questions. */
   readonly material?: (step: StepOf<Kind>) => readonly Material[];
   /** The instructor's own material on the printed plan, a line for each slide or question. */
@@ -60,7 +60,7 @@ export interface StepInfo<Kind extends StepKind> {
   /** Creates the default step that the editor adds. */
   readonly blank: () => StepOf<Kind>;
   /** The default notes, used unless the protocol has its own. */
-  readonly notes?: (lecture: Lecture, view: DeskView) => Notes | null;
+  readonly notes?: (lecture: Lecture, view: DashboardView) => Notes | null;
   /** For a step that has notes for each of its slides instead. */
   readonly slideNotes?: (step: StepOf<Kind>, lecture: Lecture) => readonly StepNotes[];
   /** The step's name, if it has a better one than its kind's. */

@@ -13,7 +13,7 @@ import type { StepModule } from './step-views.ts';
 import * as ticket from './ticket.svelte';
 import * as vote from './vote.svelte';
 import * as warmUp from './warm-up.svelte';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { lectureFor } from '../meetings/meeting-list.ts';
 import type { Lecture, Notes } from '../model/protocol-parts.ts';
 import { withText, type StepNotes } from './step-notes.ts';
@@ -46,7 +46,7 @@ export function titleOf(step: MeetingStep): string {
   return step.title?.trim() || (viewsOf(step).name?.(step) ?? stepName(step.kind));
 }
 
-export function notesOf(step: MeetingStep, lecture: Lecture, view: DeskView): readonly StepNotes[] {
+export function notesOf(step: MeetingStep, lecture: Lecture, view: DashboardView): readonly StepNotes[] {
   const { notes, slideNotes } = viewsOf(step);
   const whole = (builtIn: Notes | null): StepNotes => ({
     slide: null,
@@ -60,7 +60,7 @@ export function notesOf(step: MeetingStep, lecture: Lecture, view: DeskView): re
   return [whole(given.notesFor?.(step) ?? given.notes[step.kind] ?? notes?.(given, view) ?? null)];
 }
 
-export function currentNotes(view: DeskView, lecture: Lecture): readonly StepNotes[] {
+export function currentNotes(view: DashboardView, lecture: Lecture): readonly StepNotes[] {
   const { steps, at, slide } = view.agenda;
   return steps[at] ? notesOf(steps[at], lecture, view).filter((one) => (one.slide ?? slide) === slide) : [];
 }

@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import { QUESTION_LIMITS, type OwnQuestion } from '../../../shared/class/model/questions.ts';
   import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import ConceptChoice from '../homework/ConceptChoice.svelte';
   import { isAnswer } from '../results/answer-rows.ts';
@@ -69,7 +69,7 @@
   <TicketGrid {model} {results} />
 </StepLayout>
 
-{#snippet ticketResults(model: ClassModel, view: DeskView)}
+{#snippet ticketResults(model: ClassModel, view: DashboardView)}
   <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
   <OwnResults ticket={view.ticket} scope={{ meeting: view.meeting }} {model} />
   {#if view.ticket.fixed}<Fold heading={m.answers_ticket_grid()}><TicketReview {model} {view} /></Fold>{/if}

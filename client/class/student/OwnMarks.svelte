@@ -1,6 +1,6 @@
 <script lang="ts">
   import { allConcepts } from '../../../shared/learning/questions/concepts.ts';
-  import type { EvidenceView, WorkView } from '../../../shared/wire/marks-view.ts';
+  import type { EvidenceView, StudentMarksView } from '../../../shared/wire/marks-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Fold from '../../ui/parts/Fold.svelte';
   import { offeredProtocols } from '../../protocol.ts';
@@ -13,7 +13,7 @@
   import { sentences } from '../../ui/words/text.ts';
 
   /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
-  let { work, corrected = false }: { work: WorkView; corrected?: boolean } = $props();
+  let { work, corrected = false }: { work: StudentMarksView; corrected?: boolean } = $props();
 
   const UNGRADED = { none: m.marks_no_ticket, unticked: m.marks_ticket_unticked, unfinished: m.marks_ticket_short };
 

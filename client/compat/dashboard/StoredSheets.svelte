@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/model/class-model.svelte.ts';
   import CsvButton from '../../class/dashboard/gradebook/CsvButton.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -12,12 +12,12 @@
   import type { Offline } from '../../platform/net/response.ts';
 
   /** Offers the progress sheets that the class collected under an earlier release, if there are any. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view }: { model: ClassModel; view: DashboardView } = $props();
 
   type Sheets = { readonly ok: true; readonly sheets: readonly SheetView[] };
 
   const protocols = offeredProtocols();
-  const stored = $derived((view as DeskView & OldDeskView).sheets);
+  const stored = $derived((view as DashboardView & OldDeskView).sheets);
 
   async function sheets() {
     // `sheets` is a retired request, so the current request types don't include it.

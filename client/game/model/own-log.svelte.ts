@@ -3,7 +3,7 @@ import { untrack } from 'svelte';
 import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { Protocol } from '../../../shared/engine/game/protocol.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
-import type { GameView, You } from '../../../shared/wire/room-view.ts';
+import type { GameView, OwnMemberView } from '../../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../../shared/wire/wire.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { RedGame } from './red-army-game.svelte.ts';
@@ -29,7 +29,7 @@ export class OwnLog {
   ends = $state.raw<number | null>(null);
   ended = false;
 
-  constructor(protocol: Lazy<Protocol>, { session, header }: GameView, you: You) {
+  constructor(protocol: Lazy<Protocol>, { session, header }: GameView, you: OwnMemberView) {
     this.#protocol = protocol;
     this.session = session;
     this.#place = placeOf(you);
@@ -77,7 +77,7 @@ export class OwnLog {
   }
 
   /** A member who changes seats for the next game still sees the last game from the old seat. */
-  isOf({ session }: GameView, you: You): boolean {
+  isOf({ session }: GameView, you: OwnMemberView): boolean {
     return session === this.session && (this.ended || placeOf(you) === this.#place);
   }
 
@@ -98,6 +98,6 @@ export class OwnLog {
   }
 }
 
-function placeOf({ seat, role }: You): string {
+function placeOf({ seat, role }: OwnMemberView): string {
   return seat ?? role;
 }

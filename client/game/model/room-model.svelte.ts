@@ -10,7 +10,7 @@ import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { Requests, WireCommand } from '../../../shared/wire/schemas.ts';
-import type { Answer, Ending, LogFrame, VerdictFrame } from '../../../shared/wire/wire.ts';
+import type { Answer, PendingEnding, LogFrame, VerdictFrame } from '../../../shared/wire/wire.ts';
 import { library } from '../../replay/library/library.ts';
 import { RoomGames, type RoomProtocols } from '../../replay/library/room-games.ts';
 import { isAlone } from '../../platform/net/alone-room-code.ts';
@@ -63,7 +63,7 @@ export class RoomModel {
   view = $state.raw<RoomView | null>(null);
   verdict = $state.raw<VerdictFrame | null>(null);
   /** The game's result, if this player has got it while its closing questions were still to be answered. */
-  ending = $state.raw<Ending | null>(null);
+  ending = $state.raw<PendingEnding | null>(null);
   trouble = $state.raw<Trouble | null>(null);
   /** True if `trouble` is `removed` because another browser was admitted as this member. */
   elsewhere = $state(false);

@@ -5,7 +5,7 @@ import type { Referee } from '../../../shared/engine/game/state.ts';
 import type { Verdict } from '../../../shared/engine/game/verdict.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-import type { RoomView, SetView } from '../../../shared/wire/room-view.ts';
+import type { RoomView, BattleSetView } from '../../../shared/wire/room-view.ts';
 import type { HostView } from '../model/host-view.svelte.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
@@ -66,7 +66,7 @@ export interface DawnPart {
 export interface SetEndingProps {
   model: Pick<RoomModel, 'record'>;
   view: RoomView;
-  set: SetView;
+  set: BattleSetView;
   /** What to do next. */
   children: Snippet;
 }

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { scoreOf, TRICKS } from '../../../shared/engine/room/battle-set.ts';
-  import type { SetView } from '../../../shared/wire/room-view.ts';
+  import type { BattleSetView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
   /** A mark for each battle of a set. */
   interface Props {
-    set: Pick<SetView, 'battles'>;
+    set: Pick<BattleSetView, 'battles'>;
     isPlaying?: boolean;
     /** The marks stand alone, without the score in words. */
     isBare?: boolean;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { plainText } from '../../../shared/engine/room/typed-text.ts';
-  import { codeFrom, decodeLink } from '../../../shared/wire/altered-links.ts';
+  import { findJoinCode, decodeLink } from '../../../shared/wire/altered-links.ts';
   import type { ClassCard } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { rememberName } from '../../platform/net/credentials.ts';
@@ -36,10 +36,10 @@
   const questions = new JoinQuestions(() => name);
   /** The room or class that asked the current follow-up question. */
   let target = $state.raw<{ readonly of: 'class' | 'room'; readonly code: string } | null>(null);
-  const isQuestioned = $derived(questions.current !== null && codeFrom(code) === target?.code);
+  const isQuestioned = $derived(questions.current !== null && findJoinCode(code) === target?.code);
   /** The target's public details, if it is a class. */
   let card = $state.raw<ClassCard | null>(null);
-  const homework = $derived(codeFrom(code) === card?.code ? card.homework : undefined);
+  const homework = $derived(findJoinCode(code) === card?.code ? card.homework : undefined);
   const leadsWithHomework = $derived(
     homework !== undefined && !card?.expectsStudents && questions.current?.code === 'name-taken',
   );
@@ -78,7 +78,7 @@
 
   async function join(answer?: JoinAnswer): Promise<void> {
     if (questions.isWaiting) return;
-    const wanted = codeFrom(code);
+    const wanted = findJoinCode(code);
     const secret = /\/class\//i.test(decodeLink(code)) ? secretIn(code) : null;
     if (wanted !== null && secret !== null) return void goToClass(wanted, secret);
     const assignment = /\/assignment\/(\d+)/i.exec(plainText(decodeLink(code)))?.[1];
@@ -90,7 +90,7 @@
     codeMissing = wanted === null;
     nameMissing = name.trim() === '';
     if (wanted !== null && !nameMissing && !backoff.busy) {
-      const reply = await backoff.ask(() => enter(codeFrom(code) ?? wanted, answer));
+      const reply = await backoff.ask(() => enter(findJoinCode(code) ?? wanted, answer));
       if (reply === null) return;
       if (reply.ok) return void reply.go();
       if (!questions.take(reply)) refusal = reply;

@@ -1,6 +1,6 @@
 /** A socket to the games that run in this browser. It has the same interface as a socket to the server. */
 import { sessionStream } from '../../../shared/host/base/stream-names.ts';
-import type { Fork, Opened } from '../../../shared/host/room/fork.ts';
+import type { ForkOptions, OpenedFork } from '../../../shared/host/room/fork.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { loadWorker } from '../browser/assets.ts';
 import { saveFile, FILE_TYPES } from '../browser/save-file.ts';
@@ -43,7 +43,7 @@ export function readyAlone(): Promise<Worker> {
 type Listener = (...args: readonly unknown[]) => void;
 
 /** Forks a local game from a moment of another game. */
-export function forkAlone(fork: Fork): Promise<({ readonly ok: true } & Opened) | Refused | Offline> {
+export function forkAlone(fork: ForkOptions): Promise<({ readonly ok: true } & OpenedFork) | Refused | Offline> {
   return askOnce('fork', fork);
 }
 

@@ -1,5 +1,5 @@
 /** What campus sign-in stores in this browser. For a student, that is only their personal link and the sign-out URL. */
-import type { TiedClass } from '../../../shared/wire/wire.ts';
+import type { AccountClass } from '../../../shared/wire/wire.ts';
 import { HAS_SIGN_IN } from '../browser/base.ts';
 import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
 import type { Credential } from './credentials.ts';
@@ -9,7 +9,7 @@ export interface CampusAccount {
   readonly label: string;
   /** The proof of sign-in. It expires after an hour, but the class tokens don't. */
   readonly proof: string;
-  readonly classes: readonly TiedClass[];
+  readonly classes: readonly AccountClass[];
   /** The classes that were started here with this account. Signing in brings them back, so signing out deletes their tokens. */
   readonly started: readonly Credential[];
 }

@@ -3,37 +3,37 @@
  * presenter's page sends the cursor at most a few times a second. It always sends the last move, and sends it again
  * after re-entering.
  */
-import { RETRY, type Refused } from '../../../shared/wire/refusal.ts';
+import { RETRY_CODES, type Refused } from '../../../shared/wire/refusal.ts';
 import {
-  BEGINNING,
-  type Followers,
+  DEBRIEF_START,
+  type FollowerCounts,
   type FollowersFrame,
   type DebriefCursor,
   type DebriefFrame,
-  type DebriefPlace,
-  type Stance,
+  type DebriefPosition,
+  type FollowerState,
 } from '../../../shared/wire/debrief.ts';
 import type { Requester } from './connection.svelte.ts';
 import type { Reply } from './response.ts';
 import { pause } from '../browser/reachable.ts';
 
 const GAP_MS = 100;
-const NOBODY: Followers = { follow: 0, wander: 0 };
+const NOBODY: FollowerCounts = { follow: 0, wander: 0 };
 
 export class DebriefFollow {
   /** The cursor as the server last sent it. Null while nobody leads. */
   cursor = $state.raw<DebriefCursor | null>(null);
   leading = $state(false);
-  followers = $state.raw<Followers>(NOBODY);
+  followers = $state.raw<FollowerCounts>(NOBODY);
   /** The refusal, if this page tried to lead and was refused. */
   refusal = $state.raw<Refused | null>(null);
   /** The turning points, in ascending order. They are known once this page has judged the game. */
-  halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPlace[] } | null>(null);
+  halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPosition[] } | null>(null);
   readonly #request: Requester;
   /** The room's code, or null for the class's debrief. */
   readonly #room: string | null;
   readonly #named: { readonly room?: string };
-  #stance: Stance = 'away';
+  #stance: FollowerState = 'away';
   #wanted: DebriefCursor | null = null;
   #sent: DebriefCursor | null = null;
   #sending = false;
@@ -117,7 +117,7 @@ export class DebriefFollow {
     void this.#request('lead', { cursor: null, ...this.#named });
   }
 
-  follow(stance: Stance): void {
+  follow(stance: FollowerState): void {
     if (this.#stance === stance) return;
     this.#stance = stance;
     if (this.cursor !== null) void this.#say();
@@ -168,7 +168,7 @@ export class DebriefFollow {
       if (reply.ok) this.#sent = cursor;
       else if (reply.code === 'too-fast' || reply.code === 'store-down') await pause(10 * GAP_MS);
       // When offline, the cursor is sent again after re-entering.
-      else if (reply.code === 'offline' || RETRY.has(reply.code)) break;
+      else if (reply.code === 'offline' || RETRY_CODES.has(reply.code)) break;
       else {
         this.refusal = reply;
         this.#end();
@@ -183,6 +183,6 @@ function isSame(one: DebriefCursor, other: DebriefCursor): boolean {
 }
 
 /** The first cursor of a debrief, with the view of no particular seat. */
-export function startOf(session: string, { seq, at } = BEGINNING): DebriefCursor {
+export function startOf(session: string, { seq, at } = DEBRIEF_START): DebriefCursor {
   return { session, seq, at, eyes: 'all' };
 }

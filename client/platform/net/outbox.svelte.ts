@@ -2,7 +2,7 @@
  * Commands that the server has not acknowledged yet, in order. Each keeps its original id, in memory and in the
  * browser's storage. So a command is retried until it is answered, but takes effect at most once.
  */
-import { RETRY, type Refused } from '../../../shared/wire/refusal.ts';
+import { RETRY_CODES, type Refused } from '../../../shared/wire/refusal.ts';
 import { showWaiting } from '../browser/waiting-button.ts';
 import { newId } from './new-id.ts';
 import type { Offline } from './response.ts';
@@ -82,7 +82,7 @@ export class Outbox<Kind extends Sendable> {
     this.#busy = false;
     if (reply.ok) this.#settle(queued, null);
     else if (reply.code === 'moved' || reply.code === 'not-entered') return this.#post.enterAgain();
-    else if (reply.code === 'offline' || RETRY.has(reply.code)) return this.#wait(reply.params['seconds']);
+    else if (reply.code === 'offline' || RETRY_CODES.has(reply.code)) return this.#wait(reply.params['seconds']);
     else this.#settle(queued, reply);
     void this.#pump();
   }

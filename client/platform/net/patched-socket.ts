@@ -1,7 +1,7 @@
 /** The socket of a dashboard or a projector. It asks the server for patches, and hands on whole views. */
 import { LastViews } from '../../../shared/wire/view-patches.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Answer, Answered } from '../../../shared/wire/wire.ts';
+import type { Answer, ResponseCallback } from '../../../shared/wire/wire.ts';
 import { homeOf } from './balancer-key.ts';
 import { connectSocket, type ClientSocket, type SocketEvents } from './socket-interface.ts';
 
@@ -52,7 +52,7 @@ export function withPatches(line: ClientSocket): ClientSocket {
       if (name !== 'enterClass') return line.emit(name, request, answer);
       line.emit('enterClass', { ...(request as Requests['enterClass']), patches: true }, (response) => {
         entered(response);
-        (answer as Answered<'enterClass'>)(response);
+        (answer as ResponseCallback<'enterClass'>)(response);
       });
     },
     connect: () => line.connect(),

@@ -1,7 +1,7 @@
 /** Replay links. The link is in the URL fragment (after #), which browsers do not send to servers. */
 import { decodeLink } from '../../../shared/wire/altered-links.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
-import type { Offer, ShareAnswers, ShareRequests } from '../../../shared/wire/shares.ts';
+import type { ShareOptions, ShareAnswers, ShareRequests } from '../../../shared/wire/shares.ts';
 import { homeOf } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';
@@ -14,7 +14,10 @@ export type ShareReply<Name extends keyof ShareAnswers> =
 /** How long answers are cached. A whole class may share one IP address's rate limit, but a host may release a game meanwhile. */
 const FRESH_MS = { 'shares/offer': 60_000, shares: 3_600_000 };
 
-const answers = new Map<string, { readonly at: number; readonly reply: Promise<{ ok: boolean } & Partial<Offer>> }>();
+const answers = new Map<
+  string,
+  { readonly at: number; readonly reply: Promise<{ ok: boolean } & Partial<ShareOptions>> }
+>();
 
 /** Asks what may be shared, or for a link. Only an answer that leads to a link is cached. */
 export async function askShare<Name extends keyof typeof FRESH_MS>(

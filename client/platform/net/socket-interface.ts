@@ -4,7 +4,7 @@ import { BASE } from '../browser/base.ts';
 import { tabMemory } from '../browser/storage.ts';
 import { reloadIfUpgraded } from '../browser/update.svelte.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import { RECONNECTION, WIRE_VERSION, type Answered, type ServerToClient } from '../../../shared/wire/wire.ts';
+import { RECONNECTION, WIRE_VERSION, type ResponseCallback, type ServerToClient } from '../../../shared/wire/wire.ts';
 
 /** Events of the socket itself, beside the frames of the protocol. */
 interface OwnEvents {
@@ -30,7 +30,7 @@ export interface ClientSocket {
   /** True if the socket reconnects by itself. */
   readonly active: boolean;
   on: <Name extends keyof SocketEvents>(event: Name, listener: SocketEvents[Name]) => void;
-  emit: <Name extends RequestName>(name: Name, request: Requests[Name], answer: Answered<Name>) => void;
+  emit: <Name extends RequestName>(name: Name, request: Requests[Name], answer: ResponseCallback<Name>) => void;
   connect: () => void;
   disconnect: () => void;
 }

@@ -2,7 +2,7 @@
 import { isMistakeIn, type Outline } from '../../../shared/engine/game/outline.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
-import type { ClassGames, GameAbout } from '../../../shared/wire/shares.ts';
+import type { ClassGames, GameSearchFacts } from '../../../shared/wire/shares.ts';
 import { isAlone } from '../../platform/net/alone-room-code.ts';
 import { sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
@@ -10,7 +10,7 @@ import type { SessionSummary } from './stored-session.ts';
 interface Listing extends PlayedGame, Pick<ClassGames, 'name' | 'rehearsal'> {
   readonly code: string;
   /** Undefined until the class has described the game. */
-  readonly students?: GameAbout['players'] | undefined;
+  readonly students?: GameSearchFacts['players'] | undefined;
 }
 
 /** A game's whole record if there is one, and otherwise a player's own log. */

@@ -1,7 +1,7 @@
 import { isOwn, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
 import type { DiscussionStage, Origin } from '../../../shared/class/model/discussion.ts';
 import type { DiscussionView } from '../../../shared/class/questions/discussion-views.ts';
-import type { DeskView, Student } from '../../../shared/wire/class-view.ts';
+import type { DashboardView, Student } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleWords } from './by-id.ts';
 
@@ -37,18 +37,18 @@ export function stageWords(stage: DiscussionStage): string {
 }
 
 /** How many of the students who are present have voted in the latest round. */
-export function votedWords(discussion: DeskView['discussion'], students: DeskView['students']): string {
+export function votedWords(discussion: DashboardView['discussion'], students: DashboardView['students']): string {
   const count = (discussion?.stage === 'second-vote' ? discussion.voted.second : discussion?.voted.first) ?? 0;
   return m.discuss_voted({ count, all: Math.max(count, students.filter(({ is }) => is === 'here').length) });
 }
 
-function namesWords(students: readonly Student[], view: DeskView): string {
+function namesWords(students: readonly Student[], view: DashboardView): string {
   const nameOf = (student: Student) => view.students.find((one) => one.student === student)?.name ?? m.room_nameless();
   return students.map(nameOf).join(m.list_comma());
 }
 
 /** Whose move it was. This is for the dashboard only. */
-export function moverWords({ students }: Origin, view: DeskView): string {
+export function moverWords({ students }: Origin, view: DashboardView): string {
   return students.length === 0 ? '' : m.discuss_whose({ names: namesWords(students, view) });
 }
 

@@ -3,7 +3,7 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import { dayWords } from './dates.ts';
 import { homeworkTitle } from './homework.ts';
 import type { Sitting } from '../../../shared/class/model/sections.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 
 /** `detail`: a meeting's topic and day, a homework's title or an upload's weight. `missing` and `pending` name its empty cells. */
 function wordsOf(column: GradebookColumn): Readonly<Record<'name' | 'detail' | 'missing' | 'pending', () => string>> {
@@ -72,6 +72,6 @@ export function sittingWords({ meeting, section }: Sitting): string {
   return [m.term_meeting({ meeting }), section].filter(Boolean).join(' · ');
 }
 
-export function currentSittingWords({ sittings, meeting }: Pick<DeskView, 'sittings' | 'meeting'>): string {
+export function currentSittingWords({ sittings, meeting }: Pick<DashboardView, 'sittings' | 'meeting'>): string {
   return sittingWords(sittings?.at(-1) ?? { meeting, section: null });
 }

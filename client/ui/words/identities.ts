@@ -8,7 +8,7 @@ import {
   type RosterEntry,
 } from '../../../shared/class/students/roster.ts';
 import { plainKey } from '../../../shared/engine/room/names.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 
 /** Adds the first identifier, if there is one: "Wang Wei · 0012". */
@@ -41,22 +41,22 @@ export function rosterLabels(roster: readonly RosterEntry[]): ReadonlyMap<string
 interface RollEntry {
   readonly label: string;
   /** Empty if they have not come to this meeting. A merged record may have come twice. */
-  readonly students: DeskView['students'];
+  readonly students: DashboardView['students'];
 }
 
 /** The roster, with the students who have come for each entry. */
-export function rollOf({ roster, students }: Pick<DeskView, 'roster' | 'students'>): readonly RollEntry[] {
+export function rollOf({ roster, students }: Pick<DashboardView, 'roster' | 'students'>): readonly RollEntry[] {
   const come = grouped(students, ({ key }) => [key]);
   return [...rosterLabels(roster)].map(([key, label]) => ({ label, students: come.get(key) ?? [] }));
 }
 
 /** Everyone who is expected, and how many of them have the class open. Without a roster, earlier students are expected. */
-export function attendanceOf(view: Pick<DeskView, 'roster' | 'students' | 'absent' | 'sittings'>): {
+export function attendanceOf(view: Pick<DashboardView, 'roster' | 'students' | 'absent' | 'sittings'>): {
   here: number;
   all: number;
 } {
   const { roster, students } = view;
-  const count = (some: DeskView['absent']): number => new Set(some.map(({ record }) => record)).size;
+  const count = (some: DashboardView['absent']): number => new Set(some.map(({ record }) => record)).size;
   return {
     here: count(students.filter(({ is }) => is === 'here')),
     all:
@@ -66,6 +66,6 @@ export function attendanceOf(view: Pick<DeskView, 'roster' | 'students' | 'absen
 }
 
 /** Everyone who has joined the class, including those who are absent from this meeting. */
-export function allStudents({ students, absent }: Pick<DeskView, 'students' | 'absent'>): DeskView['absent'] {
+export function allStudents({ students, absent }: Pick<DashboardView, 'students' | 'absent'>): DashboardView['absent'] {
   return [...students, ...absent];
 }

@@ -5,7 +5,7 @@
 import type { SelfIdentification } from '../../../shared/class/students/identify.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { Classroom } from '../../../shared/host/class/classroom.ts';
-import { carriedOut } from '../../../shared/host/requests/result.ts';
+import { respondTo } from '../../../shared/host/requests/result.ts';
 import { inRoom } from '../../../shared/host/requests/room-requests.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
 import { tidyName } from '../../../shared/engine/room/names.ts';
@@ -49,7 +49,7 @@ const answerAsInstructor = asInstructor(
 );
 
 const answerInRoom = inRoom(({ room, subscriber }, payload: { claim: number; admit: boolean; room?: string }) =>
-  carriedOut((answer) => {
+  respondTo((answer) => {
     room.members.answerRequest(subscriber.member, payload.claim, payload.admit, answer);
   }),
 );

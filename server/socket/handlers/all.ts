@@ -8,14 +8,14 @@ import { JOIN } from './join.ts';
 import { MARKS } from './marks.ts';
 import { RECORDS } from './records.ts';
 import { SIGN_IN } from './sign-in.ts';
-import { ROOM } from '../../../shared/host/requests/room-requests.ts';
+import { ROOM_HANDLERS } from '../../../shared/host/requests/room-requests.ts';
 import type { BaseProtocols } from '../../../shared/full-protocol.ts';
 import { requestSchemas } from '../../../shared/wire/schemas.ts';
 import { checkAccess } from '../access.ts';
 
 export const HANDLERS: Handlers = {
   ...JOIN,
-  ...ROOM,
+  ...ROOM_HANDLERS,
   ...ADMISSION,
   ...CLASS,
   ...INSTRUCTOR_ONLY,

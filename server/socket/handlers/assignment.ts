@@ -9,7 +9,7 @@ import {
 import { isGuest, isMeetingOn, sittingOf } from '../../../shared/class/state/sittings.ts';
 import { recordsIn, type StudentRecord } from '../../../shared/class/students/records.ts';
 import { extensionOf, isSealed } from '../../../shared/class/marks/term-marks.ts';
-import { type Caller } from '../../../shared/host/class/attempts.ts';
+import { type AttemptCaller } from '../../../shared/host/class/attempts.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
@@ -133,7 +133,7 @@ async function callerOf(
   classroom: Classroom,
   { as, name, ...said }: Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>,
   session: Session,
-): Promise<Caller | Refused> {
+): Promise<AttemptCaller | Refused> {
   if (as !== undefined) {
     const holder = () => classroom.enrolment.holderOf(as);
     const found = holder();

@@ -2,7 +2,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../shared/class/model/people.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import { carriedOut } from '../../../shared/host/requests/result.ts';
+import { respondTo } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { ADDED_LINKS_SINCE, IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
@@ -100,7 +100,7 @@ export const CLASS = {
     const isRight = () => isPassphrase(passphrase, classroom.state.passphrase);
     const refusal = await throttle.unlock(code, isRight, refused('wrong-passphrase'));
     if (refusal !== null) return refusal;
-    return carriedOut((answer) => {
+    return respondTo((answer) => {
       classroom.runInternal({ type: version < ADDED_LINKS_SINCE ? 'relink' : 'add-link', link: hashOf(token) }, answer);
     });
   }),
@@ -110,7 +110,7 @@ export const CLASS = {
     const { classroom, subscriber } = place;
     const { who } = subscriber;
     if (who === INSTRUCTOR) return refused('not-student');
-    return carriedOut((answer) => {
+    return respondTo((answer) => {
       classroom.study(who, id, command, answer);
     });
   },

@@ -1,9 +1,9 @@
 /** Handlers for a debrief that a presenter leads. Members of the class or room send these requests. */
 import { isAnswerSecret } from '../../../shared/class/state/discussion.ts';
 import { findClassGame } from '../../../shared/class/state/games.ts';
-import type { DebriefSubscriber, Presenter } from '../../../shared/host/base/debrief-presenter.ts';
+import type { DebriefSubscriber, DebriefPresenter } from '../../../shared/host/base/debrief-presenter.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import type { RoomPlace } from '../../../shared/host/requests/entered-rooms.ts';
+import type { EnteredRoom } from '../../../shared/host/requests/entered-rooms.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { SocketDeps } from '../deps.ts';
@@ -12,7 +12,7 @@ import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 
 /** One audience member's access to the debrief. */
 export interface DebriefAccess {
-  readonly presenter: Presenter;
+  readonly presenter: DebriefPresenter;
   readonly subscriber: DebriefSubscriber;
   /** A pseudonym. */
   readonly who: string;
@@ -73,7 +73,7 @@ export async function moveCursor(
 }
 
 /** In a room, the host can present the last game. */
-function accessInRoom({ room, subscriber }: RoomPlace, { verdicts }: SocketDeps): DebriefAccess {
+function accessInRoom({ room, subscriber }: EnteredRoom, { verdicts }: SocketDeps): DebriefAccess {
   const { member } = subscriber;
   const hosts = member === room.state.host;
   return {

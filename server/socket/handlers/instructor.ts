@@ -10,7 +10,7 @@ import { ticketQuestionAt, ticketGrid } from '../../../shared/class/questions/ti
 import { draftIn } from '../../../shared/class/state/assignments.ts';
 import { findClassGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
-import { carriedOut } from '../../../shared/host/requests/result.ts';
+import { respondTo } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
@@ -31,11 +31,11 @@ export const INSTRUCTOR_ONLY = {
     const chosen = command.type === 'assign' ? (command.records ?? []) : [];
     if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
     const signed = command.type === 'correct-key' ? { ...command, author } : command;
-    return carriedOut((answer) => classroom.teach(id, signed, answer, step, version));
+    return respondTo((answer) => classroom.teach(id, signed, answer, step, version));
   }),
 
   relink: asInstructor((classroom, { token }) =>
-    carriedOut((answer) => {
+    respondTo((answer) => {
       classroom.runInternal({ type: 'relink', link: hashOf(token) }, answer);
     }),
   ),
@@ -44,7 +44,7 @@ export const INSTRUCTOR_ONLY = {
 
   deleteClass: asInstructor((classroom, { code }, { deps }) => {
     if (code !== classroom.code) return refused('bad-request', { request: 'deleteClass', at: 'code' });
-    return carriedOut((answer) => deps.classes.delete(classroom, answer));
+    return respondTo((answer) => deps.classes.delete(classroom, answer));
   }),
 
   nudge: asInstructor((classroom, { student }) => {
@@ -149,7 +149,7 @@ export const INSTRUCTOR_ONLY = {
     return answer.ok ? { ok: true, moments: answer.moments.map((moment) => narrowed(moment, sees)) } : answer;
   }),
 
-  deleteSession: asInstructor((classroom, { session }) => carriedOut((answer) => classroom.erase(session, answer))),
+  deleteSession: asInstructor((classroom, { session }) => respondTo((answer) => classroom.erase(session, answer))),
 } satisfies Partial<Handlers>;
 
 /** Serves a class's material in parts, after `adapt` has changed the whole. */

@@ -6,7 +6,7 @@ import { newToken } from '../../system/random-ids.ts';
 import { protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
 import { uniqueName, tidyName } from '../../../shared/engine/room/names.ts';
 import type { ClassCard } from '../../../shared/wire/class-view.ts';
-import { nameTaken, refused } from '../../../shared/wire/refusal.ts';
+import { nameTakenRefusal, refused } from '../../../shared/wire/refusal.ts';
 import type { RoomCard } from '../../../shared/wire/room-view.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers } from '../session.ts';
@@ -44,7 +44,7 @@ export const JOIN = {
     // A client that retries after a lost response is already a member.
     const isNew = members.find(deps.tokenHash(own)) === null;
     const label = namesake ? uniqueName(tidy, members.namesInUse) : tidy;
-    if (isNew && members.isTaken(label)) return nameTaken(label, members.namesInUse);
+    if (isNew && members.isTaken(label)) return nameTakenRefusal(label, members.namesInUse);
     if (isNew && !members.isOpen) return refused('ask-host', numberedAs(label, tidy));
     if (isNew && wait > 0) return refused('too-many', { seconds: wait });
     const joined = await members.join(label, own);

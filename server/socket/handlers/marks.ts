@@ -12,7 +12,7 @@ import { hasLegacyGrades, sessionsIn } from '../../../shared/class/state/games.t
 import { marksInScope } from '../../../shared/class/marks/scope-marks.ts';
 import { ownQuestionsIn } from '../../../shared/class/state/answer-keys.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import { workView } from '../../../shared/wire/marks-view.ts';
+import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { UPLOADS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashOf } from '../../system/random-ids.ts';
@@ -95,7 +95,7 @@ export const MARKS = {
     const isWithheld = 'assignment' in scope && isSealed(state, names.register, scope.assignment, classroom.now());
     if (isWithheld && subscriber.who !== INSTRUCTOR) return refused('not-offered');
     const who = record && handle.startsWith('r') ? (markedPseudonym(protocols, state, scope, record) ?? '') : handle;
-    return { ok: true, ...workView(protocols, state, scope, who) };
+    return { ok: true, ...studentMarksView(protocols, state, scope, who) };
   },
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {
@@ -110,7 +110,7 @@ export const MARKS = {
     const isOwn = work.evidence.every(({ source }) =>
       source.kind === 'move' ? source.session === session : 'seed' in source && source.seed.startsWith(`${session} `),
     );
-    return { ok: true, work: isOwn ? workView(classroom.protocols, state, { assignment }, person) : null };
+    return { ok: true, work: isOwn ? studentMarksView(classroom.protocols, state, { assignment }, person) : null };
   }),
 } satisfies Partial<Handlers>;
 

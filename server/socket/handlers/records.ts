@@ -5,7 +5,7 @@ import { clashesBetween } from '../../../shared/class/students/adjustments.ts';
 import { nameIn, recordViews, recordWithLink } from '../../../shared/class/students/records.ts';
 import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/students/roster.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
-import { carriedOut } from '../../../shared/host/requests/result.ts';
+import { respondTo } from '../../../shared/host/requests/result.ts';
 import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { MARK_DETAILS_SINCE } from '../../../shared/wire/wire.ts';
@@ -27,7 +27,7 @@ export const RECORDS = {
     const refusal = await classroom.enrolment.upload(uploaded, mode, seen);
     return (
       refusal ??
-      carriedOut((answer) => {
+      respondTo((answer) => {
         classroom.runInternal({ type: 'list', only }, answer);
       })
     );

@@ -4,7 +4,7 @@ import { hasRole, OWNER, type TeacherId } from '../../../shared/class/model/team
 import { waitingAccountViews } from '../../../shared/class/students/accounts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import type { TiedClass } from '../../../shared/wire/wire.ts';
+import type { AccountClass } from '../../../shared/wire/wire.ts';
 import { tokenOf, type SignedIn } from '../../sign-in/sign-in.ts';
 import { hashOf, newToken } from '../../system/random-ids.ts';
 import type { SocketDeps } from '../deps.ts';
@@ -40,7 +40,7 @@ export const SIGN_IN = {
   accountClasses: async ({ deps }, { proof }) => {
     const who = await read(proof, deps);
     if ('ok' in who) return who;
-    const classes: TiedClass[] = [];
+    const classes: AccountClass[] = [];
     for (const classroom of await deps.classes.tiedTo(who.account.person)) {
       const ties = (await classroom.teamAccounts.ties()).filter(({ person }) => person === who.account.person);
       const best = ties.find(({ teacher }) => ties.every((other) => hasRole(teacher, other.teacher.role)));

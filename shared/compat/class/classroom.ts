@@ -6,12 +6,12 @@ import { stepId } from '../../class/model/plan.ts';
 import { shownAgenda } from '../../class/state/shown-plan.ts';
 import { schemeOf } from '../../class/state/sittings.ts';
 import type { Answer } from '../../host/base/stream-writer.ts';
-import type { Decision } from '../../host/class/class-log.ts';
+import type { HostClassDecision } from '../../host/class/class-log.ts';
 import type { ClassViewer } from '../../host/class/class-presence.ts';
 import { Classroom } from '../../host/class/classroom.ts';
 import type { Room } from '../../host/room/room.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import { SCHEME_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
+import { MARKING_SCHEME_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
 import { AttemptsWithScripts } from '../lessons/attempts.ts';
 import { OlderStudents } from '../mixed/older-students.ts';
 import { withOlderClients } from '../mixed/seating.ts';
@@ -48,7 +48,7 @@ export class MixedClassroom extends Classroom {
     if (isInTime && !isRetiredCommand(command) && needsUpgrade(this.decided, command as ClassCommand, version))
       this.log.append(null, () => forLog(upgrade(this.decided)));
     this.older.callRoll();
-    if (isInTime && version < SCHEME_SINCE) this.#recallDisconnected(command);
+    if (isInTime && version < MARKING_SCHEME_SINCE) this.#recallDisconnected(command);
     await super.teach(id, command as ClassCommand, answer, step, version);
     pauseForPoll(this.#running(), this.decided);
     this.older.callRoll();
@@ -63,13 +63,13 @@ export class MixedClassroom extends Classroom {
     );
   }
 
-  protected override decideStudent(student: Student, command: AnyStudentCommand): Decision {
+  protected override decideStudent(student: Student, command: AnyStudentCommand): HostClassDecision {
     return command.type === 'guess' || command.type === 'hand-in'
       ? forHost(decideRetiredStudent(this.decided, command, student))
       : super.decideStudent(student, command);
   }
 
-  protected override decideInternal(command: InternalClassCommand): Decision {
+  protected override decideInternal(command: InternalClassCommand): HostClassDecision {
     return decideMixedInternal(this.protocols, this.decided, command, this.deps.limits.students, this.older.versions);
   }
 

@@ -2,7 +2,7 @@
 import { memo } from '../../class/collections.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { ClassLog } from '../../host/class/class-log.ts';
-import { ClassRooms, LAST_ORDERS } from '../../host/class/class-rooms.ts';
+import { ClassRooms, CLASS_LAST_ORDERS_MS } from '../../host/class/class-rooms.ts';
 import type { Room } from '../../host/room/room.ts';
 import type { GameState } from '../../protocols/paxos/play/state.ts';
 import { groundTruthOf } from './ground-truth.ts';
@@ -63,7 +63,7 @@ export class RoomsWithPolls extends ClassRooms {
   protected override async followStep(room: Room, state: ClassWithPolls): Promise<void> {
     const ask = state.asks?.at(-1);
     if (ask?.closed === true && !ask.shown) {
-      if (ask.moments[room.code]?.session === room.state.session) room.classControl.callDawn(LAST_ORDERS);
+      if (ask.moments[room.code]?.session === room.state.session) room.classControl.callDawn(CLASS_LAST_ORDERS_MS);
       const isRunning = (await this.all()).some(({ code, playing }) => playing && ask.rooms.includes(code));
       if (!isRunning) this.#log.append(null, () => forLog(reveal(this.#log.decided)));
     }

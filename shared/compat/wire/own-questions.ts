@@ -4,7 +4,7 @@
  */
 import { isOwn, type PosedClassQuestion } from '../../class/model/questions.ts';
 import type { ClassView } from '../../wire/class-view.ts';
-import type { WorkView } from '../../wire/marks-view.ts';
+import type { StudentMarksView } from '../../wire/marks-view.ts';
 import { CLASS_BATTLES_SINCE, EXCUSES_SINCE, MARK_DETAILS_SINCE } from '../../wire/wire.ts';
 import type { ActivityView } from '../../class/marks/activities.ts';
 
@@ -27,7 +27,7 @@ export function viewForVersion(view: ClassView, version: number): ClassView {
 }
 
 /** The outcome of each answer stays, so that the marks still add up. */
-export function workForVersion({ marks, evidence, activities }: WorkView, version: number): WorkView {
+export function workForVersion({ marks, evidence, activities }: StudentMarksView, version: number): StudentMarksView {
   const known = (one: ActivityView): ActivityView =>
     one.kind === 'play' && version < CLASS_BATTLES_SINCE ? { ...one, kind: 'game', at: null } : one;
   const isCounted = ({ excused }: ActivityView): boolean => !excused || version >= EXCUSES_SINCE;

@@ -5,12 +5,12 @@
 import * as v from 'valibot';
 import { NEWER_SETTINGS } from '../../engine/room/battle-seating.ts';
 import type { SettingsSchema } from '../../engine/room/settings-schema.ts';
-import { BATTLES_SINCE, CLASS_BATTLES_SINCE, SETS_SINCE, TOGETHER_SINCE } from '../../wire/wire.ts';
+import { BATTLES_SINCE, CLASS_BATTLES_SINCE, SETS_SINCE, BATTLE_OPTIONS_SINCE } from '../../wire/wire.ts';
 import { changedAt, type Raw } from './raw-request.ts';
 
 /** The settings that a page's room may have, with the version that introduced them. Each group builds on the one below it. */
 const GROUPS: readonly (readonly [since: number, ...names: string[]])[] = [
-  [TOGETHER_SINCE, ...NEWER_SETTINGS],
+  [BATTLE_OPTIONS_SINCE, ...NEWER_SETTINGS],
   [SETS_SINCE, 'sets'],
   [CLASS_BATTLES_SINCE, 'cunning', 'keepLevel'],
   [BATTLES_SINCE, 'story'],

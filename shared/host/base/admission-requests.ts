@@ -3,7 +3,7 @@
  * client keeps retrying, so its request is added again after a restart.
  */
 import { CLAIM_EXPIRY_MS } from '../../wire/wire.ts';
-import type { Clock, Standstill } from './clock.ts';
+import type { Clock, HostDowntime } from './clock.ts';
 
 interface Claim {
   readonly claim: number;
@@ -102,7 +102,7 @@ export class AdmissionRequests<Whose extends string> {
   }
 
   /** Counts a server standstill, which the clock omits, towards expiry, so that a request can't reappear in next week's meeting. */
-  afterStandstill({ from, to }: Standstill): void {
+  afterStandstill({ from, to }: HostDowntime): void {
     for (const claim of this.#claims.values()) claim.retriedAt -= to - from;
     this.#expire();
   }

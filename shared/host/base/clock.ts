@@ -9,11 +9,11 @@ export interface Clock {
   /** Milliseconds that the event loop has spent working rather than waiting. Without it, work takes no time. */
   readonly busy?: () => number;
   /** Calls `listener` after each standstill. A clock that has this leaves standstills out of `now` and `after`. */
-  readonly onWaking?: (listener: (standstill: Standstill) => void) => void;
+  readonly onWaking?: (listener: (standstill: HostDowntime) => void) => void;
 }
 
 /** A time in which the host did not run, in milliseconds since 1970. */
-export interface Standstill {
+export interface HostDowntime {
   readonly from: number;
   readonly to: number;
 }

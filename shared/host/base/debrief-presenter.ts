@@ -2,13 +2,13 @@
  * The debrief cursor: the presenter's position, shared by everybody in a class or room. It is in no log and no store.
  * The presenter sends it again if it is lost.
  */
-import type { Followers, DebriefCursor, Stance } from '../../wire/debrief.ts';
+import type { FollowerCounts, DebriefCursor, FollowerState } from '../../wire/debrief.ts';
 import type { Clock } from './clock.ts';
 
 /** One open connection. */
 export interface DebriefSubscriber {
   led(cursor: DebriefCursor | null): void;
-  followers(followers: Followers): void;
+  followers(followers: FollowerCounts): void;
 }
 
 /** Throttles cursor updates: all moves within this interval are sent as one. */
@@ -18,10 +18,10 @@ const GONE_MS = 60_000;
 
 interface Following {
   readonly who: string;
-  readonly stance: Stance;
+  readonly stance: FollowerState;
 }
 
-export class Presenter {
+export class DebriefPresenter {
   readonly #clock: Clock;
   readonly #everyone: () => Iterable<DebriefSubscriber>;
   #cursor: DebriefCursor | null = null;
@@ -44,12 +44,12 @@ export class Presenter {
     return this.#cursor;
   }
 
-  get followers(): Followers {
-    const stances = new Map<string, Stance>();
+  get followers(): FollowerCounts {
+    const stances = new Map<string, FollowerState>();
     for (const { who, stance } of this.#following.values()) {
       if (stances.get(who) !== 'follows') stances.set(who, stance);
     }
-    const count = (wanted: Stance) => [...stances.values()].filter((stance) => stance === wanted).length;
+    const count = (wanted: FollowerState) => [...stances.values()].filter((stance) => stance === wanted).length;
     return { follow: count('follows'), wander: count('wanders') };
   }
 
@@ -83,7 +83,7 @@ export class Presenter {
     for (const listener of this.#everyone()) listener.led(null);
   }
 
-  follow(listener: DebriefSubscriber, who: string, stance: Stance): void {
+  follow(listener: DebriefSubscriber, who: string, stance: FollowerState): void {
     this.#following.set(listener, { who, stance });
     this.#update('followers');
   }

@@ -4,7 +4,7 @@
  */
 import type { Append } from './store.ts';
 
-export interface HeldStream {
+export interface StreamLength {
   readonly stream: string;
   readonly length: number;
 }
@@ -54,7 +54,7 @@ export class EventStream<State, Event extends object, Shown = State> {
   }
 
   /** Its name in the store, and the number of its lines that are durable or being committed. */
-  get held(): HeldStream {
+  get held(): StreamLength {
     return { stream: this.#name, length: this.#length };
   }
 

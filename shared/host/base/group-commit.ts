@@ -4,7 +4,7 @@
  */
 import type { Clock } from './clock.ts';
 import type { HostMetrics } from './deps.ts';
-import type { Append, Kept, Store } from './store.ts';
+import type { Append, AppendResult, Store } from './store.ts';
 
 /** A writer with appends to commit. */
 export interface CommitWriter {
@@ -92,7 +92,7 @@ export class GroupCommit {
     writer.stale();
   }
 
-  async #persist(appends: readonly Append[]): Promise<readonly Kept[]> {
+  async #persist(appends: readonly Append[]): Promise<readonly AppendResult[]> {
     const { store, clock, metrics, onError } = this.#options;
     for (let wait = FIRST_RETRY_MS; ; wait = Math.min(LONGEST_RETRY_MS, wait * 2)) {
       const start = clock.now();
@@ -105,7 +105,7 @@ export class GroupCommit {
         metrics.storeFailures.inc();
         if (!this.#stalled) onError(error, appends);
         // A retry cannot fix an invalid append. The writers are reloaded from their logs.
-        if (error instanceof RangeError) return appends.map((): Kept => 'stale');
+        if (error instanceof RangeError) return appends.map((): AppendResult => 'stale');
         this.#setStalled(true);
         await new Promise<void>((resolve) => {
           clock.after(wait, resolve);

@@ -1,5 +1,5 @@
 /** A value that is already JSON text. An event is serialized once per viewer, however often it is sent. */
-export class Json {
+export class RawJson {
   readonly text: string;
 
   constructor(text: string) {
@@ -8,11 +8,11 @@ export class Json {
 }
 
 export function jsonOf(value: unknown): string {
-  return value instanceof Json ? value.text : JSON.stringify(value);
+  return value instanceof RawJson ? value.text : JSON.stringify(value);
 }
 
 /** Serializes an object, some of whose members are JSON text already. */
-export function jsonObject(members: Readonly<Record<string, unknown>>): Json {
+export function jsonObject(members: Readonly<Record<string, unknown>>): RawJson {
   const parts = Object.entries(members).map(([name, value]) => `${JSON.stringify(name)}:${jsonOf(value)}`);
-  return new Json(`{${parts.join(',')}}`);
+  return new RawJson(`{${parts.join(',')}}`);
 }

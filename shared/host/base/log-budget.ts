@@ -8,14 +8,14 @@ import type { HostDeps } from './deps.ts';
 import { takeTokens, type TokenBucket } from './token-bucket.ts';
 
 /** The person charged for an append. `times` multiplies the rate limit of a person who acts for many. */
-export interface Payer {
+export interface BudgetPayer {
   readonly who: string;
   readonly times?: number;
   /** Only the rate limit applies, so the append works even if the logs are full. */
   readonly isEssential?: boolean;
 }
 
-export interface LogShares {
+export interface LogBudgetOptions {
   /** In characters of JSON: the greatest size of all these logs together. */
   readonly most: number;
   /** The current size of these logs. */
@@ -30,7 +30,7 @@ export interface LogShares {
 
 export class LogBudget {
   readonly #deps: Pick<HostDeps, 'clock' | 'limits'>;
-  readonly #shares: LogShares;
+  readonly #shares: LogBudgetOptions;
   readonly #buckets = new Map<string, TokenBucket>();
   /** The buckets of people who have left. The next newcomer inherits the latest, so rejoining gains nothing. */
   readonly #left: TokenBucket[] = [];
@@ -39,7 +39,7 @@ export class LogBudget {
   #people: ReadonlyMap<string, unknown> = new Map();
   #size = 0;
 
-  constructor(deps: Pick<HostDeps, 'clock' | 'limits'>, shares: LogShares) {
+  constructor(deps: Pick<HostDeps, 'clock' | 'limits'>, shares: LogBudgetOptions) {
     this.#deps = deps;
     this.#shares = shares;
     this.restart(shares.size);
@@ -70,7 +70,7 @@ export class LogBudget {
   }
 
   /** Why this payer cannot append now, or null. The last append may exceed the limit. The payer then waits longer. */
-  refusal({ who, times = 1, isEssential = false }: Payer, gathered: number): Refused | null {
+  refusal({ who, times = 1, isEssential = false }: BudgetPayer, gathered: number): Refused | null {
     this.#syncPeople(gathered);
     const hasReserve = (this.#reserved.get(who) ?? 0) > 0;
     const isFull = this.isFull(gathered) || (!hasReserve && this.#unreserved(gathered) <= 0);
@@ -82,7 +82,7 @@ export class LogBudget {
     return refused('too-fast', { seconds: Math.ceil(-bucket.tokens / perSecond) });
   }
 
-  pay({ who, times = 1 }: Payer, size: number): void {
+  pay({ who, times = 1 }: BudgetPayer, size: number): void {
     this.#bucketOf(who, times).tokens -= size;
     const kept = this.#reserved.get(who);
     if (kept !== undefined) this.#reserved.set(who, Math.max(0, kept - size));

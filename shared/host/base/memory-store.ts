@@ -1,10 +1,10 @@
 /** A store that keeps nothing beyond the process: for tests, and for trying things out. */
-import { checkAppends, appendInGroups, type Append, type Kept, type Store, type Stretch } from './store.ts';
+import { checkAppends, appendInGroups, type Append, type AppendResult, type Store, type StoredChunk } from './store.ts';
 
 interface Stream {
   length: number;
   at: number;
-  readonly stretches: Stretch[];
+  readonly stretches: StoredChunk[];
 }
 
 /** `now`: milliseconds since 1970. */
@@ -12,7 +12,7 @@ export function memoryStore(now: () => number): Store {
   const streams = new Map<string, Stream>();
   const names = new Map<string, Map<string, string>>();
 
-  function append({ stream: name, after, lines, commands, quiet = false }: Append): Kept {
+  function append({ stream: name, after, lines, commands, quiet = false }: Append): AppendResult {
     const stream = streams.get(name) ?? { length: 0, at: 0, stretches: [] };
     if (stream.length !== after) return 'stale';
     stream.stretches.push({ after, lines: [...lines], commands: [...commands] });

@@ -1,12 +1,12 @@
 /** Tracks the subscribers of a room or a class, and what each was sent. */
-import type { OutReason } from '../../wire/wire.ts';
+import type { EjectReason } from '../../wire/wire.ts';
 import type { Clock } from './clock.ts';
-import { Presenter, type DebriefSubscriber } from './debrief-presenter.ts';
+import { DebriefPresenter, type DebriefSubscriber } from './debrief-presenter.ts';
 
 /** One open connection: a tab, or a program. */
 export interface Subscriber extends DebriefSubscriber {
   /** Tells the connection that it has lost its membership, or has to enter again. */
-  out(reason: OutReason): void;
+  out(reason: EjectReason): void;
 }
 
 /** Updating a large class is slow, so the pause after an update is `factor` times as long as it took, up to `mostMs`. */
@@ -14,7 +14,7 @@ const REST = { factor: 30, mostMs: 400 };
 
 export abstract class Presence<Each extends Subscriber, Sent> {
   /** The debrief presenter of this room or class. */
-  readonly presenter: Presenter;
+  readonly presenter: DebriefPresenter;
   protected readonly clock: Clock;
   protected readonly sent = new Map<Each, Sent>();
   readonly #gapMs: number;
@@ -29,7 +29,7 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     this.clock = clock;
     this.#gapMs = gapMs;
     this.#emptySince = clock.now();
-    this.presenter = new Presenter(clock, () => this.sent.keys());
+    this.presenter = new DebriefPresenter(clock, () => this.sent.keys());
   }
 
   /** The initial `Sent` state of a new subscriber. */
@@ -83,7 +83,7 @@ export abstract class Presence<Each extends Subscriber, Sent> {
   }
 
   /** Removes the matching subscribers. They have lost their membership, or have to enter again. */
-  dismiss(reason: OutReason, whom: (subscriber: Each) => boolean): void {
+  dismiss(reason: EjectReason, whom: (subscriber: Each) => boolean): void {
     for (const subscriber of this.sent.keys()) {
       if (!whom(subscriber)) continue;
       this.#remove(subscriber);

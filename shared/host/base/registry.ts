@@ -1,10 +1,10 @@
 /** All rooms, or all classes, by code. An item that is not in memory is loaded on request. */
-import type { HeldStream } from './event-stream.ts';
+import type { StreamLength } from './event-stream.ts';
 
-export interface Running {
+export interface RegistryItem {
   readonly code: string;
   /** The item's streams and their lengths. */
-  readonly held: () => readonly HeldStream[];
+  readonly held: () => readonly StreamLength[];
   /** How long the item has had no subscribers, in milliseconds. */
   readonly idleFor: () => number;
   /** Drops the item, because another writer has appended to its streams. */
@@ -15,7 +15,7 @@ export interface Running {
   readonly close: (reason: 'moved' | null) => void;
 }
 
-export class Registry<Item extends Running> implements Iterable<Item> {
+export class Registry<Item extends RegistryItem> implements Iterable<Item> {
   readonly #load: (code: string) => Promise<Item | null>;
   readonly #counted: (count: number) => void;
   readonly #found = new Map<string, Promise<Item | null>>();

@@ -20,9 +20,9 @@ export interface Append {
 }
 
 /** `stale`: the stream's length is not the one that the writer expected. Nothing of this append is kept. */
-export type Kept = 'kept' | 'stale';
+export type AppendResult = 'kept' | 'stale';
 
-export interface Stretch {
+export interface StoredChunk {
   /** How many lines of the stream precede `lines`. */
   readonly after: number;
   readonly lines: readonly string[];
@@ -30,7 +30,7 @@ export interface Stretch {
 }
 
 /** In characters. */
-export function sizeOf(stretches: readonly Stretch[]): number {
+export function chunksSize(stretches: readonly StoredChunk[]): number {
   let size = 0;
   for (const { lines, commands } of stretches) for (const text of [...lines, ...commands]) size += text.length;
   return size;
@@ -47,12 +47,12 @@ export interface Store {
    * In one transaction, in order, durable when it resolves. A stale append fails with those that are tied to it.
    * The others are kept. Rejects when nothing could be written; then nothing of it is kept.
    */
-  commit: (appends: readonly Append[]) => Promise<readonly Kept[]>;
+  commit: (appends: readonly Append[]) => Promise<readonly AppendResult[]>;
   /**
    * Reads the lines after the first `after`, or only the last line if that is −1. The first stretch may begin earlier,
    * and several appends may be merged into one.
    */
-  read: (stream: string, after?: number) => Promise<readonly Stretch[]>;
+  read: (stream: string, after?: number) => Promise<readonly StoredChunk[]>;
   /** The streams that were last used (appended to) before `moment`, in milliseconds since 1970. */
   idleSince: (moment: number) => Promise<readonly string[]>;
   /** The line count of each stream, in one query. Streams that don't exist are left out. */
@@ -89,7 +89,7 @@ export function checkAppends(appends: readonly Append[]): void {
 }
 
 /** Splits the appends into groups, in order. An append that is tied to no other is a group of its own. */
-export function groupsOf(appends: readonly Append[]): readonly (readonly Append[])[] {
+export function appendGroupsOf(appends: readonly Append[]): readonly (readonly Append[])[] {
   const groups: Append[][] = [];
   for (const one of appends) {
     const group = one.tied === true ? groups.at(-1) : undefined;
@@ -103,9 +103,9 @@ export function groupsOf(appends: readonly Append[]): readonly (readonly Append[
 export function appendInGroups(
   appends: readonly Append[],
   lengthOf: (stream: string) => number,
-  append: (one: Append) => Kept,
-): readonly Kept[] {
-  return groupsOf(appends).flatMap((group) => {
+  append: (one: Append) => AppendResult,
+): readonly AppendResult[] {
+  return appendGroupsOf(appends).flatMap((group) => {
     const isStale = group.length > 1 && group.some(({ stream, after }) => lengthOf(stream) !== after);
     return group.map((one) => (isStale ? 'stale' : append(one)));
   });

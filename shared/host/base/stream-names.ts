@@ -4,11 +4,11 @@ export const classStream = (code: string): string => `class/${code}`;
 /** An instructor's roster. Like all names, it is stored apart from the log. */
 export const rosterStream = (code: string): string => `roster/${code}`;
 /** The campus accounts of a class's teaching team, and the classes of one such account. Both store only names, and no lines. */
-export const tiesStream = (code: string): string => `ties/${code}`;
+export const teamAccountsStream = (code: string): string => `ties/${code}`;
 export const personStream = (person: string): string => `person/${person}`;
 export const pictureStream = (id: string): string => `picture/${id}`;
 /** The list of a class's pictures. It stores only names, and no lines. */
-export const albumStream = (code: string): string => `album/${code}`;
+export const pictureListStream = (code: string): string => `album/${code}`;
 /** The caches of a class. They are stored like names too, and have no lines. */
 export const snapshotStream = (code: string): string => `snapshot/${code}`;
 export const shelfStream = (code: string, scope: string): string => `shelf/${code}/${scope}`;

@@ -6,7 +6,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Clock } from './clock.ts';
 import type { HostMetrics } from './deps.ts';
 import type { CommitWriter, GroupCommit } from './group-commit.ts';
-import type { LogBudget, Payer } from './log-budget.ts';
+import type { LogBudget, BudgetPayer } from './log-budget.ts';
 import type { Append } from './store.ts';
 
 /** Called with null once the command is durable, or with the refusal. */
@@ -85,7 +85,7 @@ export class StreamWriter implements CommitWriter {
    * kept. `payer` is charged for the added events. Null skips the size check, for commands that end something already
    * paid for.
    */
-  run(id: string | null, payer: Payer | null, decide: () => boolean | Refused, answer: Answer): void {
+  run(id: string | null, payer: BudgetPayer | null, decide: () => boolean | Refused, answer: Answer): void {
     if (this.answerAtOnce(id, payer, answer)) return;
     const before = this.#owner.gathered;
     const decided = decide();
@@ -102,7 +102,7 @@ export class StreamWriter implements CommitWriter {
    * Answers without deciding if the command is a duplicate, the writer is stalled, or the payer has no budget. Returns
    * true in these cases.
    */
-  answerAtOnce(id: string | null, payer: Payer | null, answer: Answer): boolean {
+  answerAtOnce(id: string | null, payer: BudgetPayer | null, answer: Answer): boolean {
     if (this.stalled) answer(this.refusal);
     else if (id !== null && this.#done.has(id)) this.wait(answer);
     else {
@@ -114,7 +114,7 @@ export class StreamWriter implements CommitWriter {
   }
 
   /** Charges the payer for `size` characters, in this log or in logs that follow it. */
-  pay(payer: Payer | null, size: number): void {
+  pay(payer: BudgetPayer | null, size: number): void {
     if (payer !== null) this.#budget.pay(payer, size);
   }
 

@@ -27,7 +27,7 @@ import { worksheetScore } from '../../class/marks/scope-marks.ts';
 import type {
   AssignmentCard,
   AssignmentView,
-  DraftView,
+  HomeworkDraftView,
   AttemptView,
   LessonAssignmentView,
   OpenHomework,
@@ -204,9 +204,9 @@ export function attemptViews({ state, names }: NamedClass, number: number): read
   }));
 }
 
-const DRAFTS = memo<readonly DraftView[]>();
+const DRAFTS = memo<readonly HomeworkDraftView[]>();
 
-export function draftViews(protocols: ClassProtocols, state: ClassState): readonly DraftView[] {
+export function draftViews(protocols: ClassProtocols, state: ClassState): readonly HomeworkDraftView[] {
   const { drafts = [] } = state;
   return DRAFTS([drafts, state.lessons], () =>
     drafts.flatMap(({ id, homework: draft }) => {

@@ -37,7 +37,7 @@ import { lessonResultOf } from '../../learning/lessons/result.ts';
 import { markScene } from '../../learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '../../learning/lessons/settings-of.ts';
 import { isNamesake } from '../../engine/room/names.ts';
-import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
+import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
 import { findBuiltInLesson } from '../../learning/lessons/built-in.ts';
 import type { Section } from '../../class/model/sections.ts';
 
@@ -45,7 +45,7 @@ import type { Section } from '../../class/model/sections.ts';
 type Named = SelfIdentification & { readonly returning?: boolean };
 
 /** A token's holder is looked up only when the work begins, because it may be revoked until then. */
-export type Caller = Named | { readonly holder: () => Newcomer | Refused };
+export type AttemptCaller = Named | { readonly holder: () => Newcomer | Refused };
 
 interface Worker extends Newcomer {
   readonly person: Person;
@@ -55,7 +55,7 @@ interface Worker extends Newcomer {
 
 export interface AttemptRequest {
   readonly assignment: number;
-  readonly caller: Caller;
+  readonly caller: AttemptCaller;
   readonly role: Role;
   /** The id of a lesson on the caller's worksheet. */
   readonly lesson?: string | undefined;
@@ -219,7 +219,7 @@ export class Attempts {
   }
 
   /** A retry runs this too, in case the store failed or the server stopped the first time. */
-  async #storeName({ person }: Pick<Attempt, 'person'>, caller: Caller): Promise<void> {
+  async #storeName({ person }: Pick<Attempt, 'person'>, caller: AttemptCaller): Promise<void> {
     if (this.#names.of(person) === null && !this.#log.decided.deleted.has(person)) {
       const found = 'holder' in caller ? caller.holder() : this.#introduced({ ...caller, returning: true });
       if (!('ok' in found)) this.#names.reserve(person, found);
@@ -227,7 +227,7 @@ export class Attempts {
     await this.#names.set(person, this.#names.of(person));
   }
 
-  #whoIs(caller: Caller, assignment: number): Worker | Refused {
+  #whoIs(caller: AttemptCaller, assignment: number): Worker | Refused {
     const found = 'holder' in caller ? caller.holder() : this.#introduced(caller);
     if ('ok' in found) return found;
     const { record } = found;
@@ -259,7 +259,7 @@ export class Attempts {
     const labels = fits.flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => this.#names.of(who) ?? []));
     const namesakes = [...new Set(labels.filter((label) => isNamesake(label, name)))];
     const isInDoubt = fits.some(hasWorked) || fits.filter(({ pseudonyms }) => pseudonyms.length > 0).length > 1;
-    return isInDoubt && !returning ? nameTaken(name, namesakes) : { name, record: fits[0] ?? null, apart };
+    return isInDoubt && !returning ? nameTakenRefusal(name, namesakes) : { name, record: fits[0] ?? null, apart };
   }
 
   /** Deletes one abandoned attempt, if there is one. */

@@ -11,7 +11,7 @@ import {
 } from '../../class/shelves.ts';
 import { trimClassState } from '../../class/class.ts';
 import type { ClassState } from '../../class/model/class.ts';
-import { sizeOf, type Append } from '../base/store.ts';
+import { chunksSize, type Append } from '../base/store.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { ClassDeps } from './deps.ts';
 import {
@@ -82,7 +82,7 @@ export class ClassArchive {
     const { length, size, last } = this.#end;
     this.#end = {
       length: length + append.lines.length,
-      size: size + sizeOf([append]),
+      size: size + chunksSize([append]),
       last: append.lines.at(-1) ?? last,
     };
     for (const id of append.commands) this.#commands.push(id);

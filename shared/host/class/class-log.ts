@@ -9,8 +9,8 @@ import type {
   StudentCommand,
 } from '../../class/model/class.ts';
 import { refused, type Refused, type WireRefusal } from '../../wire/refusal.ts';
-import { EventStream, type HeldStream } from '../base/event-stream.ts';
-import { LogBudget, type Payer } from '../base/log-budget.ts';
+import { EventStream, type StreamLength } from '../base/event-stream.ts';
+import { LogBudget, type BudgetPayer } from '../base/log-budget.ts';
 import type { Append } from '../base/store.ts';
 import { classStream } from '../base/stream-names.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
@@ -25,7 +25,7 @@ import { currentTraits } from '../../class/steps/traits.ts';
 interface Listeners {
   readonly history: () => ConnectionHistory;
   /** Decides a command that the class issues itself. */
-  readonly decide: (command: InternalClassCommand) => Decision;
+  readonly decide: (command: InternalClassCommand) => HostClassDecision;
   /** Called after a change has become durable. */
   readonly changed: (before: ClassState) => void;
   /** Another writer has appended to the log. */
@@ -33,7 +33,7 @@ interface Listeners {
 }
 
 /** The host may also refuse a command, for a reason that lies outside the class's log. */
-export type Decision = ClassDecision | { readonly ok: false; readonly code: WireRefusal };
+export type HostClassDecision = ClassDecision | { readonly ok: false; readonly code: WireRefusal };
 
 type Asked = ClassCommand | InternalClassCommand | StudentCommand;
 
@@ -86,7 +86,7 @@ const ESSENTIAL: ReadonlySet<string> = new Set<Asked['type']>([
 const KEPT_FOR_TEACHING = { instructor: 1 / 4, play: 1 / 16 };
 
 /** Null if the command is free. */
-export function payerOf({ type }: { readonly type: string }, payer: Payer): Payer | null {
+export function payerOf({ type }: { readonly type: string }, payer: BudgetPayer): BudgetPayer | null {
   return ENDS.has(type) ? null : { ...payer, isEssential: ESSENTIAL.has(type) };
 }
 
@@ -132,7 +132,7 @@ export class ClassLog implements StreamOwner {
     return this.#stream.pending;
   }
 
-  get held(): HeldStream {
+  get held(): StreamLength {
     return this.#stream.held;
   }
 
@@ -182,7 +182,7 @@ export class ClassLog implements StreamOwner {
     });
   }
 
-  run(id: string | null, payer: Payer | null, decide: () => Decision, answer: Answer): void {
+  run(id: string | null, payer: BudgetPayer | null, decide: () => HostClassDecision, answer: Answer): void {
     const carryOut = (): boolean | Refused => {
       const decision = decide();
       if (!decision.ok) return refused(decision.code, 'params' in decision ? decision.params : {});
@@ -195,8 +195,8 @@ export class ClassLog implements StreamOwner {
   }
 
   /** Adds events that nobody waits for. */
-  append(payer: Payer | null, events: () => readonly ClassEvent[]): void {
-    const decide = (): Decision => ({ ok: true, events: events() });
+  append(payer: BudgetPayer | null, events: () => readonly ClassEvent[]): void {
+    const decide = (): HostClassDecision => ({ ok: true, events: events() });
     this.run(null, payer, decide, () => undefined);
   }
 

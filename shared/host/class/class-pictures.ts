@@ -9,11 +9,11 @@ import { MEGABYTE } from '../../files/text-file.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { DamagedStream, type Store } from '../base/store.ts';
-import { albumStream, classStream, pictureStream } from '../base/stream-names.ts';
+import { pictureListStream, classStream, pictureStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
-import { pack } from './packed-text.ts';
+import { packToLines } from './packed-text.ts';
 import { DAY_MS } from './retention-policy.ts';
 
 interface AlbumEntry {
@@ -35,8 +35,8 @@ export async function storedPicture(store: Store, id: string): Promise<UploadedP
 
 export function releasePictures(store: Store, code: string): Promise<void> {
   return inTurn(async () => {
-    for (const id of (await store.names(albumStream(code))).keys()) await release(store, code, id);
-    await store.remove(albumStream(code));
+    for (const id of (await store.names(pictureListStream(code))).keys()) await release(store, code, id);
+    await store.remove(pictureListStream(code));
   });
 }
 
@@ -44,7 +44,7 @@ async function release(store: Store, code: string, id: string): Promise<void> {
   const stream = pictureStream(id);
   await store.forgetName(stream, code);
   if ((await store.names(stream)).size === 0) await store.remove(stream);
-  await store.forgetName(albumStream(code), id);
+  await store.forgetName(pictureListStream(code), id);
 }
 
 /** Writes the picture unless it is there already. A damaged copy is replaced, and keeps its holders. */
@@ -107,7 +107,7 @@ export class ClassPictures {
   }
 
   async #album(): Promise<ReadonlyMap<string, AlbumEntry>> {
-    const rows = await this.#deps.store.names(albumStream(this.#log.code));
+    const rows = await this.#deps.store.names(pictureListStream(this.#log.code));
     return new Map([...rows].map(([id, entry]) => [id, JSON.parse(entry) as AlbumEntry]));
   }
 
@@ -115,7 +115,7 @@ export class ClassPictures {
   async #hold({ id, bytes }: UploadedPicture): Promise<void> {
     const { store, wallTime } = this.#deps;
     const { code } = this.#log;
-    await store.setName(albumStream(code), id, JSON.stringify({ bytes, at: wallTime() } satisfies AlbumEntry));
+    await store.setName(pictureListStream(code), id, JSON.stringify({ bytes, at: wallTime() } satisfies AlbumEntry));
     await store.setName(pictureStream(id), code, 'holds');
   }
 
@@ -131,7 +131,7 @@ export class ClassPictures {
 
 /** Also scans the log, because students can look back at past meetings' votes, which are no longer in the state. */
 async function picturesInUse({ store, clock }: ClassDeps, state: ClassState): Promise<ReadonlySet<string>> {
-  const used = new Set(picturesIn(pack(state)));
+  const used = new Set(picturesIn(packToLines(state)));
   const lines = (await store.read(classStream(state.code))).flatMap((stretch) => stretch.lines);
   await inSteps(lines, clock, (line) => {
     if (/"type":"(discussion-opened|vote-corrected)"/.test(line)) for (const id of picturesIn(line)) used.add(id);

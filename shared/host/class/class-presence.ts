@@ -1,6 +1,6 @@
 /** Tracks the subscribers of a class, and how long everybody else has been away. */
 import type { Student } from '../../class/model/people.ts';
-import type { ClassView, StudentOfClass, Whereabouts } from '../../wire/class-view.ts';
+import type { ClassView, StudentOfClass, PresenceInClass } from '../../wire/class-view.ts';
 import { isSameJson } from '../../wire/json-patch.ts';
 import { WIRE_VERSION } from '../../wire/wire.ts';
 import type { Clock } from '../base/clock.ts';
@@ -10,12 +10,12 @@ import { ConnectionHistory } from './connection-history.ts';
 import { SentHints } from './sent-hints.ts';
 
 /** A student's pseudonym, or `INSTRUCTOR`, which no student has. */
-export type Who = Student;
-export const INSTRUCTOR: Who = 'instructor';
+export type ClassViewerId = Student;
+export const INSTRUCTOR: ClassViewerId = 'instructor';
 
 /** `atServer`: the viewer is on the server's own machine. */
 export interface ClassViewer {
-  readonly who: Who;
+  readonly who: ClassViewerId;
   /** Which member of the team it is, if `who` is `INSTRUCTOR`. */
   readonly teacher?: TeacherId | undefined;
   readonly atServer: boolean;
@@ -42,16 +42,16 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   readonly hints = new SentHints();
   readonly #viewFor: (viewer: ClassViewer) => ClassView | null;
   /** How many subscribers each person has, if any. */
-  readonly #tabs = new Map<Who, number>();
+  readonly #tabs = new Map<ClassViewerId, number>();
   readonly #leftAt = new Map<Student, number>();
   /** The wire version of each person's oldest open client, or else of their last one. */
-  readonly #versions = new Map<Who, number>();
+  readonly #versions = new Map<ClassViewerId, number>();
   /** This is in no log. A student who reconnects reports it again. */
   readonly #reports = new Map<Student, Report>();
   /**
    * Timers that fire when an absent person counts as gone. Each has one. The key null covers all who never connected.
    */
-  readonly #goneTimers = new Map<Who | null, () => void>();
+  readonly #goneTimers = new Map<ClassViewerId | null, () => void>();
   readonly #since: number;
 
   /** `viewFor` returns null for a viewer who is no longer in the class. */
@@ -81,7 +81,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   }
 
   /** A student who has not connected since the class was loaded is away since then, or since they joined. `awayFor` is in seconds. */
-  whereabouts(student: Student): { readonly is: Whereabouts; readonly awayFor: number } {
+  whereabouts(student: Student): { readonly is: PresenceInClass; readonly awayFor: number } {
     if (this.#isHere(student)) return { is: 'here', awayFor: 0 };
     const [now, left] = [
       this.clock.now(),
@@ -98,7 +98,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     return is === 'here' || (is === 'away' && this.#leftAt.has(student));
   }
 
-  noteVersion(who: Who, version: number): void {
+  noteVersion(who: ClassViewerId, version: number): void {
     const open = this.#isHere(who) ? this.#versions.get(who) : undefined;
     this.#versions.set(who, Math.min(version, open ?? version));
   }
@@ -163,12 +163,12 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     return true;
   }
 
-  #away(who: Who): void {
+  #away(who: ClassViewerId): void {
     this.#leftAt.set(who, this.clock.now());
     this.#startGoneTimer(who);
   }
 
-  #startGoneTimer(who: Who | null): void {
+  #startGoneTimer(who: ClassViewerId | null): void {
     this.#stopGoneTimer(who);
     if (this.closed) return;
     const stop = this.clock.after(GONE_MS, () => {
@@ -178,7 +178,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
     this.#goneTimers.set(who, stop);
   }
 
-  #stopGoneTimer(who: Who | null): void {
+  #stopGoneTimer(who: ClassViewerId | null): void {
     this.#goneTimers.get(who)?.();
     this.#goneTimers.delete(who);
   }

@@ -7,13 +7,13 @@ import { inSteps } from '../base/time-slicing.ts';
 import type { ClassDeps } from './deps.ts';
 import { removeCaches } from './snapshots.ts';
 import { releasePictures } from './class-pictures.ts';
-import { removeTies } from './team-accounts.ts';
+import { removeAccountTies } from './team-accounts.ts';
 
 /** Removes a class's data, except for its rooms and games. `scopes`: those whose shelves must be removed too. */
 export async function removeClass(store: Store, code: string, scopes: readonly Scope[]): Promise<void> {
   // The pictures, account links and caches are removed first, because they can only be found through the class's log.
   await releasePictures(store, code);
-  await removeTies(store, code, () => false);
+  await removeAccountTies(store, code, () => false);
   await removeCaches(store, code, scopes);
   await store.remove(classStream(code));
   await store.remove(rosterStream(code));

@@ -26,7 +26,7 @@ import { ClassBattles } from './class-battles.ts';
 const NOBODY = '';
 
 /** Milliseconds for the last orders, if a game is still running when the class moves on. */
-export const LAST_ORDERS = 30_000;
+export const CLASS_LAST_ORDERS_MS = 30_000;
 
 export function settingsFor(outline: Outline, state: ClassState, room: string): RoomSettings {
   return settingsIn(outline, state.settings.room, placesOf(state).byRoom.get(room) ?? [], room);
@@ -242,6 +242,6 @@ export class ClassRooms {
     const last = played.findLast((one) => one.room === room.code);
     if (since === null || plan.round !== round || plan.idle || areGamesPaused(plan)) return;
     if (gameKindIn(plan) === 'single' && last?.round !== round) await room.classControl.begin(`round-${round}`);
-    if (this.callsLastOrders(state) && (last?.at ?? since) < since) room.classControl.callDawn(LAST_ORDERS);
+    if (this.callsLastOrders(state) && (last?.at ?? since) < since) room.classControl.callDawn(CLASS_LAST_ORDERS_MS);
   }
 }

@@ -16,7 +16,7 @@ import { gamesAt, PINNED_SCREENS, type StepView, type AgendaView, type ShownAgen
 import { rulesOf, countingAt } from '../../class/steps/table.ts';
 import { placesOf } from '../../class/state/seating.ts';
 import type { ClassState } from '../../class/model/class.ts';
-import type { DeskView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
+import type { DashboardView, SittingView, StudentOfClass, StudentView } from '../../wire/class-view.ts';
 import { deletionRequests } from '../../class/state/students.ts';
 import { isDamaged, nameIn, recordsIn } from '../../class/students/records.ts';
 import { quizAtStep, quizView, ticketPseudonym, ticketView } from '../../class/questions/quiz.ts';
@@ -31,7 +31,7 @@ import { meetingSummaries } from '../../class/state/meeting-list.ts';
 import { currentTraits } from '../../class/steps/traits.ts';
 
 /** What the views are built from. */
-interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
+interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
   readonly state: ClassState;
   readonly decided: ClassState;
@@ -44,9 +44,9 @@ interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stall
   readonly now: () => number;
 }
 
-const PLAYED = memo<DeskView['played']>();
-const MEETINGS = memo<DeskView['meetings']>();
-const REVISIT = memo<DeskView['revisit']>();
+const PLAYED = memo<DashboardView['played']>();
+const MEETINGS = memo<DashboardView['meetings']>();
+const REVISIT = memo<DashboardView['revisit']>();
 const CORRECTIONS = memo<StudentView['corrections']>();
 const OWN_MARKS = memo<StudentView['marks']>();
 
@@ -56,7 +56,7 @@ function recordNameField(names: ViewedClass['names'], student: string): { readon
   return recordName === null || recordName === names.of(student) ? {} : { recordName };
 }
 
-export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
+export function dashboardView(classroom: ViewedClass, atServer: boolean): DashboardView {
   const { code, protocols, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
   const { outline } = meetingProtocol(protocols, state);
   const elapsed = state.plan.since === null ? null : Math.max(0, timeSince(state, state.plan.since, classroom.now()));
@@ -202,7 +202,7 @@ function activityOf(plan: ShownAgenda): StepView {
 }
 
 /** An unfinished or abandoned attempt is listed only with its assignment. */
-export function playedGames(state: ClassState, names: ClassNames): DeskView['played'] {
+export function playedGames(state: ClassState, names: ClassNames): DashboardView['played'] {
   return state.played
     .filter(({ room }) => !state.unscored.has(room))
     .map((game) => {

@@ -11,17 +11,17 @@ import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
 import { readNames } from './class-names.ts';
-import type { Classroom, ClassPast } from './classroom.ts';
+import type { Classroom, LoadedClass } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
 import { hasSeats, selectableProtocols } from '../../engine/game/outline.ts';
-import type { Pass } from '../room/room-view.ts';
+import type { RoomAccess } from '../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './class-removal.ts';
 import { scopesOf } from '../../class/shelves.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import { NewerStream } from '../base/log-version.ts';
 import { DamagedStream } from '../base/store.ts';
-import { codesOf } from './team-accounts.ts';
+import { classCodesOfAccount } from './team-accounts.ts';
 
 type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code'>;
 
@@ -73,7 +73,7 @@ export class Classes extends Registry<Classroom> {
   }
 
   /** The credential by which a room recognises this token's holder. */
-  async passFor(room: Room, tokenHash: string): Promise<Pass> {
+  async passFor(room: Room, tokenHash: string): Promise<RoomAccess> {
     const code = room.state.class;
     const classroom = code === null || room.memberWith(tokenHash) !== null ? null : await this.find(code);
     return classroom?.team.passFor(room.code, tokenHash) ?? { key: tokenHash };
@@ -82,7 +82,7 @@ export class Classes extends Registry<Classroom> {
   /** The classes whose teaching team may include this campus account. Unreadable classes are skipped. */
   async tiedTo(person: string): Promise<readonly Classroom[]> {
     const found: Classroom[] = [];
-    for (const code of await codesOf(this.#deps.store, person)) {
+    for (const code of await classCodesOfAccount(this.#deps.store, person)) {
       const classroom = await this.#latest(code).catch((error: unknown) => {
         if (error instanceof DamagedStream || error instanceof NewerStream) return null;
         throw error;
@@ -153,7 +153,7 @@ export class Classes extends Registry<Classroom> {
     return refusal ?? { code };
   }
 
-  #build(code: string, past: ClassPast): Classroom {
+  #build(code: string, past: LoadedClass): Classroom {
     return new this.#Kind(code, this.#deps, past, (classroom) => {
       this.#deps.metrics.outdated.inc();
       this.drop(classroom, 'moved');

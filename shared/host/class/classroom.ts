@@ -14,50 +14,50 @@ import type { Student } from '../../class/model/people.ts';
 import { everyStudent, studentByToken, teacherByToken } from '../../class/state/students.ts';
 import { findClassGame, type ClassGameEntry } from '../../class/state/games.ts';
 import { decideWorksheet } from '../../class/questions/worksheets.ts';
-import { CLOSED, refused } from '../../wire/refusal.ts';
-import type { ClassView, DeskView, Keeping, LimitWarning } from '../../wire/class-view.ts';
-import type { Running } from '../base/registry.ts';
+import { CLOSED_CODES, refused } from '../../wire/refusal.ts';
+import type { ClassView, DashboardView, RetentionDays, LimitWarning } from '../../wire/class-view.ts';
+import type { RegistryItem } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
-import type { HeldStream } from '../base/event-stream.ts';
+import type { StreamLength } from '../base/event-stream.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import { Attempts } from './attempts.ts';
-import type { Standstill } from '../base/clock.ts';
+import type { HostDowntime } from '../base/clock.ts';
 import { RejoinRequests } from './rejoin-requests.ts';
-import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
+import { ClassPresence, INSTRUCTOR, type ClassViewer, type ClassViewerId } from './class-presence.ts';
 import { ClassNames, type StoredNames } from './class-names.ts';
 import { ClassRooms } from './class-rooms.ts';
 import { limitWarnings } from './limit-warnings.ts';
 import { PuzzleProgress } from './puzzle-progress.ts';
-import { keepingAt } from './retention-policy.ts';
+import { retentionAt } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
 import { reviewGame } from './game-review.ts';
 import { Enrolment } from './enrolment.ts';
 import { GameMarker } from './game-marker.ts';
 import { activityByGame } from './student-activity.ts';
-import { TermKeeper } from './term-keeper.ts';
-import { deskView, studentView } from './class-views.ts';
-import { ClassLog, payerOf, type Decision } from './class-log.ts';
+import { TermTracker } from './term-keeper.ts';
+import { dashboardView, studentView } from './class-views.ts';
+import { ClassLog, payerOf, type HostClassDecision } from './class-log.ts';
 import type { ClassArchive } from './class-archive.ts';
 import type { StoredLog } from './snapshots.ts';
-import { Teaching } from './teaching.ts';
+import { TeachingCommands } from './teaching.ts';
 import { Team } from './team.ts';
 import { TeamAccounts } from './team-accounts.ts';
 import { StudentAccounts } from './student-accounts.ts';
 import { OWNER, type Teacher } from '../../class/model/team.ts';
 import { colleagueView } from './colleague-view.ts';
 import { ClassPictures } from './class-pictures.ts';
-import { Uploads } from './uploads.ts';
+import { GradebookUploads } from './uploads.ts';
 import { meetingsIn } from '../../class/state/meeting-list.ts';
-import type { ShownMeeting } from '../../wire/meeting-view.ts';
+import type { MeetingWithSteps } from '../../wire/meeting-view.ts';
 import { decideClassInternal, decideStudent } from '../../class/class.ts';
 import { prepareCommand, type PreparedCommand } from '../../class/instruction.ts';
 import { shownAgenda, shownSteps } from '../../class/state/shown-plan.ts';
 import { WIRE_VERSION } from '../../wire/wire.ts';
 
 /** A class as loaded from the store. */
-export type ClassPast = StoredLog & StoredNames;
+export type LoadedClass = StoredLog & StoredNames;
 
-export class Classroom implements Running {
+export class Classroom implements RegistryItem {
   readonly code: string;
   readonly protocols: ClassProtocols;
   readonly presence: ClassPresence;
@@ -66,18 +66,18 @@ export class Classroom implements Running {
   readonly marker: GameMarker;
   readonly names: ClassNames;
   readonly enrolment: Enrolment;
-  readonly uploads: Uploads;
+  readonly uploads: GradebookUploads;
   readonly team: Team;
   readonly teamAccounts: TeamAccounts;
   readonly studentAccounts: StudentAccounts;
   readonly pictures: ClassPictures;
-  readonly term: TermKeeper;
+  readonly term: TermTracker;
   readonly claims: RejoinRequests;
   protected readonly deps: ClassDeps;
   protected readonly log: ClassLog;
   protected readonly rooms: ClassRooms;
-  readonly #teaching: Teaching;
-  readonly held = (): readonly HeldStream[] => [this.log.held];
+  readonly #teaching: TeachingCommands;
+  readonly held = (): readonly StreamLength[] => [this.log.held];
   readonly outdated = (): void => this.log.outdated();
   readonly size = (): number => this.log.writer.size;
   readonly settled = (): Promise<void> => this.log.writer.settled();
@@ -90,7 +90,7 @@ export class Classroom implements Running {
   constructor(
     code: string,
     deps: ClassDeps,
-    past: ClassPast,
+    past: LoadedClass,
     drop: (classroom: Classroom) => void,
     kinds = { ClassRooms, Attempts },
   ) {
@@ -111,15 +111,15 @@ export class Classroom implements Running {
     this.attempts = new kinds.Attempts(log, this.names, this.rooms, deps);
     this.puzzle = new PuzzleProgress(deps);
     this.enrolment = new Enrolment(log, this.names, this.rooms, deps);
-    this.uploads = new Uploads(log, this.names);
+    this.uploads = new GradebookUploads(log, this.names);
     this.team = new Team(log, this.names, presence, deps);
     this.teamAccounts = new TeamAccounts(log, deps.store);
     this.studentAccounts = new StudentAccounts(log, this.names, this.enrolment, deps);
     this.pictures = new ClassPictures(log, deps);
     this.marker = new GameMarker(log, presence.history, deps);
-    this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
+    this.term = new TermTracker(log, presence, this.marker, this.names, deps);
     const { rooms, names, term, marker } = this;
-    this.#teaching = new Teaching({ log, rooms, presence, names, term, marker }, deps);
+    this.#teaching = new TeachingCommands({ log, rooms, presence, names, term, marker }, deps);
     this.claims = new RejoinRequests({ log, names, presence, enrolment: this.enrolment }, deps.clock);
   }
 
@@ -147,8 +147,8 @@ export class Classroom implements Running {
     return this.rooms.unreadable;
   }
 
-  get keeping(): Keeping {
-    return keepingAt(this.state, this.deps.wallTime(), this.deps.limits);
+  get keeping(): RetentionDays {
+    return retentionAt(this.state, this.deps.wallTime(), this.deps.limits);
   }
 
   get warnings(): readonly LimitWarning[] {
@@ -174,7 +174,7 @@ export class Classroom implements Running {
   }
 
   /** Every meeting with its plan: past, current and prepared. */
-  get meetings(): readonly ShownMeeting[] {
+  get meetings(): readonly MeetingWithSteps[] {
     return meetingsIn(this.state).map((one) => ({ ...one, steps: shownSteps(one.steps) }));
   }
 
@@ -182,13 +182,13 @@ export class Classroom implements Running {
     return who === INSTRUCTOR ? this.#deskView(this.team.find(teacher), atServer) : studentView(this, who);
   }
 
-  #deskView(teacher: Teacher | null, atServer: boolean): DeskView | null {
-    const view = deskView(this, atServer);
+  #deskView(teacher: Teacher | null, atServer: boolean): DashboardView | null {
+    const view = dashboardView(this, atServer);
     return teacher === OWNER ? view : teacher && colleagueView(view, teacher, this);
   }
 
   /** The holder of the token with this hash. Null if nobody in the class has it. */
-  whoHas(tokenHash: string): Who | null {
+  whoHas(tokenHash: string): ClassViewerId | null {
     return teacherByToken(this.state, tokenHash) ? INSTRUCTOR : studentByToken(this.state, tokenHash);
   }
 
@@ -211,7 +211,7 @@ export class Classroom implements Running {
     this.log.runInternal(command, answer);
   }
 
-  afterStandstill(standstill: Standstill): void {
+  afterStandstill(standstill: HostDowntime): void {
     this.term.noteStandstill(standstill);
     this.claims.afterStandstill(standstill);
   }
@@ -222,7 +222,7 @@ export class Classroom implements Running {
     return this.#teaching.run({ id, instruction: this.instructionFor(command, version), step }, answer);
   }
 
-  shortlist(): ReturnType<Teaching['shortlist']> {
+  shortlist(): ReturnType<TeachingCommands['shortlist']> {
     return this.#teaching.shortlist();
   }
 
@@ -230,7 +230,7 @@ export class Classroom implements Running {
     const own = `${student}:${id}`;
     const decide = () => this.decideStudent(student, command);
     this.log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
-      if (refusal !== null && CLOSED.has(refusal.code)) this.log.noteLate(student, command);
+      if (refusal !== null && CLOSED_CODES.has(refusal.code)) this.log.noteLate(student, command);
       answer(refusal);
     });
   }
@@ -322,12 +322,12 @@ export class Classroom implements Running {
     return prepareCommand(this.protocols, command);
   }
 
-  protected decideStudent(student: Student, command: StudentCommand): Decision {
+  protected decideStudent(student: Student, command: StudentCommand): HostClassDecision {
     const aliases = this.names.recordOf(student)?.pseudonyms;
     return decideStudent(this.protocols, this.decided, command, student, this.now(), aliases);
   }
 
-  protected decideInternal(command: InternalClassCommand): Decision {
+  protected decideInternal(command: InternalClassCommand): HostClassDecision {
     return decideClassInternal(this.protocols, this.decided, command, this.deps.limits.students);
   }
 

@@ -3,7 +3,7 @@ import { hasRole, type Teacher } from '../../class/model/team.ts';
 import { currentWarmUp } from '../../class/steps/warm-up.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { recordsIn } from '../../class/students/records.ts';
-import type { DeskView } from '../../wire/class-view.ts';
+import type { DashboardView } from '../../wire/class-view.ts';
 import type { ClassNames } from './class-names.ts';
 import type { Team } from './team.ts';
 
@@ -13,7 +13,11 @@ interface ViewedClass {
   readonly team: Team;
 }
 
-export function colleagueView(whole: DeskView, teacher: Teacher, { state, names, team }: ViewedClass): DeskView {
+export function colleagueView(
+  whole: DashboardView,
+  teacher: Teacher,
+  { state, names, team }: ViewedClass,
+): DashboardView {
   const { id, role, sections } = teacher;
   const view = { ...whole, you: { id, role, sections } };
   if (hasRole(teacher, 'co-instructor')) return view;

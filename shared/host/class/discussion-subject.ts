@@ -60,7 +60,7 @@ export async function shortlistOf(deps: Deps, state: ClassState): Promise<readon
 }
 
 /** The shortlist's highlighted entry, with the frames of its game's replay and its table of rounds. */
-export async function chosenSubject(deps: Deps, state: ClassState): Promise<SubjectToOpen> {
+export async function highlightedSubject(deps: Deps, state: ClassState): Promise<SubjectToOpen> {
   const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
   if (entry.asked !== null) return { resume: entry.asked.number };

@@ -39,7 +39,7 @@ import {
 } from '../../class/students/roster.ts';
 import { isRegisterFull } from '../../class/students/stored-records.ts';
 import { MOST_NAMES, sameName } from '../../engine/room/names.ts';
-import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
+import { nameTakenRefusal, refused, type Refused } from '../../wire/refusal.ts';
 import { excuseFor } from '../../class/marks/activities.ts';
 import { countedScopes } from '../../class/marks/sitting-marks.ts';
 import { markedPseudonym } from '../../class/marks/term-marks.ts';
@@ -87,7 +87,7 @@ export class Enrolment {
     // Checked first, so that a student who lost their token can claim their membership even in a locked class.
     if (known.length > 0 && (isProven || !namesake)) {
       const labels = known.flatMap((student) => this.#names.of(student) ?? []);
-      return nameTaken(name, labels, isBarred || locked || isProven);
+      return nameTakenRefusal(name, labels, isBarred || locked || isProven);
     }
     if (locked) return refused('class-locked');
     if (isBarred) return refused(introduction.identifier === null ? 'which-student' : 'not-on-roster', { name });

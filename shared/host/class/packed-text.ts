@@ -20,7 +20,7 @@ type Wrapped =
 /** Caches each map's serialized line. Maps are immutable, so the line never goes stale. */
 const LINES = new WeakMap<object, string>();
 
-export function pack(value: object): readonly string[] {
+export function packToLines(value: object): readonly string[] {
   const lines: string[] = [];
   const wrap = (one: unknown): unknown => {
     if (typeof one !== 'object' || one === null) return one;
@@ -51,7 +51,7 @@ export function pack(value: object): readonly string[] {
   return [first, ...lines];
 }
 
-export function unpack(lines: readonly string[]): unknown {
+export function unpackFromLines(lines: readonly string[]): unknown {
   return unwrap(JSON.parse(lines[0] ?? ''), lines);
 }
 

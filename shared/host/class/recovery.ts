@@ -12,7 +12,7 @@ import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts'
 import { classStream, roomStream, rosterStream } from '../base/stream-names.ts';
 import { pseudonymsIn } from './class-names.ts';
 import { readClass, type ReadingDeps } from './snapshots.ts';
-import { tiesIn } from './team-accounts.ts';
+import { accountTiesIn } from './team-accounts.ts';
 
 export interface StoredClassSummary {
   readonly code: string;
@@ -36,7 +36,7 @@ export async function summariseClass(deps: ReadingDeps, code: string): Promise<S
   const [names, roster] = [await store.names(classStream(code)), await store.names(rosterStream(code))];
   const register = registerFromRows(roster, pseudonymsIn(state), (who) => names.get(who) ?? null);
   const colleagues = state.team?.filter(({ revoked }) => !revoked).length ?? 0;
-  const ties = (await tiesIn(store, code)).filter(({ link }) => teacherByToken(state, link) === OWNER);
+  const ties = (await accountTiesIn(store, code)).filter(({ link }) => teacherByToken(state, link) === OWNER);
   return {
     code,
     lastUsed: await store.lastAt(classStream(code)),

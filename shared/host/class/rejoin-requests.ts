@@ -4,7 +4,7 @@
  */
 import type { Student } from '../../class/model/people.ts';
 import { hasAccount } from '../../class/students/accounts.ts';
-import type { ClaimDoubt, ClaimView } from '../../wire/class-view.ts';
+import type { RejoinDoubt, RejoinRequestView } from '../../wire/class-view.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { AdmissionRequests, type WaitingRequest } from '../base/admission-requests.ts';
 import type { Clock } from '../base/clock.ts';
@@ -28,7 +28,7 @@ export class RejoinRequests extends AdmissionRequests<Student> {
     this.#class = parts;
   }
 
-  get views(): readonly ClaimView[] {
+  get views(): readonly RejoinRequestView[] {
     return this.waiting.map((request) => {
       const doubt = this.#doubtAbout(request);
       return { claim: request.claim, student: request.whose, since: request.since, ...(doubt && { doubt }) };
@@ -54,7 +54,7 @@ export class RejoinRequests extends AdmissionRequests<Student> {
    * Admits the listed requests that are still pending and unsuspicious, and returns how many. Each must name its student
    * too, because claims are renumbered after a restart.
    */
-  async admitAll(listed: readonly Pick<ClaimView, 'claim' | 'student'>[]): Promise<number | Refused> {
+  async admitAll(listed: readonly Pick<RejoinRequestView, 'claim' | 'student'>[]): Promise<number | Refused> {
     const students = new Map(listed.map(({ claim, student }) => [claim, student]));
     const clear = this.views.filter(({ claim, student, doubt }) => students.get(claim) === student && !doubt);
     const answers = await Promise.all(clear.map(({ claim }) => this.answer(claim, true)));
@@ -63,7 +63,7 @@ export class RejoinRequests extends AdmissionRequests<Student> {
     return failure ?? answers.filter((refusal) => refusal === null).length;
   }
 
-  #doubtAbout({ whose, isContested }: WaitingRequest<Student>): ClaimDoubt | null {
+  #doubtAbout({ whose, isContested }: WaitingRequest<Student>): RejoinDoubt | null {
     if (isContested) return 'contested';
     if (this.#class.presence.whereabouts(whose).is === 'here') return 'connected';
     if (this.hasPersonalAccess(whose)) return 'personal';

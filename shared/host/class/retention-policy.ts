@@ -1,6 +1,6 @@
 /** The retention periods of a class, in days. They combine the server's defaults with the instructor's choice. */
 import type { ClassState } from '../../class/model/class.ts';
-import type { Keeping } from '../../wire/class-view.ts';
+import type { RetentionDays } from '../../wire/class-view.ts';
 import type { HostLimits } from '../base/deps.ts';
 
 export const DAY_MS = 86_400_000;
@@ -14,7 +14,7 @@ export type DayLimits = Pick<
 export function retentionOf(
   state: Pick<ClassState, 'keepDays'> | null,
   { unfinishedDays, finishedDays, longestDays, classDays }: DayLimits,
-): Keeping {
+): RetentionDays {
   const chosen = state?.keepDays ?? null;
   const over = chosen === null ? finishedDays : Math.min(chosen, longestDays);
   return {
@@ -38,7 +38,7 @@ export function daysForSchedule(lastDate: number, usedAt: number, { classDays, s
 }
 
 /** The periods of a class that is in use now. */
-export function keepingAt(state: ClassState, now: number, limits: DayLimits): Keeping {
+export function retentionAt(state: ClassState, now: number, limits: DayLimits): RetentionDays {
   const keeping = retentionOf(state, limits);
   const days = Math.max(keeping.whole, Math.floor(daysForSchedule(lastDateOf(state), now, limits)));
   return {

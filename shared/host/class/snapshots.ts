@@ -11,11 +11,11 @@ import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
-import { sizeOf, type Store, type Stretch } from '../base/store.ts';
+import { chunksSize, type Store, type StoredChunk } from '../base/store.ts';
 import { classStream, shelfStream, snapshotStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { assignmentViews } from './assignment-views.ts';
-import { pack, unpack } from './packed-text.ts';
+import { packToLines, unpackFromLines } from './packed-text.ts';
 import type { ClassReader } from './deps.ts';
 
 /** Raise the number whenever the same log would give another state, other shelves or another digest. */
@@ -67,7 +67,7 @@ export const NO_LOG: StoredLog = {
 };
 
 /** Applies the remaining lines of a class's log to `state`. */
-export async function classIn(
+export async function foldClassLog(
   { reader, protocols, clock }: Omit<ReadingDeps, 'store'>,
   lines: readonly string[],
   state = NO_CLASS,
@@ -106,11 +106,11 @@ export async function replayClass(deps: ReadingDeps, code: string): Promise<Stor
   return continued(deps, NO_LOG, { after: 0, lines, commands });
 }
 
-async function continued(deps: ReadingDeps, from: StoredLog, tail: Stretch): Promise<StoredLog> {
+async function continued(deps: ReadingDeps, from: StoredLog, tail: StoredChunk): Promise<StoredLog> {
   return {
-    state: await classIn(deps, tail.lines, from.state),
+    state: await foldClassLog(deps, tail.lines, from.state),
     length: from.length + tail.lines.length,
-    size: from.size + sizeOf([tail]),
+    size: from.size + chunksSize([tail]),
     last: tail.lines.at(-1) ?? from.last,
     commands: from.commands.concat(tail.commands),
     covered: from.covered,
@@ -142,7 +142,7 @@ export async function removeCaches(store: Store, code: string, scopes: readonly 
 /** A cache is stored as the names of a stream without lines, because every store can replace those atomically. */
 async function writeCache(store: Store, stream: string, value: { readonly length: number }): Promise<number> {
   // A row must not end in the middle of a character.
-  const lines = pack(value).map((line) =>
+  const lines = packToLines(value).map((line) =>
     line.replaceAll(SURROGATE, (half) => `\\u${half.charCodeAt(0).toString(16)}`),
   );
   const head: Head = { version: VERSION, length: value.length, sizes: lines.map(({ length }) => length) };
@@ -167,7 +167,7 @@ async function readCache<Value>(store: Store, stream: string): Promise<{ value: 
       return line;
     });
     const isWhole = lines.every(({ length }, i) => length === head.sizes[i]);
-    return isWhole ? { value: unpack(lines) as Value, bulk: bulkOf(head) } : null;
+    return isWhole ? { value: unpackFromLines(lines) as Value, bulk: bulkOf(head) } : null;
   } catch {
     return null;
   }

@@ -13,14 +13,14 @@ import { sectionLookup } from '../../class/students/sections.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { Room } from '../room/room.ts';
-import { payerOf, type ClassLog, type Decision } from './class-log.ts';
+import { payerOf, type ClassLog, type HostClassDecision } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import { settingsFor, type ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
-import { bestSubject, chosenSubject, shortlistOf } from './discussion-subject.ts';
+import { bestSubject, highlightedSubject, shortlistOf } from './discussion-subject.ts';
 import type { GameMarker } from './game-marker.ts';
-import type { TermKeeper } from './term-keeper.ts';
+import type { TermTracker } from './term-keeper.ts';
 import type { SubjectSource } from '../../class/steps/step-rules.ts';
 
 /** The instructor's rate limit is higher, because they act for a whole class. */
@@ -43,16 +43,16 @@ interface Parts {
   readonly log: ClassLog;
   readonly rooms: ClassRooms;
   readonly presence: ClassPresence;
-  readonly term: TermKeeper;
+  readonly term: TermTracker;
   readonly marker: GameMarker;
   readonly names: ClassNames;
 }
 
-export class Teaching {
+export class TeachingCommands {
   readonly #log: ClassLog;
   readonly #rooms: ClassRooms;
   readonly #presence: ClassPresence;
-  readonly #term: TermKeeper;
+  readonly #term: TermTracker;
   readonly #marker: GameMarker;
   readonly #names: ClassNames;
   readonly #deps: ClassDeps;
@@ -172,7 +172,7 @@ export class Teaching {
     // Without a shortlist first, the question fills every phone at once and nobody could give last orders, so end the games.
     if (source === 'best' && !areGamesPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);
-    return (source === 'best' ? bestSubject : chosenSubject)(this.#deps, this.#log.decided);
+    return (source === 'best' ? bestSubject : highlightedSubject)(this.#deps, this.#log.decided);
   }
 
   /** Games that have just been ended can be discussed too. The moves that the referee stopped are known from the marks. */
@@ -200,10 +200,10 @@ function endGames(rooms: readonly Room[]): void {
  */
 function withoutBarred(
   instruction: PreparedCommand,
-  decision: Decision,
+  decision: HostClassDecision,
   { students }: ClassState,
   rooms: readonly Room[],
-): Decision {
+): HostClassDecision {
   if (!decision.ok) return decision;
   const barred = (event: ClassEvent): boolean => {
     if (event.type !== 'placed' || event.place === null) return false;

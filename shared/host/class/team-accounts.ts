@@ -8,10 +8,10 @@ import { teacherByToken } from '../../class/state/students.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Store } from '../base/store.ts';
-import { personStream, tiesStream } from '../base/stream-names.ts';
+import { personStream, teamAccountsStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 
-export interface Tie {
+export interface AccountTie {
   readonly person: string;
   readonly label: string;
   /** The token is derived from this and the account, so the store doesn't hold it. */
@@ -31,19 +31,19 @@ export class TeamAccounts {
     this.#store = store;
   }
 
-  async ties(): Promise<readonly (Tie & { readonly teacher: Teacher })[]> {
-    return (await tiesIn(this.#store, this.#log.code)).flatMap((tie) => {
+  async ties(): Promise<readonly (AccountTie & { readonly teacher: Teacher })[]> {
+    return (await accountTiesIn(this.#store, this.#log.code)).flatMap((tie) => {
       const teacher = teacherByToken(this.#log.state, tie.link);
       return teacher === null ? [] : [{ ...tie, teacher }];
     });
   }
 
   /** Has no effect if this person is tied to this member already. `seen`: a state in which the sender was that member. */
-  tie(id: TeacherId, tie: Tie, seen: ClassState): Promise<Refused | null> {
+  tie(id: TeacherId, tie: AccountTie, seen: ClassState): Promise<Refused | null> {
     const { code } = this.#log;
     return this.#inTurn(async () => {
       if ((await this.ties()).some(({ teacher, person }) => teacher.id === id && person === tie.person)) return null;
-      await this.#store.setName(tiesStream(code), tie.link, JSON.stringify(tie));
+      await this.#store.setName(teamAccountsStream(code), tie.link, JSON.stringify(tie));
       await this.#store.setName(personStream(tie.person), code, code);
       // If the member's link was revoked meanwhile, the new token must not give them access.
       const { decided } = this.#log;
@@ -57,8 +57,8 @@ export class TeamAccounts {
 
   /** Deletes the rows whose tokens are gone. Call it only after a write, which shows that this copy of the class is current. */
   prune(): Promise<void> {
-    const isLive = ({ link }: Tie): boolean => teacherByToken(this.#log.decided, link) !== null;
-    return this.#inTurn(() => removeTies(this.#store, this.#log.code, isLive));
+    const isLive = ({ link }: AccountTie): boolean => teacherByToken(this.#log.decided, link) !== null;
+    return this.#inTurn(() => removeAccountTies(this.#store, this.#log.code, isLive));
   }
 }
 
@@ -66,20 +66,24 @@ function linkOf({ link, team }: ClassState, id: TeacherId): string | undefined {
   return id === OWNER.id ? link : team?.find((one) => one.id === id && !one.revoked)?.link;
 }
 
-export async function tiesIn(store: Store, code: string): Promise<readonly Tie[]> {
-  return [...(await store.names(tiesStream(code))).values()].map((text) => JSON.parse(text) as Tie);
+export async function accountTiesIn(store: Store, code: string): Promise<readonly AccountTie[]> {
+  return [...(await store.names(teamAccountsStream(code))).values()].map((text) => JSON.parse(text) as AccountTie);
 }
 
-export async function removeTies(store: Store, code: string, isKept: (tie: Tie) => boolean): Promise<void> {
-  const ties = await tiesIn(store, code);
+export async function removeAccountTies(
+  store: Store,
+  code: string,
+  isKept: (tie: AccountTie) => boolean,
+): Promise<void> {
+  const ties = await accountTiesIn(store, code);
   const kept = ties.filter(isKept);
   for (const { person, link } of ties.filter((tie) => !kept.includes(tie))) {
     if (!kept.some((tie) => tie.person === person)) await store.forgetName(personStream(person), code);
-    await store.forgetName(tiesStream(code), link);
+    await store.forgetName(teamAccountsStream(code), link);
   }
 }
 
 /** The codes of the classes whose teaching team may include this campus account. */
-export async function codesOf(store: Store, person: string): Promise<readonly string[]> {
+export async function classCodesOfAccount(store: Store, person: string): Promise<readonly string[]> {
   return [...(await store.names(personStream(person))).keys()];
 }

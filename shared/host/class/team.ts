@@ -15,7 +15,7 @@ import { sameName, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Requests } from '../../wire/schemas.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
-import type { Pass } from '../room/room-view.ts';
+import type { RoomAccess } from '../room/room-view.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -77,7 +77,7 @@ export class Team {
   }
 
   /** Rooms know only the owner's main link, so every other token of the team is mapped to that. */
-  passFor(room: string, tokenHash: string): Pass {
+  passFor(room: string, tokenHash: string): RoomAccess {
     const host = (): Teacher | null => {
       const teacher = teacherByToken(this.#log.state, tokenHash);
       return teacher !== null && this.#hosts(teacher, room) ? teacher : null;

@@ -18,7 +18,7 @@ import { isGuest, sittingOf } from '../../class/state/sittings.ts';
 /** A class that has been at one step for longer than this is assumed to have gone home. */
 const LONGEST_STEP_MS = 3 * 60 * 60_000;
 
-export class TermKeeper {
+export class TermTracker {
   readonly #log: ClassLog;
   readonly #presence: ClassPresence;
   readonly #marker: GameMarker;

@@ -7,7 +7,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
 
-export class Uploads {
+export class GradebookUploads {
   readonly #log: ClassLog;
   readonly #names: ClassNames;
 

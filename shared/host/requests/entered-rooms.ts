@@ -2,25 +2,25 @@
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomSubscriber } from '../room/room-presence.ts';
 import type { Room } from '../room/room.ts';
-import type { Deputy } from '../room/room-view.ts';
+import type { DeputyHost } from '../room/room-view.ts';
 
-export interface RoomPlace {
+export interface EnteredRoom {
   readonly room: Room;
   readonly subscriber: RoomSubscriber;
 }
 
 /** The owner of the connection. It receives the rooms' messages. */
-export interface RoomReader {
-  subscribe(code: string, member: Member, deputy?: Deputy): RoomSubscriber;
+export interface SubscribingClient {
+  subscribe(code: string, member: Member, deputy?: DeputyHost): RoomSubscriber;
 }
 
 export class EnteredRooms {
-  readonly #reader: RoomReader;
+  readonly #reader: SubscribingClient;
   readonly #most: number;
   /** In order of entry. The array has no spare capacity, because nearly every connection is in only one room. */
-  #places: readonly RoomPlace[] = [];
+  #places: readonly EnteredRoom[] = [];
 
-  constructor(reader: RoomReader, most: number) {
+  constructor(reader: SubscribingClient, most: number) {
     this.#reader = reader;
     this.#most = most;
   }
@@ -30,7 +30,7 @@ export class EnteredRooms {
   }
 
   /** The entry for this room, or for the last entered room if no code is given. */
-  in(code: string | undefined): RoomPlace | null {
+  in(code: string | undefined): EnteredRoom | null {
     return (code === undefined ? this.#places.at(-1) : this.#places.find(({ room }) => room.code === code)) ?? null;
   }
 
@@ -39,7 +39,7 @@ export class EnteredRooms {
   }
 
   /** With `beside`, the connection also stays in the rooms that it entered before. */
-  enter(room: Room, member: Member, beside: boolean, deputy?: Deputy): RoomSubscriber {
+  enter(room: Room, member: Member, beside: boolean, deputy?: DeputyHost): RoomSubscriber {
     const { code } = room;
     const place = this.in(code);
     if (!beside) for (const other of this.#places) if (other !== place) this.#leave(other.room.code);

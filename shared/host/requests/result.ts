@@ -2,10 +2,10 @@
 import type { Refused } from '../../wire/refusal.ts';
 import type { RequestName } from '../../wire/schemas.ts';
 import type { Answer } from '../../wire/wire.ts';
-import type { Json } from '../base/json-text.ts';
+import type { RawJson } from '../base/json-text.ts';
 
-/** `Json` is an answer that is JSON text already. */
-export type Reply<Name extends RequestName> = Answer<Name> | Json;
+/** `RawJson` is an answer that is JSON text already. */
+export type HandlerReply<Name extends RequestName> = Answer<Name> | RawJson;
 
 /**
  * Sends the response itself, at the exact moment when a command is durable or a log is complete. So the response
@@ -14,18 +14,18 @@ export type Reply<Name extends RequestName> = Answer<Name> | Json;
  */
 export type Responder<Given> = (respond: (answer: Given) => void) => Promise<void> | void;
 
-export type Result<Name extends RequestName> = Reply<Name> | Responder<Reply<Name>>;
+export type Result<Name extends RequestName> = HandlerReply<Name> | Responder<HandlerReply<Name>>;
 
-export function give<Name extends RequestName>(
+export function sendResult<Name extends RequestName>(
   result: Result<Name>,
-  respond: (answer: Reply<Name>) => void,
+  respond: (answer: HandlerReply<Name>) => void,
 ): Promise<void> | void {
   if (typeof result === 'function') return result(respond);
   respond(result);
 }
 
 /** Responds with success or the refusal as soon as the command's outcome is certain. */
-export function carriedOut(
+export function respondTo(
   command: (answer: (refusal: Refused | null) => void) => Promise<void> | void,
 ): Responder<{ readonly ok: true } | Refused> {
   return (respond) =>

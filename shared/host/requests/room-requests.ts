@@ -5,13 +5,13 @@ import { mayOpenGame } from '../../engine/room/finished-nights.ts';
 import { seatOf } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
-import { Json, jsonObject } from '../base/json-text.ts';
-import { getsRecord, withoutGame, type Pass } from '../room/room-view.ts';
+import { RawJson, jsonObject } from '../base/json-text.ts';
+import { mayGetRecord, withoutGame, type RoomAccess } from '../room/room-view.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
 import type { Room } from '../room/room.ts';
 import type { Rooms } from '../room/rooms.ts';
-import { carriedOut, type Result } from './result.ts';
-import type { RoomPlace, EnteredRooms } from './entered-rooms.ts';
+import { respondTo, type Result } from './result.ts';
+import type { EnteredRoom, EnteredRooms } from './entered-rooms.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 
 /** The caller: a socket of the server, or the page itself if the host runs in a browser. */
@@ -23,7 +23,7 @@ export interface RoomSession {
   readonly deps: {
     readonly rooms: Rooms;
     /** Missing in a browser, which hosts no classes. */
-    readonly classes?: { readonly passFor: (room: Room, tokenHash: string) => Promise<Pass> };
+    readonly classes?: { readonly passFor: (room: Room, tokenHash: string) => Promise<RoomAccess> };
     readonly verdicts: VerdictCache;
     readonly tokenHash: (token: string) => string;
   };
@@ -36,13 +36,13 @@ type RoomRequests = {
   ) => Result<Name> | Promise<Result<Name>>;
 };
 
-export const ROOM = {
+export const ROOM_HANDLERS = {
   enter: async (caller, { code, token, session: game, have, beside = false }) => {
     const { places, deps } = caller;
     if (!places.mayEnter(code)) return refused('too-many', { seconds: 60 });
     const room = await deps.rooms.find(code);
     const hash = deps.tokenHash(token);
-    const { key, deputy }: Pass = (room && (await deps.classes?.passFor(room, hash))) ?? { key: hash };
+    const { key, deputy }: RoomAccess = (room && (await deps.classes?.passFor(room, hash))) ?? { key: hash };
     const member = room?.memberWith(key) ?? null;
     if (room === null || member === null) {
       // The membership may be pending: the class has announced it, but the room has not committed it yet.
@@ -66,7 +66,7 @@ export const ROOM = {
           respond(refused('moved'));
           return;
         }
-        if (log !== null && !(log instanceof Json)) {
+        if (log !== null && !(log instanceof RawJson)) {
           respond(log);
           return;
         }
@@ -78,7 +78,7 @@ export const ROOM = {
   },
 
   arrange: inRoom(({ room, subscriber }, { id, command, seen }) =>
-    carriedOut((answer) => {
+    respondTo((answer) => {
       room.arrange(subscriber.member, id, command, answer, seen);
     }),
   ),
@@ -86,7 +86,7 @@ export const ROOM = {
   act: inRoom(({ room, subscriber }, { id, command, seen }) => (respond) => {
     const answer = (refusal: Refused | null): void => {
       // Takes the new events right now. Otherwise a later frame would send them a second time.
-      respond(refusal ?? new Json(`{"ok":true,"log":${room.presence.frameFor(subscriber)?.text ?? 'null'}}`));
+      respond(refusal ?? new RawJson(`{"ok":true,"log":${room.presence.frameFor(subscriber)?.text ?? 'null'}}`));
     };
     room.act(subscriber.member, id, command, answer, seen);
   }),
@@ -108,13 +108,13 @@ export const ROOM = {
     if (seat === null || !isAtClosingQuestions(game.protocol.outline, game.state, seat)) return refused('game-on');
     const ending = await deps.verdicts.ifEnded(game.session);
     if (ending === null) return refused('game-on');
-    return { ok: true, ...ending, text: getsRecord(state, member) ? ending.text : null };
+    return { ok: true, ...ending, text: mayGetRecord(state, member) ? ending.text : null };
   }),
 } satisfies RoomRequests;
 
 /** Wraps a handler that requires the caller to have entered the named room, or any room if none is named. */
 export function inRoom<Payload extends { readonly room?: string }, Given>(
-  serve: (place: RoomPlace, payload: Payload, caller: RoomSession) => Given,
+  serve: (place: EnteredRoom, payload: Payload, caller: RoomSession) => Given,
 ) {
   return (caller: RoomSession, payload: Payload): Given | Refused => {
     const place = caller.places.in(payload.room);

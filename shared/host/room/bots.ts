@@ -9,9 +9,9 @@ import { isAcceptor, type Seat } from '../../engine/game/seats.ts';
 import type { RoomState } from '../../engine/room/state.ts';
 import type { HostDeps } from '../base/deps.ts';
 import { Bot } from './bot.ts';
-import { withLog } from './catch-up.ts';
-import type { Game } from './game.ts';
-import { eventsIn, type Seen } from './viewer-stream.ts';
+import { withViewerLog } from './catch-up.ts';
+import type { RunningGame } from './game.ts';
+import { eventsIn, type ViewerLogEntry } from './viewer-stream.ts';
 
 type BotsDeps = Pick<HostDeps, 'clock' | 'chance' | 'store' | 'log'>;
 
@@ -19,7 +19,7 @@ interface BotsCallbacks {
   /** No bot may act at the moment. */
   readonly isOnHold: () => boolean;
   /** Returns false if the command is refused. */
-  readonly act: (game: Game, seat: Seat, move: Move) => boolean;
+  readonly act: (game: RunningGame, seat: Seat, move: Move) => boolean;
 }
 
 type Timing = Pick<RoomState['settings'], 'valley' | 'pace'>;
@@ -45,7 +45,7 @@ export class Bots {
   }
 
   /** Starts and stops bots, so that exactly the bots' seats have one. */
-  fill(game: Game, { chairs, settings, series }: RoomState): void {
+  fill(game: RunningGame, { chairs, settings, series }: RoomState): void {
     const people = [...chairs].filter(([, { member, bot }]) => member !== null && !bot).map(([seat]) => seat);
     this.#people = people;
     const solo = people.length > 1 || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
@@ -72,7 +72,7 @@ export class Bots {
   }
 
   /** Passes a seat's new events to its bot, if it has one. */
-  tell({ protocol }: Game, seat: Seat, news: readonly Seen[]): void {
+  tell({ protocol }: RunningGame, seat: Seat, news: readonly ViewerLogEntry[]): void {
     const view = this.#ready.get(seat)?.view ?? (seat === this.#solo?.seat ? this.#solo : null);
     for (const one of [view, this.viewOf(seat)])
       if (one !== null) for (const event of news) protocol.viewEvent(one, event as PlayerEvent);
@@ -89,11 +89,11 @@ export class Bots {
     this.#ready.delete(seat);
   }
 
-  #watch(game: Game, seat: Seat): void {
+  #watch(game: RunningGame, seat: Seat): void {
     const stream = game.viewers.get(seat);
     if (stream === undefined) return;
     this.#watched.set(seat, null);
-    withLog(game, stream, 0, this.#deps, (texts) => {
+    withViewerLog(game, stream, 0, this.#deps, (texts) => {
       if (game.ended) return;
       const view = game.newView(seat);
       for (const event of eventsIn(texts)) game.protocol.viewEvent(view, event as PlayerEvent);
@@ -103,7 +103,7 @@ export class Bots {
     });
   }
 
-  #start(game: Game, seat: Seat, settings: Timing): void {
+  #start(game: RunningGame, seat: Seat, settings: Timing): void {
     const { clock, chance, log } = this.#deps;
     const stream = game.viewers.get(seat);
     if (stream === undefined) return;
@@ -119,7 +119,7 @@ export class Bots {
       act: (move) => this.#room.act(game, seat, move),
     });
     this.#all.set(seat, bot);
-    withLog(game, stream, 0, this.#deps, (texts) => {
+    withViewerLog(game, stream, 0, this.#deps, (texts) => {
       // Meanwhile somebody may have taken the seat.
       if (this.#all.get(seat) !== bot) return;
       this.#ready.set(seat, { bot, view });

@@ -5,9 +5,9 @@ import { evolve, newGame, newRedactor } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { Viewer } from '../../engine/game/redact.ts';
 import type { HostDeps } from '../base/deps.ts';
-import type { Stretch } from '../base/store.ts';
+import type { StoredChunk } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
-import type { Game } from './game.ts';
+import type { RunningGame } from './game.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 import type { Protocol } from '../../engine/game/protocol.ts';
 
@@ -15,8 +15,8 @@ import type { Protocol } from '../../engine/game/protocol.ts';
  * Passes a viewer's events after the first `from` to `use`. The list is complete at the moment of that call. Every
  * event published afterwards is new to the caller.
  */
-export async function withLog(
-  game: Game,
+export async function withViewerLog(
+  game: RunningGame,
   stream: ViewerStream,
   from: number,
   { store, clock }: Pick<HostDeps, 'store' | 'clock'>,
@@ -35,7 +35,7 @@ export async function withLog(
 /** Rebuilds this viewer's whole log of a session from the lines of the session's stream. */
 export async function replayFor(
   protocol: Protocol,
-  stretches: readonly Pick<Stretch, 'lines'>[],
+  stretches: readonly Pick<StoredChunk, 'lines'>[],
   viewer: Viewer,
   clock: Pick<HostDeps['clock'], 'soon'>,
 ): Promise<readonly string[]> {

@@ -22,7 +22,7 @@ import type { Append } from '../base/store.ts';
 import type { RoomDeps } from './deps.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 
-export interface Fork {
+export interface ForkOptions {
   /** The host's name, as it is stored. */
   readonly name: string;
   readonly seat: Seat | null;
@@ -37,7 +37,7 @@ export interface Fork {
 /** The only member at the start. */
 const HOST = 'm1';
 
-export interface Opened {
+export interface OpenedFork {
   readonly code: string;
   readonly token: string;
 }
@@ -47,7 +47,7 @@ type ForkDeps = Pick<RoomDeps, 'protocols' | 'store' | 'clock' | 'commit' | 'fre
 export class Forks {
   readonly #deps: ForkDeps;
   /** Keyed by the hash of the request's token. */
-  readonly #opened: IdempotentRequests<Opened>;
+  readonly #opened: IdempotentRequests<OpenedFork>;
   readonly #inTurn = oneAtATime();
 
   constructor(deps: ForkDeps) {
@@ -56,11 +56,11 @@ export class Forks {
   }
 
   /** A retry with the same token, after a lost response, returns the same room. */
-  open(fork: Fork): Promise<Opened | Refused> {
+  open(fork: ForkOptions): Promise<OpenedFork | Refused> {
     return this.#opened.once(this.#deps.ids.tokenHash(fork.token), () => this.#openNew(fork));
   }
 
-  async #openNew(fork: Fork): Promise<Opened | Refused> {
+  async #openNew(fork: ForkOptions): Promise<OpenedFork | Refused> {
     const { store, commit, freeCode } = this.#deps;
     const { token } = fork;
     if (commit.stalled) return refused('store-down');
@@ -85,7 +85,7 @@ export class Forks {
 }
 
 async function logsOf(
-  { seat, token, text, battle }: Fork,
+  { seat, token, text, battle }: ForkOptions,
   code: string,
   { protocols, ids, clock }: ForkDeps,
 ): Promise<Refused | readonly [game: Append, room: Append]> {

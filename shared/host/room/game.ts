@@ -18,8 +18,8 @@ import type { HostedGame, LessonPartViews } from '../../engine/room/hosting.ts';
 import type { SeatOccupant, SeatOrRed } from '../../engine/room/state.ts';
 import type { GameView } from '../../wire/room-view.ts';
 import type { Clock } from '../base/clock.ts';
-import { DamagedStream, type Append, type Stretch } from '../base/store.ts';
-import { EventStream, type HeldStream } from '../base/event-stream.ts';
+import { DamagedStream, type Append, type StoredChunk } from '../base/store.ts';
+import { EventStream, type StreamLength } from '../base/event-stream.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { ViewerStream } from './viewer-stream.ts';
 import type { FullProtocol, Protocols } from '../../full-protocol.ts';
@@ -47,7 +47,7 @@ export interface GameOptions {
 
 const NO_PARTS: LessonPartViews = new Map();
 
-export class Game {
+export class RunningGame {
   readonly header: GameHeader;
   readonly viewers: ReadonlyMap<ViewerKey, ViewerStream>;
   readonly protocol: FullProtocol;
@@ -98,8 +98,8 @@ export class Game {
   }
 
   /** A new session: its header is the first line to append. The players are seated after any prologue. */
-  static begin(options: GameOptions, chairs: ReadonlyMap<Seat, SeatOccupant>): Game {
-    const game = new Game(options, 0);
+  static begin(options: GameOptions, chairs: ReadonlyMap<Seat, SeatOccupant>): RunningGame {
+    const game = new RunningGame(options, 0);
     game.#stream.begin(options.header);
     playPrologue(game.protocol, game.#state, game.#add);
     if (game.protocol.nextHappening(game.#state)?.at === 0) game.#decide({ type: 'arrive' }, { role: 'clock' }, 0);
@@ -114,9 +114,9 @@ export class Game {
   /** Resumes a stored session. Game time continues from its last event. */
   static async resume(
     protocols: Protocols,
-    stretches: readonly Stretch[],
+    stretches: readonly StoredChunk[],
     options: Omit<GameOptions, 'protocol' | 'header'>,
-  ): Promise<Game> {
+  ): Promise<RunningGame> {
     const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
     const header = JSON.parse(first) as GameHeader;
     const format: string = header.format;
@@ -124,7 +124,7 @@ export class Game {
     if (format !== (header.protocol === undefined ? RECORD_FORMAT : PROTOCOL_RECORD_FORMAT) || protocol === undefined) {
       throw new DamagedStream(sessionStream(header.id), `unknown format: ${header.protocol ?? format}`);
     }
-    const game = new Game({ protocol, header, ...options }, lines.length + 1);
+    const game = new RunningGame({ protocol, header, ...options }, lines.length + 1);
     const logs = new Map<ViewerKey, string[]>([...game.viewers.keys()].map((key) => [key, []]));
     await inSteps(lines, options.clock, (line) => {
       const event = JSON.parse(line) as GameEvent;
@@ -252,7 +252,7 @@ export class Game {
     return arrived;
   }
 
-  get held(): HeldStream {
+  get held(): StreamLength {
     return this.#stream.held;
   }
 

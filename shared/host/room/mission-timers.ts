@@ -12,7 +12,7 @@ import type { Member } from '../../engine/room/events.ts';
 import { awaitsHost, seatOf, seatOrRedOf } from '../../engine/room/state.ts';
 import type { Clock } from '../base/clock.ts';
 import type { Answer } from '../base/stream-writer.ts';
-import type { Game } from './game.ts';
+import type { RunningGame } from './game.ts';
 import type { RoomPresence } from './room-presence.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
 
@@ -215,7 +215,7 @@ export class MissionTimers {
     this.update();
   };
 
-  #coverIdle(game: Game): void {
+  #coverIdle(game: RunningGame): void {
     const inBattle = this.#pending.state.series === undefined ? COVER_IN_BATTLE : BOT_TAKEOVER_MS;
     const { idle, absent } = game.header.battle ? inBattle : (game.hosted.coverAfter ?? COVER_AFTER);
     for (const [seat, { member, bot }] of this.#pending.state.chairs) {
@@ -233,13 +233,13 @@ export class MissionTimers {
    * Gives overdue seats to bots. A battle can end without an idle general, who must not then hold up the next one as an
    * officer.
    */
-  #coverOverdue(game: Game): void {
+  #coverOverdue(game: RunningGame): void {
     for (const [seat, since] of this.#dueSince)
       if (game.now() - since >= SHORTEST_ACTIVITY_MS) this.#setBot(seat, true);
   }
 
   /** Bots don't finish a battle that everyone has left, since the network may be at fault. */
-  #holdsUp(game: Game, seat: Seat, member: Member): boolean {
+  #holdsUp(game: RunningGame, seat: Seat, member: Member): boolean {
     if (!game.header.battle) return game.hosted.isMoveDue?.(seat, game.now()) === true;
     const isHere = (one: Member): boolean => this.#presence.tabsOf(one) > 0;
     const { members, host, series } = this.#pending.state;
@@ -249,7 +249,7 @@ export class MissionTimers {
     return hasMove && [...members.keys()].some((one) => one !== host && isHere(one));
   }
 
-  #limitPause(game: Game): void {
+  #limitPause(game: RunningGame): void {
     const now = this.#clock.now();
     this.#pausedAt = game.still ? (this.#pausedAt ?? now) : null;
     if (this.#pausedAt === null || now - this.#pausedAt < PAUSE_MS) return;

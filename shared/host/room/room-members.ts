@@ -4,10 +4,10 @@ import type { Member } from '../../engine/room/events.ts';
 import { sameName } from '../../engine/room/names.ts';
 import { isOpenToJoin, memberWith } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import type { KnockView } from '../../wire/room-view.ts';
+import type { JoinRequestView } from '../../wire/room-view.ts';
 import type { Answer as WireAnswer } from '../../wire/wire.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
-import type { Standstill } from '../base/clock.ts';
+import type { HostDowntime } from '../base/clock.ts';
 import type { HostDeps } from '../base/deps.ts';
 import { roomStream } from '../base/stream-names.ts';
 import type { Answer, StreamWriter } from '../base/stream-writer.ts';
@@ -129,7 +129,7 @@ export class RoomMembers {
   }
 
   /** The host answers requests. While the host is away, any member may answer a request for the host's membership. */
-  requestsFor(viewer: Member): readonly (KnockView & { readonly name: string })[] {
+  requestsFor(viewer: Member): readonly (JoinRequestView & { readonly name: string })[] {
     const { host } = this.#room.pending.durable.state;
     const isAway = host !== null && this.#room.presence.tabsOf(host) === 0;
     return this.#requests.waiting
@@ -173,7 +173,7 @@ export class RoomMembers {
     }
   }
 
-  afterStandstill(standstill: Standstill): void {
+  afterStandstill(standstill: HostDowntime): void {
     this.#requests.afterStandstill(standstill);
   }
 

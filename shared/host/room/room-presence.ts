@@ -5,13 +5,13 @@ import { seenSeatOrRed, seatOrRedOf } from '../../engine/room/state.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import { Json } from '../base/json-text.ts';
+import { RawJson } from '../base/json-text.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
 import { DamagedStream } from '../base/store.ts';
-import { withLog } from './catch-up.ts';
+import { withViewerLog } from './catch-up.ts';
 import type { RoomDeps } from './deps.ts';
-import type { Game } from './game.ts';
-import { partOf, type RoomViewer } from './room-view.ts';
+import type { RunningGame } from './game.ts';
+import { lessonPartOf, type RoomViewer } from './room-view.ts';
 import type { DurableRoom } from './uncommitted-room.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 
@@ -20,7 +20,7 @@ export interface RoomSubscriber extends Subscriber, RoomViewer {
   readonly version?: number;
   room(view: RoomView): void;
   /** A `LogFrame`. */
-  log(frame: Json): void;
+  log(frame: RawJson): void;
   verdict(frame: VerdictFrame): void;
 }
 
@@ -108,7 +108,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     subscriber: RoomSubscriber,
     session: string | null,
     have: number,
-    answer: (frame: Json | Refused | null) => void,
+    answer: (frame: RawJson | Refused | null) => void,
   ): void {
     const sent = this.sent.get(subscriber);
     const { game } = this.#room.durable();
@@ -118,7 +118,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
       return;
     }
     const from = session === game.session && have <= stream.count ? have : 0;
-    withLog(game, stream, from, this.#deps, (texts) => {
+    withViewerLog(game, stream, from, this.#deps, (texts) => {
       if (stream !== this.#streamOf(subscriber.member)) {
         answer(null);
         return;
@@ -136,7 +136,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   }
 
   /** The events not yet sent to this subscriber. The caller must send the frame. */
-  frameFor(subscriber: RoomSubscriber): Json | null {
+  frameFor(subscriber: RoomSubscriber): RawJson | null {
     const sent = this.sent.get(subscriber);
     return sent === undefined ? null : nextFrame(sent);
   }
@@ -152,7 +152,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   partsChanged(): void {
     if (this.showing || this.#room.durable().game?.shownParts.size === 0) return;
     for (const [subscriber, sent] of this.sent) {
-      if (partOf(this.#room.durable(), subscriber.member) !== sent.part) this.#showRoom(subscriber, sent);
+      if (lessonPartOf(this.#room.durable(), subscriber.member) !== sent.part) this.#showRoom(subscriber, sent);
     }
   }
 
@@ -160,7 +160,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     this.dismiss(elsewhere ? 'elsewhere' : 'removed', (subscriber) => subscriber.member === member);
   }
 
-  tellVerdict(game: Game): void {
+  tellVerdict(game: RunningGame): void {
     const { verdicts, log } = this.#deps;
     verdicts.of(game).then(
       (frame) => {
@@ -217,7 +217,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   }
 }
 
-function nextFrame(sent: Sent): Json | null {
+function nextFrame(sent: Sent): RawJson | null {
   const { stream, session, position } = sent;
   if (stream === null || stream.count === position) return null;
   const texts = stream.after(position);
@@ -226,6 +226,6 @@ function nextFrame(sent: Sent): Json | null {
 }
 
 /** A `LogFrame` of events that are JSON already; nothing in a session's id needs escaping. */
-function frameOf(session: string, from: number, texts: readonly string[]): Json {
-  return new Json(`{"session":"${session}","from":${from},"events":[${texts.join(',')}]}`);
+function frameOf(session: string, from: number, texts: readonly string[]): RawJson {
+  return new RawJson(`{"session":"${session}","from":${from},"events":[${texts.join(',')}]}`);
 }

@@ -17,7 +17,7 @@ import type {
   NightView,
   RoomView,
   SeatView,
-  SetView,
+  BattleSetView,
   VersusView,
   WatcherView,
 } from '../../wire/room-view.ts';
@@ -46,25 +46,25 @@ interface ViewedRoom extends DurableRoom {
 }
 
 /** A colleague who hosts a room in place of the owner of its class. */
-export interface Deputy {
+export interface DeputyHost {
   readonly isValid: () => boolean;
   readonly seesName: (member: Member) => boolean;
 }
 
 /** `key`: the hash under which a room knows the holder of a token. */
-export interface Pass {
+export interface RoomAccess {
   readonly key: string;
-  readonly deputy?: Deputy;
+  readonly deputy?: DeputyHost;
 }
 
 export interface RoomViewer {
   readonly member: Member;
-  readonly deputy?: Deputy | undefined;
+  readonly deputy?: DeputyHost | undefined;
   /** The viewer is on the server's own machine. Only such a viewer needs the server's LAN addresses. */
   readonly atServer: boolean;
 }
 
-export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, deputy }: RoomViewer): RoomView {
+export function roomViewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, deputy }: RoomViewer): RoomView {
   const { state, game, presence, missions } = room;
   const names = deputy ? new Map([...room.names].filter(([other]) => deputy.seesName(other))) : room.names;
   const { code, phase, settings, host, chairs, partners, red, members } = state;
@@ -122,7 +122,7 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
       host: isHost,
       seat,
       role,
-      part: partOf(room, member),
+      part: lessonPartOf(room, member),
       tabs: presence.tabsOf(member),
       ...(coveredUntil !== undefined && { coveredUntil }),
       stopped: state.aids.filter((one) => one.member === member && one.aid.type === 'stopped').length,
@@ -154,12 +154,12 @@ export function viewFor(deps: ViewDeps, room: ViewedRoom, { member, atServer, de
     frozen: state.frozen !== null,
     stalled: room.stalled,
     claims: room.claims,
-    record: phase === 'over' && getsRecord(state, member),
+    record: phase === 'over' && mayGetRecord(state, member),
   };
 }
 
 /** The view of a set omits who has had which part, because that would reveal a player's part in the next battle. */
-function setOf(state: RoomState, current: Trick): SetView {
+function setOf(state: RoomState, current: Trick): BattleSetView {
   const { phase, chairs, sets = NO_SET_STANDINGS } = state;
   const battles = phase === 'playing' ? setSoFar(sets) : sets.battles;
   const hasGeneral = [...chairs].some(([seat, { member, program }]) => isAcceptor(seat) && member !== null && !program);
@@ -193,13 +193,13 @@ export function withoutGame(view: RoomView): RoomView {
 }
 
 /** Whether a member may have the record of the room's latest game, once that is over. */
-export function getsRecord(state: RoomState, member: Member): boolean {
+export function mayGetRecord(state: RoomState, member: Member): boolean {
   const { host, released, attempt, session } = state;
   return member === host || released || attempt !== null || mayOpenGame(state, member, session ?? '');
 }
 
 /** A partner sees what the seat has read, but not the seat's secret lesson part. */
-export function partOf(room: DurableRoom, member: Member): LessonPartView | null {
+export function lessonPartOf(room: DurableRoom, member: Member): LessonPartView | null {
   const own = seatOf(room.state, member);
   return own === null ? null : (room.game?.shownParts.get(own) ?? null);
 }

@@ -5,12 +5,12 @@ import type { RoomSettings } from '../../engine/room/settings.ts';
 import { memberWith, seatOf, type RoomState } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RoomView } from '../../wire/room-view.ts';
-import type { Seen, WireCommand } from '../../wire/schemas.ts';
-import { TOGETHER_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
-import type { Standstill } from '../base/clock.ts';
-import type { HeldStream } from '../base/event-stream.ts';
+import type { LastSeen, WireCommand } from '../../wire/schemas.ts';
+import { BATTLE_OPTIONS_SINCE, WIRE_VERSION } from '../../wire/wire.ts';
+import type { HostDowntime } from '../base/clock.ts';
+import type { StreamLength } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
-import type { Running } from '../base/registry.ts';
+import type { RegistryItem } from '../base/registry.ts';
 import type { Append } from '../base/store.ts';
 import { StreamWriter, type Answer } from '../base/stream-writer.ts';
 import { actorFor, faultInMove, redactRefusal } from './authorize.ts';
@@ -18,17 +18,17 @@ import { ClassControl } from './class-control.ts';
 import { MissionTimers } from './mission-timers.ts';
 import { RoomMembers } from './room-members.ts';
 import type { RoomDeps } from './deps.ts';
-import type { Game } from './game.ts';
-import { TurnedAway } from './turned-away.ts';
-import { UncommittedRoom, type RoomPast } from './uncommitted-room.ts';
+import type { RunningGame } from './game.ts';
+import { RefusedPrograms } from './turned-away.ts';
+import { UncommittedRoom, type LoadedRoom } from './uncommitted-room.ts';
 import { RoomPresence } from './room-presence.ts';
-import { viewFor, type RoomViewer } from './room-view.ts';
+import { roomViewFor, type RoomViewer } from './room-view.ts';
 import type { Hosting } from '../../engine/room/hosting.ts';
 import type { RoomCommand } from '../../engine/room/commands.ts';
 import { decideRoom, type RoomDecision } from '../../engine/room/decide.ts';
 
 /** The class that a room belongs to, and the hash of its instructor's token. */
-export interface OfClass {
+export interface OwningClass {
   readonly code: string;
   readonly link: string;
   /** The assignment number, if this room is a solo attempt. Null for a room that the class seats. */
@@ -43,13 +43,13 @@ export interface RegistryDeps extends RoomDeps {
   readonly tellClass: (room: Room) => void;
 }
 
-export class Room implements Running {
+export class Room implements RegistryItem {
   readonly code: string;
   readonly presence: RoomPresence;
   readonly classControl: ClassControl;
   readonly members: RoomMembers;
   readonly missions: MissionTimers;
-  readonly turnedAway = new TurnedAway(() => this.presence.changed());
+  readonly turnedAway = new RefusedPrograms(() => this.presence.changed());
   readonly #deps: RegistryDeps;
   readonly #pending: UncommittedRoom;
   readonly #writer: StreamWriter;
@@ -57,13 +57,13 @@ export class Room implements Running {
   /** The game whose verdict was sent to everyone. */
   #announced: string | null = null;
   #dormant = true;
-  readonly held = (): readonly HeldStream[] => this.#pending.held;
+  readonly held = (): readonly StreamLength[] => this.#pending.held;
   readonly outdated = (): void => this.#deps.drop(this);
   readonly idleFor = (): number => this.presence.emptyFor();
   readonly size = (): number => this.#writer.size;
   readonly settled = (): Promise<void> => this.#writer.settled();
 
-  constructor(code: string, deps: RegistryDeps, past: RoomPast) {
+  constructor(code: string, deps: RegistryDeps, past: LoadedRoom) {
     this.code = code;
     this.#deps = deps;
     const isStalled = () => this.#writer.stalled;
@@ -91,7 +91,8 @@ export class Room implements Running {
         pending.versions.set(member, version);
         // Until the next game, a member stays listed with the oldest client that they have used.
         const isListed = pending.state.older?.includes(member) === true;
-        if (version < TOGETHER_SINCE && !isListed) pending.noteOlder((one) => (one === member ? version : undefined));
+        if (version < BATTLE_OPTIONS_SINCE && !isListed)
+          pending.noteOlder((one) => (one === member ? version : undefined));
         this.wake();
       },
       arrived: (member) => this.missions.noteActivity(member, 'entry'),
@@ -117,7 +118,7 @@ export class Room implements Running {
     return this.#pending.durable.state;
   }
 
-  get game(): Game | null {
+  get game(): RunningGame | null {
     return this.#pending.durable.game;
   }
 
@@ -137,7 +138,7 @@ export class Room implements Running {
   }
 
   /** Writes the room's first event. A class's room has the instructor as host from the start. */
-  open(settings: RoomSettings, ofClass: OfClass | null): void {
+  open(settings: RoomSettings, ofClass: OwningClass | null): void {
     this.#pending.runInternal({
       type: 'open',
       code: this.code,
@@ -149,7 +150,7 @@ export class Room implements Running {
   }
 
   /** Handles a member's room command. */
-  arrange(member: Member, id: string, command: RoomCommand, answer: Answer, seen?: Seen): void {
+  arrange(member: Member, id: string, command: RoomCommand, answer: Answer, seen?: LastSeen): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = command.type === 'stopped' ? faultInMove(this.#hosting, command.command, 'arrange') : null;
@@ -197,7 +198,7 @@ export class Room implements Running {
   }
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */
-  act(member: Member, id: string, command: WireCommand, answer: Answer, seen?: Seen): void {
+  act(member: Member, id: string, command: WireCommand, answer: Answer, seen?: LastSeen): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = isEngineCommand(command) ? null : faultInMove(this.#hosting, command, 'act');
@@ -224,7 +225,7 @@ export class Room implements Running {
    * Refuses a delayed command, which can be in transit for minutes, if its game has been replaced or its seat has changed
    * in a way that the sender hadn't seen. Older clients don't say what they have seen.
    */
-  #refuseIfStale(member: Member, seen: Seen | undefined): Refused | null {
+  #refuseIfStale(member: Member, seen: LastSeen | undefined): Refused | null {
     if (seen === undefined) return null;
     const { state, game } = this.#pending;
     if (seen.session !== (game?.session ?? null)) return refused('too-late');
@@ -259,7 +260,7 @@ export class Room implements Running {
     this.#holdOrRelease();
   }
 
-  afterStandstill(standstill: Standstill): void {
+  afterStandstill(standstill: HostDowntime): void {
     this.missions.restartWaits();
     this.members.afterStandstill(standstill);
   }
@@ -326,7 +327,7 @@ export class Room implements Running {
     const claims = this.members.requestsFor(viewer.member);
     const isFirstEdition = this.#pending.protocol.hosting.needsFirstEdition?.(this.#pending.clients) === true;
     const viewed = { state, game, names, presence, missions, claims, stalled, turnedAway, isFirstEdition };
-    return viewFor(this.#deps, viewed, viewer);
+    return roomViewFor(this.#deps, viewed, viewer);
   }
 
   memberWith(tokenHash: string): Member | null {
@@ -359,7 +360,7 @@ export class Room implements Running {
   }
 
   /** `tellVerdict` reports a failure of the judge. The night then stays without stars until the room is loaded again. */
-  async #score(game: Game): Promise<void> {
+  async #score(game: RunningGame): Promise<void> {
     const frame = await this.#deps.verdicts.of(game).catch(() => null);
     if (frame === null || this.gone) return;
     const progress = game.protocol.progress(frame.verdict);

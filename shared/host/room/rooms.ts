@@ -3,12 +3,12 @@ import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { RoomEvent } from '../../engine/room/events.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
-import { sizeOf, DamagedStream } from '../base/store.ts';
+import { chunksSize, DamagedStream } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
-import { Game } from './game.ts';
-import { NO_PAST } from './uncommitted-room.ts';
-import type { Room, OfClass, RegistryDeps } from './room.ts';
+import { RunningGame } from './game.ts';
+import { EMPTY_LOADED_ROOM } from './uncommitted-room.ts';
+import type { Room, OwningClass, RegistryDeps } from './room.ts';
 
 export class Rooms extends Registry<Room> {
   readonly #deps: RegistryDeps;
@@ -37,11 +37,11 @@ export class Rooms extends Registry<Room> {
   }
 
   /** A new room under a code of its own. By default it plays the host's first protocol. */
-  async open(settings?: RoomSettings, ofClass: OfClass | null = null): Promise<Room> {
+  async open(settings?: RoomSettings, ofClass: OwningClass | null = null): Promise<Room> {
     const [first] = this.#deps.protocols;
     if (first === undefined) throw new RangeError('a host needs a protocol');
     const code = await this.#deps.freeCode();
-    const room = this.add(new this.#Kind(code, this.#deps, NO_PAST));
+    const room = this.add(new this.#Kind(code, this.#deps, EMPTY_LOADED_ROOM));
     room.open(settings ?? defaultSettings(first.outline), ofClass);
     return room;
   }
@@ -69,8 +69,8 @@ export class Rooms extends Registry<Room> {
       if (event.type === 'begun') sessions.push(event.session);
       state = evolveRoom(protocols, state, event);
     });
-    let game: Game | null = null;
-    let size = sizeOf(stretches);
+    let game: RunningGame | null = null;
+    let size = chunksSize(stretches);
     for (const session of sessions) {
       // Earlier games contribute only their command ids, so that those commands never run again.
       const isLast = session === state.session;
@@ -79,7 +79,7 @@ export class Rooms extends Registry<Room> {
         if (isLast || !(error instanceof DamagedStream)) throw error;
         return [];
       });
-      size += sizeOf(played);
+      size += chunksSize(played);
       for (const stretch of played) for (const command of stretch.commands) commands.add(command);
       if (!isLast) continue;
       // The game's record was deleted, so the room returns to its state before the game.
@@ -87,7 +87,7 @@ export class Rooms extends Registry<Room> {
         state = evolveRoom(protocols, state, { type: 'cleared' });
         continue;
       }
-      game = await Game.resume(protocols, played, {
+      game = await RunningGame.resume(protocols, played, {
         clock,
         sha256: ids.sha256,
         keep: limits.tailEvents,

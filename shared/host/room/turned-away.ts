@@ -6,7 +6,7 @@ import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomState } from '../../engine/room/state.ts';
 
-export class TurnedAway {
+export class RefusedPrograms {
   /** Programs that lost their seats, and haven't entered since. */
   readonly unseated = new Set<Member>();
   readonly #changed: () => void;

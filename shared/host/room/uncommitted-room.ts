@@ -18,17 +18,17 @@ import type { NightSetup } from '../../engine/room/hosting.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
 import { versusRules } from '../../engine/room/versus.ts';
-import { SETS_SINCE, SLOW_FOR_RED_SINCE, TOGETHER_SINCE } from '../../wire/wire.ts';
+import { SETS_SINCE, SLOW_FOR_RED_SINCE, BATTLE_OPTIONS_SINCE } from '../../wire/wire.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
-import { EventStream, type HeldStream } from '../base/event-stream.ts';
+import { EventStream, type StreamLength } from '../base/event-stream.ts';
 import { Bots } from './bots.ts';
-import { Game } from './game.ts';
+import { RunningGame } from './game.ts';
 import type { FullProtocol } from '../../full-protocol.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 
 /** A room as loaded from the store. */
-export interface RoomPast {
+export interface LoadedRoom {
   readonly state: RoomState;
   /** Lines of its log. */
   readonly length: number;
@@ -37,10 +37,10 @@ export interface RoomPast {
   /** Ids of all commands that the room and its games have executed. */
   readonly commands: ReadonlySet<string>;
   readonly names: ReadonlyMap<Member, string>;
-  readonly game: Game | null;
+  readonly game: RunningGame | null;
 }
 
-export const NO_PAST: RoomPast = {
+export const EMPTY_LOADED_ROOM: LoadedRoom = {
   state: NO_ROOM,
   length: 0,
   size: 0,
@@ -52,7 +52,7 @@ export const NO_PAST: RoomPast = {
 /** The durable state of a room and its game. */
 export interface DurableRoom {
   readonly state: RoomState;
-  readonly game: Game | null;
+  readonly game: RunningGame | null;
 }
 
 interface UncommittedCallbacks {
@@ -69,9 +69,9 @@ export class UncommittedRoom {
   readonly #code: string;
   readonly #deps: HostDeps;
   readonly #stream: EventStream<RoomState, RoomEvent, DurableRoom>;
-  #game: Game | null;
+  #game: RunningGame | null;
 
-  constructor(code: string, deps: HostDeps, { state, length, game }: RoomPast, room: UncommittedCallbacks) {
+  constructor(code: string, deps: HostDeps, { state, length, game }: LoadedRoom, room: UncommittedCallbacks) {
     this.bots = new Bots(code, deps, { isOnHold: room.isOnHold, act: this.#actForBot.bind(this) });
     this.changed = room.changed;
     this.#code = code;
@@ -95,7 +95,7 @@ export class UncommittedRoom {
     return protocolIn(this.#deps.protocols, this.state.settings);
   }
 
-  get game(): Game | null {
+  get game(): RunningGame | null {
     return this.#game;
   }
 
@@ -137,7 +137,7 @@ export class UncommittedRoom {
     const seed = ids.seed();
     const header = (settings.campaign ? nightHeader : singleHeader)(this, session, seed);
     const options = { protocol, header, clock, sha256: ids.sha256, keep: limits.tailEvents, speed };
-    this.#game = Game.begin({ ...options, red: ofClass !== null || red !== null }, chairs);
+    this.#game = RunningGame.begin({ ...options, red: ofClass !== null || red !== null }, chairs);
     this.bots.stopAll();
     this.fillBots();
   }
@@ -156,7 +156,9 @@ export class UncommittedRoom {
     const hasNewer = NEWER_SETTINGS.some((name) => settings[name]);
     if (!settings.sets && !hasNewer) return;
     const members = listed(older, (version) => version < SETS_SINCE);
-    const setsOnly = hasNewer ? listed(before, (version) => version >= SETS_SINCE && version < TOGETHER_SINCE) : before;
+    const setsOnly = hasNewer
+      ? listed(before, (version) => version >= SETS_SINCE && version < BATTLE_OPTIONS_SINCE)
+      : before;
     const isSame = (one: readonly Member[], other: readonly Member[]) => one.join() === other.join();
     if (isSame(members, older) && isSame(setsOnly, before)) return;
     this.add([{ type: 'older-clients', members, ...(!isSame(setsOnly, before) && { setsOnly }) }], null);
@@ -196,7 +198,7 @@ export class UncommittedRoom {
   }
 
   /** A bot has a seat but no membership. Returns false if the command is refused. */
-  #actForBot(game: Game, seat: Seat, command: Move): boolean {
+  #actForBot(game: RunningGame, seat: Seat, command: Move): boolean {
     if (game !== this.#game) return false;
     this.arrive();
     // A raid may have struck so recently that the bot hasn't been told.
@@ -222,7 +224,7 @@ export class UncommittedRoom {
     this.runInternal({ type: 'clear' });
   }
 
-  get held(): readonly HeldStream[] {
+  get held(): readonly StreamLength[] {
     return [this.#stream.held, ...(this.#game === null ? [] : [this.#game.held])];
   }
 

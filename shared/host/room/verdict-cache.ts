@@ -5,8 +5,8 @@
 import type { GameEvent } from '../../engine/game/events.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { GameSummary, JudgeGame } from '../base/judge-game.ts';
-import type { Ending, VerdictFrame } from '../../wire/wire.ts';
-import type { Game } from './game.ts';
+import type { PendingEnding, VerdictFrame } from '../../wire/wire.ts';
+import type { RunningGame } from './game.ts';
 import type { Store } from '../base/store.ts';
 import type { Protocol } from '../../engine/game/protocol.ts';
 import { instanceRecordText, splitInstanceId } from '../../engine/judge/instances.ts';
@@ -31,7 +31,7 @@ export class VerdictCache {
   }
 
   /** Null if the game is not over, or if the judge failed. */
-  async of(game: Game): Promise<VerdictFrame | null> {
+  async of(game: RunningGame): Promise<VerdictFrame | null> {
     return game.over ? this.on(game.session) : null;
   }
 
@@ -49,7 +49,7 @@ export class VerdictCache {
   }
 
   /** Judges a running game as if it ended now. Nothing is cached, because its record will still grow. */
-  async ifEnded(session: string): Promise<Ending | null> {
+  async ifEnded(session: string): Promise<PendingEnding | null> {
     const stored = await this.record(session);
     const { seq, at, type } = JSON.parse(stored.trimEnd().split('\n').at(-1) ?? '') as GameEvent;
     const text = type === 'ended' ? stored : `${stored}${JSON.stringify({ seq: seq + 1, at, type: 'ended' })}\n`;

@@ -2,7 +2,7 @@
 import type { Viewer, ViewEvent } from '../../engine/game/redact.ts';
 
 /** An instructor sees everything and gets the lines of the record. Other viewers get events. */
-export type Seen = ViewEvent | string;
+export type ViewerLogEntry = ViewEvent | string;
 
 /** The events of one commit. One string per commit is faster to write and garbage-collect than one per event. */
 interface Batch {
@@ -12,7 +12,7 @@ interface Batch {
   readonly text: string;
 }
 
-const NOTHING: readonly Seen[] = [];
+const NOTHING: readonly ViewerLogEntry[] = [];
 
 const listed = (events: readonly unknown[]): string => JSON.stringify(events).slice(1, -1);
 
@@ -25,7 +25,7 @@ export class ViewerStream {
   readonly #keep: number;
   readonly #batches: Batch[] = [];
   #count = 0;
-  readonly #added: Seen[] = [];
+  readonly #added: ViewerLogEntry[] = [];
   /** How many of the added events are on their way to the store. */
   #committing = 0;
 
@@ -41,7 +41,7 @@ export class ViewerStream {
   }
 
   /** Adds an event. The viewer sees it once it is durable. Returns the log's length with it. */
-  add(seen: Seen): number {
+  add(seen: ViewerLogEntry): number {
     return this.#count + this.#added.push(seen);
   }
 
@@ -51,7 +51,7 @@ export class ViewerStream {
   }
 
   /** Publishes and returns the taken events, which are now durable. */
-  publish(): readonly Seen[] {
+  publish(): readonly ViewerLogEntry[] {
     if (this.#committing === 0) return NOTHING;
     const news = this.#added.splice(0, this.#committing);
     this.#committing = 0;

@@ -4,7 +4,7 @@ import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { RoomView, SeatView } from '../../../shared/wire/room-view.ts';
 import type { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
@@ -14,7 +14,7 @@ import { OFFERED } from './render.ts';
 import { roomView } from './rooms.ts';
 import { KEEPING } from './retention.ts';
 
-export function deskView(rest: Partial<DeskView> = {}): DeskView {
+export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'CLASS1',
@@ -95,13 +95,13 @@ export async function deskRoom(code: string, shape: Shape = {}): Promise<DeskRoo
 
 export interface FakeClass {
   readonly model: ClassModel;
-  readonly view: DeskView;
+  readonly view: DashboardView;
   readonly teach: ReturnType<typeof vi.fn>;
   readonly request: ReturnType<typeof vi.fn>;
 }
 
 /** Everything that is asked of it is done. */
-export function fakeClass(rooms: readonly DeskRoom[], rest: Partial<DeskView> = {}): FakeClass {
+export function fakeClass(rooms: readonly DeskRoom[], rest: Partial<DashboardView> = {}): FakeClass {
   const view = deskView({ rooms: rooms.map(({ code }) => code), ...rest });
   const teach = vi.fn(() => Promise.resolve(null));
   const request = vi.fn(() => Promise.resolve({ ok: true }));

@@ -5,7 +5,7 @@ import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { agenda, FIRST_STEP } from './plan.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
-import type { DeskView, StudentView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView, StudentView } from '../../../shared/wire/class-view.ts';
 import { KEEPING } from './retention.ts';
 
 export function studentView(rest: Partial<StudentView> = {}): StudentView {
@@ -49,7 +49,7 @@ export function studentDiscussion(
   return { number: 1, stage: 'first-vote', question, played: true, outcome: null, first: null, second: null, ...rest };
 }
 
-export function deskView(rooms: readonly string[], rest: Partial<DeskView> = {}): DeskView {
+export function deskView(rooms: readonly string[], rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'CLASS2',

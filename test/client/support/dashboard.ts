@@ -5,7 +5,7 @@ import type { ClassModel } from '../../../client/class/model/class-model.svelte.
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { SeatPlace, Student } from '../../../shared/class/model/people.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
-import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { DashboardView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { KEEPING } from './retention.ts';
 import { hasRole, OWNER } from '../../../shared/class/model/team.ts';
@@ -31,7 +31,7 @@ export const STUDENTS = [
   student('s5', 'Eve'),
 ];
 
-export function deskView(rest: Partial<DeskView> = {}): DeskView {
+export function deskView(rest: Partial<DashboardView> = {}): DashboardView {
   return {
     role: 'instructor',
     code: 'K7Q4MX',
@@ -71,7 +71,7 @@ export function deskView(rest: Partial<DeskView> = {}): DeskView {
   };
 }
 
-export function fakeModel(view: DeskView) {
+export function fakeModel(view: DashboardView) {
   const refusals: (Refused | null)[] = [];
   const taught: ClassCommand[] = [];
   const request = vi.fn((_name: string, _request: unknown): Promise<unknown> => Promise.resolve({ ok: true }));

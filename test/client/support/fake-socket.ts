@@ -4,7 +4,7 @@
  */
 import { expect } from 'vitest';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
-import type { Answer, Answered } from '../../../shared/wire/wire.ts';
+import type { Answer, ResponseCallback } from '../../../shared/wire/wire.ts';
 import type { ServerFrames, ClientSocket, SocketEvents } from '../../../client/platform/net/socket-interface.ts';
 
 interface Request {
@@ -33,7 +33,7 @@ export class FakeLine implements ClientSocket {
     this.#listeners.set(event, listener);
   }
 
-  emit<Name extends RequestName>(name: Name, request: Requests[Name], answer: Answered<Name>): void {
+  emit<Name extends RequestName>(name: Name, request: Requests[Name], answer: ResponseCallback<Name>): void {
     this.#up.push({ name, request, answer });
   }
 

@@ -3,7 +3,7 @@ import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
 import { playerHeader, type GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
 import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
 import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { GameView, RoomView, You } from '../../../shared/wire/room-view.ts';
+import type { GameView, RoomView, OwnMemberView } from '../../../shared/wire/room-view.ts';
 
 export const HEADER: GameHeader = {
   format: RECORD_FORMAT,
@@ -23,7 +23,7 @@ export function gameView(session: string, seat: Seat | null, rest: Partial<GameV
 
 interface Shape {
   readonly seat?: Seat | null;
-  readonly role?: You['role'];
+  readonly role?: OwnMemberView['role'];
   readonly session?: string | null;
   readonly phase?: RoomView['phase'];
   readonly game?: Partial<GameView>;

@@ -9,7 +9,7 @@ import { language } from '../../../client/platform/i18n/language.svelte.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
-import type { DeskView, PlayedGame, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { DashboardView, PlayedGame, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RequestName } from '../../../shared/wire/schemas.ts';
 import { headerFor, newPlay, playWithBots } from '../../support/play.ts';
@@ -55,7 +55,7 @@ export const student = (name: string, called: string | null): StudentOfClass => 
   ...{ student: name, name: called, place: null, is: 'here', awayFor: 0, listed: false },
 });
 
-export const desk = (rest: Partial<DeskView> = {}): DeskView => ({
+export const desk = (rest: Partial<DashboardView> = {}): DashboardView => ({
   ...{ role: 'instructor', code: 'CLASS1', round: 1, locked: false, settings: CLASS_DEFAULTS, students: [] },
   ...{
     rooms: ['K7Q4MX'],
@@ -102,11 +102,11 @@ function keeper(...rooms: readonly RoomView[]): ClassModel {
   } as ClassModel;
 }
 
-export const open = (view: DeskView, ...rooms: readonly RoomView[]) =>
+export const open = (view: DashboardView, ...rooms: readonly RoomView[]) =>
   render(SessionsBoard, { model: keeper(...rooms), view, onlead: () => undefined });
 
 /** Where games can be gone through with the whole class. */
-export const openLeading = (view: DeskView, onlead: (session: string) => void) =>
+export const openLeading = (view: DashboardView, onlead: (session: string) => void) =>
   render(SessionsBoard, { model: keeper(), view, onlead });
 
 /** Answers all that was asked so far, and what is asked because of it. */

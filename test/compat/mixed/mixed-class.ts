@@ -4,7 +4,7 @@ import { newToken } from '../../../server/system/random-ids.ts';
 import { isTeachable } from '../../../shared/class/protocol.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { SimulatedStudent, type StudentSocket } from '../../../shared/simulation/student.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { Client, OlderStudent } from './clients.ts';
 
@@ -16,10 +16,10 @@ export async function openMixedClass(plan: readonly object[] | undefined, versio
   const { code } = opened;
   const students: { tick: (now: number) => Promise<void> }[] = [];
 
-  async function desk(): Promise<DeskView> {
+  async function desk(): Promise<DashboardView> {
     const entered = await teacher.ask('enterClass', { code, token: teacher.token });
     if (!entered.ok) throw new Error(entered.code);
-    return entered.class as DeskView;
+    return entered.class as DashboardView;
   }
 
   async function pass(seconds: number): Promise<void> {

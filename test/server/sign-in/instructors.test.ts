@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { hashOf, newToken } from '../../../server/system/random-ids.ts';
-import { personStream, tiesStream } from '../../../shared/host/base/stream-names.ts';
+import { personStream, teamAccountsStream } from '../../../shared/host/base/stream-names.ts';
 import { campusClass } from '../../support/campus-class.ts';
 import { eventually } from '../../support/eventually.ts';
 import { LiveInstructor } from '../../support/live-class.ts';
@@ -17,7 +17,9 @@ async function scene(env = {}) {
   const classesOf = async (proof: string) => accepted(await ask('accountClasses', { proof })).classes;
   const rowsAbout = async (sub: string) => {
     const person = hashOf(hashOf(JSON.stringify([campus.issuer, sub])));
-    return (await term.store.names(personStream(person))).size + (await term.store.names(tiesStream(term.code))).size;
+    return (
+      (await term.store.names(personStream(person))).size + (await term.store.names(teamAccountsStream(term.code))).size
+    );
   };
   return { ...all, device, classesOf, rowsAbout };
 }
@@ -37,7 +39,7 @@ test('an owner finds a class that is tied to their account on any device, until 
   expect([found, others]).toEqual([{ code: term.code, name: 'Systems', token: expect.any(String) }, []]);
   expect(await classesOf(await proofOf('ada'))).toEqual([]);
   expect((await device(found.token)).entered.class).not.toHaveProperty('you');
-  expect(JSON.stringify([...(await term.store.names(tiesStream(term.code)))])).not.toContain(found.token);
+  expect(JSON.stringify([...(await term.store.names(teamAccountsStream(term.code)))])).not.toContain(found.token);
   expect(await rowsAbout('prof')).toBe(2);
 
   const token = newToken();

@@ -2,7 +2,7 @@
 import { Encoder, PacketType, type Packet } from 'socket.io-parser';
 import { expect, test } from 'vitest';
 import { parser } from '../../../server/socket/packet-encoder.ts';
-import { Json } from '../../../shared/host/base/json-text.ts';
+import { RawJson } from '../../../shared/host/base/json-text.ts';
 
 const DATA = { text: '许诺 "06:00"', list: [1, null, { left: undefined }], none: undefined };
 
@@ -26,7 +26,7 @@ test('pre-serialised JSON is encoded to the same packet as the value itself', ()
     { type: PacketType.EVENT, nsp: '/' },
     { type: PacketType.ACK, nsp: '/', id: 1 },
   ] as const;
-  const json = new Json(JSON.stringify(DATA));
+  const json = new RawJson(JSON.stringify(DATA));
   const encoder = new parser.Encoder();
   expect(encoder.encode({ ...event, data: ['log', json] })).toEqual(encoder.encode({ ...event, data: ['log', DATA] }));
   expect(encoder.encode({ ...answer, data: [json] })).toEqual(encoder.encode({ ...answer, data: [DATA] }));

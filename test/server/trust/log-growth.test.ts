@@ -5,7 +5,7 @@ import { STAGES } from '../../../shared/class/model/discussion.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { sizeOf, type Store } from '../../../shared/host/base/store.ts';
+import { chunksSize, type Store } from '../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { MOVES } from '../../../shared/protocols/paxos/room/hosting.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
@@ -45,7 +45,7 @@ beforeEach(async () => {
   const counting: Store = {
     ...store,
     commit: (appends) => {
-      written += sizeOf(appends);
+      written += chunksSize(appends);
       return store.commit(appends);
     },
   };

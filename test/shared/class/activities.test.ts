@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NO_CLASS } from '../../../shared/class/class.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { workForVersion } from '../../../shared/compat/wire/own-questions.ts';
-import { workView } from '../../../shared/wire/marks-view.ts';
+import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 import { withEvent } from '../../support/class-state.ts';
 
 const MEETING = { meeting: 1 };
@@ -21,7 +21,7 @@ const EVENTS = [
   offered('ticket', true),
 ];
 const workOf = (events, who = 's1', scope = MEETING) =>
-  workView(PROTOCOLS, events.reduce(withEvent, NO_CLASS), scope, who);
+  studentMarksView(PROTOCOLS, events.reduce(withEvent, NO_CLASS), scope, who);
 const ended = (marks) => ({ type: 'meeting-ended', meeting: 1, marks, steps: [] });
 
 test('the evidence lists what was missed beside what was done, and adds up to the mark', () => {

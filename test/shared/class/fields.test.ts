@@ -24,8 +24,8 @@ test('every field of ClassState is on the list reviewed for ending a sitting and
   expect(fieldsOf('shared/class/model/class.ts', 'ClassState')).toEqual(sorted(STATE));
 });
 
-test('every field of DeskView is on the list reviewed for what an assistant may see', () => {
-  expect(fieldsOf('shared/wire/class-view.ts', 'DeskView')).toEqual(sorted(DESK));
+test('every field of DashboardView is on the list reviewed for what an assistant may see', () => {
+  expect(fieldsOf('shared/wire/class-view.ts', 'DashboardView')).toEqual(sorted(DESK));
 });
 
 test.each([

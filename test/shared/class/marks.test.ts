@@ -6,7 +6,7 @@ import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { CONCEPTS, type Concept } from '../../../shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { workView } from '../../../shared/wire/marks-view.ts';
+import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 
 const scope = { meeting: 1 };
 const many = (concept: Concept, count: number, right: boolean, helped = false): readonly Evidence[] =>
@@ -17,7 +17,7 @@ const many = (concept: Concept, count: number, right: boolean, helped = false): 
 const marksFor = (...evidence: (readonly Evidence[])[]) =>
   marksOf(PROTOCOLS, { evidence: evidence.flat(), activities: {} });
 const viewAfter = (...events: EvidenceEvent[]) =>
-  workView(PROTOCOLS, { ...NO_CLASS, portfolio: events.reduce(evolvePortfolio, new Map()) }, scope, 's1');
+  studentMarksView(PROTOCOLS, { ...NO_CLASS, portfolio: events.reduce(evolvePortfolio, new Map()) }, scope, 's1');
 const stored = (...events: EvidenceEvent[]) => workIn(events.reduce(evolvePortfolio, new Map()), scope).get('s1');
 
 describe('understanding', () => {

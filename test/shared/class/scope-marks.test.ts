@@ -14,7 +14,7 @@ import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { conceptsOf, isCore, allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../../shared/learning/questions/question.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { workView } from '../../../shared/wire/marks-view.ts';
+import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 
 const PAXOS = conceptsOf(protocolIn(PROTOCOLS, {}).outline);
 const COMMIT = conceptsOf(protocolIn(PROTOCOLS, { protocol: 'two-phase-commit' }).outline);
@@ -108,7 +108,7 @@ describe('a meeting', () => {
       ticket: 'closed',
       marks: { s1: { understanding: 100 }, s2: { understanding: 67 }, s3: { understanding: 0, incomplete: true } },
     });
-    const { marks, evidence } = workView(PROTOCOLS, course.state, scope, 's1');
+    const { marks, evidence } = studentMarksView(PROTOCOLS, course.state, scope, 's1');
     expect(marks).toMatchObject({ understanding: 100, weakest: ['choosing'], graded: { size: 8, right: 8 } });
     expect(evidence.filter(({ graded }) => !graded)).toMatchObject([{ source: { kind: 'move' } }]);
   });

@@ -3,7 +3,7 @@ import {
   ClassPresence,
   INSTRUCTOR,
   type ClassSubscriber,
-  type Who,
+  type ClassViewerId,
 } from '../../../shared/host/class/class-presence.ts';
 import type { Clock } from '../../../shared/host/base/clock.ts';
 import type { ClassView } from '../../../shared/wire/class-view.ts';
@@ -45,7 +45,7 @@ function counted(inner: Clock): Clock {
   };
 }
 
-function attendant(who: Who): ClassSubscriber {
+function attendant(who: ClassViewerId): ClassSubscriber {
   const nothing = () => undefined;
   const show = (view: ClassView): void => {
     if (who === INSTRUCTOR) shown = (view as unknown as { where: string[] }).where;

@@ -1,14 +1,14 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { classIn } from '../../../shared/host/class/snapshots.ts';
+import { foldClassLog } from '../../../shared/host/class/snapshots.ts';
 import { LIMITS, limitsFrom } from '../../../server/limits/limits.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
-import { deleteOld, type RetentionOptions } from '../../../shared/host/retention.ts';
+import { deleteExpired, type RetentionOptions } from '../../../shared/host/retention.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import type { ClassEvent } from '../../../shared/class/model/class.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
-import { keepingAt } from '../../../shared/host/class/retention-policy.ts';
+import { retentionAt } from '../../../shared/host/class/retention-policy.ts';
 import { MIXED_HOST } from '../../../shared/compat/host.ts';
 
 const DAY = 86_400_000;
@@ -37,7 +37,7 @@ async function teach(...events: readonly ClassEvent[]): Promise<void> {
 
 const played = (session: string): ClassEvent => ({ type: 'played', room: 'R', session, at: 0 });
 const classNow = async () =>
-  classIn(
+  foldClassLog(
     { reader: MIXED_HOST.reader, protocols: PROTOCOLS, clock: systemClock },
     (await store.read('class/C')).flatMap(({ lines }) => lines),
   );
@@ -45,7 +45,7 @@ const classNow = async () =>
 /** Games whose name begins with "over" are. */
 async function deletedOn(day: number, rest: Partial<RetentionOptions> = {}): Promise<readonly string[]> {
   now = day * DAY + 1;
-  const deleted = await deleteOld({
+  const deleted = await deleteExpired({
     reader: MIXED_HOST.reader,
     protocols: PROTOCOLS,
     store,
@@ -214,7 +214,7 @@ describe('retention as the instructor has chosen it', () => {
   ])('a class with %s is kept for %i days, as its dashboard says', async (_, days, events, given = '{}') => {
     await teach(...events);
     const [limits, state] = [limitsFrom(given), await classNow()];
-    const { whole, scheduled = whole, endsBeforeStart = false } = keepingAt(state, 0, limits);
+    const { whole, scheduled = whole, endsBeforeStart = false } = retentionAt(state, 0, limits);
     expect([scheduled, endsBeforeStart]).toEqual([days, state.start > days * DAY]);
     expect(await deletedOn(days - 1, { limits })).toEqual([]);
     expect(await deletedOn(days, { limits })).toEqual(['class/C']);

@@ -5,7 +5,7 @@ import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '../../../shared/class/class.ts';
 import { judgeGame } from '../../../shared/host/base/judge-game.ts';
 import { sessionStream } from '../../../shared/host/base/stream-names.ts';
-import { chosenSubject, shortlistOf } from '../../../shared/host/class/discussion-subject.ts';
+import { highlightedSubject, shortlistOf } from '../../../shared/host/class/discussion-subject.ts';
 import { headerFor } from '../../support/play.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
@@ -51,6 +51,6 @@ test('the oldest game leads if it broke agreement, and the games are searched on
 
   read.mockClear();
   expect(await shortlistOf(deps, state)).toEqual(list);
-  expect(await chosenSubject(deps, state)).toMatchObject({ origin: { session: '0' }, film: {} });
+  expect(await highlightedSubject(deps, state)).toMatchObject({ origin: { session: '0' }, film: {} });
   expect(read.mock.calls.length).toBeLessThanOrEqual(list.length + 1);
 });

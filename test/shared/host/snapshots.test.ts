@@ -18,9 +18,9 @@ import { assignmentViews } from '../../../shared/host/class/assignment-views.ts'
 import { ClassLog } from '../../../shared/host/class/class-log.ts';
 import { ClassPresence } from '../../../shared/host/class/class-presence.ts';
 import type { ClassDeps } from '../../../shared/host/class/deps.ts';
-import { pack, unpack } from '../../../shared/host/class/packed-text.ts';
+import { packToLines, unpackFromLines } from '../../../shared/host/class/packed-text.ts';
 import { NO_LOG, readClass } from '../../../shared/host/class/snapshots.ts';
-import { deleteOld } from '../../../shared/host/retention.ts';
+import { deleteExpired } from '../../../shared/host/retention.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
@@ -196,7 +196,7 @@ describe('a snapshot', () => {
     const caches = [snapshotStream('C'), ...[...log.state.shelves.keys()].map((key) => shelfStream('C', key))];
     const stored = () => Promise.all(caches.map(async (stream) => (await store.names(stream)).size > 0));
     expect(new Set(await stored())).toEqual(new Set([true]));
-    await deleteOld({
+    await deleteExpired({
       reader: MIXED_HOST.reader,
       protocols: PROTOCOLS,
       ...{ store, clock: systemClock, limits: LIMITS, now: 1e12, inUse: () => new Set() },
@@ -212,7 +212,7 @@ test('packed text keeps maps and sets at any depth, and text as it was', () => {
   const large = new Map(Array.from({ length: 200 }, (_, i) => [i, { members: new Map([['m1', `🏕\n"${i}"`]]) }]));
   const meetings = [{ marks: Object.fromEntries([...large.keys()].map((i) => [`s${i}`, i])), began: 1 }];
   const value = { list: [{ set: new Set(['a']) }, null], outer: new Map([['large', large]]), meetings };
-  const once = unpack(pack(value)) as object;
+  const once = unpackFromLines(packToLines(value)) as object;
   expect(textOf(once)).toBe(textOf(value));
-  expect(pack(once)).toEqual(pack(value));
+  expect(packToLines(once)).toEqual(packToLines(value));
 });

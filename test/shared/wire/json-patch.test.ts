@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isSameJson, patchBetween, patched } from '../../../shared/wire/json-patch.ts';
+import { isSameJson, patchBetween, applyJsonPatch } from '../../../shared/wire/json-patch.ts';
 import { shareOf } from '../../support/seeds.ts';
 
 const sent = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value)) as Value;
@@ -22,7 +22,7 @@ const { json } = fc.letrec((tie) => ({
 test('a patch turns any value into any other, and leaves the old one as it was', () => {
   const property = fc.property(json, json, (before, after) => {
     const own = sent(before);
-    const result = patched(own, sent(patchBetween(before, after)));
+    const result = applyJsonPatch(own, sent(patchBetween(before, after)));
     expect(isSameJson(sent(result), sent(after))).toBe(true);
     expect(JSON.stringify(result)).toHaveLength(JSON.stringify(after).length);
     expect(JSON.stringify(own)).toBe(JSON.stringify(before));
@@ -56,5 +56,5 @@ test('a long list costs only what was added, removed, moved or changed, and the 
       [201, 198],
     ],
   ]);
-  expect((patched(before, patch) as unknown[])[1]).toBe(before[0]);
+  expect((applyJsonPatch(before, patch) as unknown[])[1]).toBe(before[0]);
 });

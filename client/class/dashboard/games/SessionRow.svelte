@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { DeskView, PlayedGame } from '../../../../shared/wire/class-view.ts';
-  import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
-  import type { Players } from '../../../../shared/wire/wire.ts';
+  import type { DashboardView, PlayedGame } from '../../../../shared/wire/class-view.ts';
+  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
+  import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
   import { playedProtocols } from '../../model/class-protocols.ts';
   import { replaysHere } from '../../model/replays.ts';
@@ -23,11 +23,11 @@
   /** A finished game that is still stored. */
   interface Props {
     game: PlayedGame;
-    view: DeskView;
+    view: DashboardView;
     students: Students | null;
     fetch: (game: PlayedGame) => ReturnType<typeof fetchGame>;
     countStops: () => Promise<number>;
-    onlead: (session: string, from?: DebriefPlace) => void;
+    onlead: (session: string, from?: DebriefPosition) => void;
     ondelete: (() => void) | null;
   }
   let { game, view, students, fetch, countStops, onlead, ondelete }: Props = $props();
@@ -40,7 +40,7 @@
   const name = $derived(gameWords(game, view));
 
   /** The students' names, by their pseudonyms in the game. */
-  function peopleAmong(players: Players): ReadonlyMap<string, string> {
+  function peopleAmong(players: StudentsByMember): ReadonlyMap<string, string> {
     const names = new Map(allStudents(view).map((one) => [one.student, one.name]));
     return new Map(
       Object.entries(players).flatMap(([member, student]) => {

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { oneAtATime } from '../../../../shared/host/base/one-at-a-time.ts';
   import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
-  import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
+  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { playedProtocols } from '../../model/class-protocols.ts';
@@ -24,7 +24,7 @@
   /** The finished games of a class or of one meeting, newest first. */
   interface Props extends DeskProps {
     /** Starts a debrief of a game with the whole class. */
-    onlead: (session: string, from?: DebriefPlace) => void;
+    onlead: (session: string, from?: DebriefPosition) => void;
     meeting?: number;
     /** The number of expired games that the view doesn't list. */
     unlisted?: number;

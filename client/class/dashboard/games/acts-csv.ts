@@ -1,6 +1,6 @@
 import type { ActRow, BrokenRule } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { PlayedProtocol } from '../../../../shared/class/protocol.ts';
-import type { Players } from '../../../../shared/wire/wire.ts';
+import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
 import { csvText } from '../../model/csv-text.ts';
 import { identifierCells, identifierColumns, type Students } from '../gradebook/students.ts';
 import { letterSentBy, type GameEvent } from '../../../../shared/engine/game/events.ts';
@@ -14,7 +14,7 @@ export interface Setting extends Named {
   /** The id of the lesson that it was played for. */
   readonly lesson: string | null;
   /** Maps the record's pseudonyms to students. */
-  readonly players: Players;
+  readonly players: StudentsByMember;
 }
 
 type Exported = Pick<PlayedProtocol, 'outline' | 'teaching'>;

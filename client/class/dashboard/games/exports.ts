@@ -7,7 +7,7 @@ import type { Verdict } from '../../../../shared/engine/game/verdict.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { protocolField } from '../../../../shared/engine/game/protocol-id.ts';
 import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
-import type { Players } from '../../../../shared/wire/wire.ts';
+import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
 import { safeName } from '../../../platform/browser/save-file.ts';
 import type { Students } from '../gradebook/students.ts';
 import { csvOf } from './acts-csv.ts';
@@ -19,7 +19,7 @@ export interface JudgedGame {
   /** The game's record, as JSON Lines. */
   readonly text: string;
   readonly verdict: Verdict;
-  readonly players: Players;
+  readonly players: StudentsByMember;
 }
 
 /** A safe file name, unique for each game of a class. */

@@ -1,4 +1,4 @@
-import type { DeskView, PlayedGame } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView, PlayedGame } from '../../../../shared/wire/class-view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { formatCode } from '../../../platform/net/credentials.ts';
 
@@ -8,14 +8,14 @@ export function occasionWords({ meeting = 1, assignment }: PlayedGame): string {
 }
 
 /** A game's label. It names the room by the number it had then, or by its code if it is a homework room. */
-export function gameWords(game: PlayedGame, { rooms }: Pick<DeskView, 'rooms'>): string {
+export function gameWords(game: PlayedGame, { rooms }: Pick<DashboardView, 'rooms'>): string {
   const number = game.roomNumber ?? rooms.indexOf(game.room) + 1;
   const occasion = [occasionWords(game), game.section].filter(Boolean).join(' · ');
   return withRound(game, m.keep_game({ occasion, room: number === 0 ? formatCode(game.room) : number }));
 }
 
 /** A label short enough for a phone's header, such as "Room 1, battle 2". */
-export function shortGameWords(game: PlayedGame, { rooms }: Pick<DeskView, 'rooms'>): string {
+export function shortGameWords(game: PlayedGame, { rooms }: Pick<DashboardView, 'rooms'>): string {
   const number = game.roomNumber ?? rooms.indexOf(game.room) + 1;
   return withRound(game, number === 0 ? occasionWords(game) : m.board_room({ number }));
 }

@@ -2,7 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import { countedColumns, type Gradebook, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -26,7 +26,7 @@
   /** Chooses a format and columns, says who would be left out, and downloads the file. */
   interface Props {
     model: Pick<ClassModel, 'request' | 'teach' | 'rooms' | 'seenAt'>;
-    view: DeskView;
+    view: DashboardView;
     book: Gradebook;
     /** The id of the column to start with, if it was opened from one. */
     only: string | undefined;

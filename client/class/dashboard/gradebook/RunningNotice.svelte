@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { currentSittingWords } from '../../../ui/words/gradebook.ts';
@@ -13,7 +13,7 @@
   /** Says that a meeting's marks aren't final yet, and offers to end the meeting at its current step, which stores them. */
   interface Props {
     model: Pick<ClassModel, 'teach' | 'rooms' | 'seenAt'>;
-    view: DeskView;
+    view: DashboardView;
     onended?: () => void;
   }
   let { model, view, onended }: Props = $props();

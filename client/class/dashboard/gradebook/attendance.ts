@@ -2,7 +2,7 @@
 import type { Gradebook, GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
 import type { Sitting } from '../../../../shared/class/model/sections.ts';
 import { isGuest } from '../../../../shared/class/state/sittings.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { isUnbegun } from '../../meetings/meeting-list.ts';
 import { sittingsSoFar } from '../../meetings/term.ts';
 
@@ -20,11 +20,15 @@ export function cameTo(book: Gradebook, meeting: number, here: readonly string[]
 }
 
 /** The records of those who are in this meeting now. */
-export const presentAt = (view: DeskView, meeting: number): readonly string[] =>
+export const presentAt = (view: DashboardView, meeting: number): readonly string[] =>
   meeting === view.meeting && !isUnbegun(view) ? view.students.map(({ record }) => record) : [];
 
 /** `count`: the meetings that a student attended. `all`: those, plus any others that their section has held. */
-export function attendanceOver(view: DeskView, book: Gradebook, row: GradebookRow): { count: number; all: number } {
+export function attendanceOver(
+  view: DashboardView,
+  book: Gradebook,
+  row: GradebookRow,
+): { count: number; all: number } {
   const held = sittingsSoFar(view).filter((one) => one.held);
   const came = held.filter(({ meeting }) => cameTo(book, meeting, presentAt(view, meeting))(row));
   const own = held.filter((one) => !isGuest(one, row.section ?? null));

@@ -6,7 +6,7 @@ import type { ConceptCount, Marks } from '../../../../shared/class/model/marks.t
 import type { Outlined } from '../../../../shared/engine/game/outline.ts';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { conceptsOf, type Concept } from '../../../../shared/learning/questions/concepts.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../../shared/wire/marks-view.ts';
 import { fetchGradeColumns } from '../../../compat/dashboard/grade-columns.ts';
 import type { Connection } from '../../../platform/net/connection.svelte.ts';
@@ -14,7 +14,7 @@ import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.t
 import type { Details } from './grade-files.ts';
 
 type Request = Connection['request'];
-type Desk = Pick<DeskView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster'>;
+type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster'>;
 
 /** The marks by concept of the work that counts for this student. */
 export function marksFor({ marks, counted }: MarksView, { record }: GradebookRow): Marks | undefined {

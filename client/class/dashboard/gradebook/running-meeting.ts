@@ -3,24 +3,24 @@ import { cellOf, type Gradebook, type GradebookRow } from '../../../../shared/cl
 import { TICKET_GRACE_MS } from '../../../../shared/class/model/plan.ts';
 import { isGuest } from '../../../../shared/class/state/sittings.ts';
 import { currentTraits } from '../../../../shared/class/steps/traits.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { isUnbegun } from '../../meetings/meeting-list.ts';
 
 /** Whether students can still earn marks in the current sitting. At the wrap-up, some may be finishing their tickets. */
-export function isRunning(view: DeskView): boolean {
+export function isRunning(view: DashboardView): boolean {
   const { agenda, ticket } = view;
   if (!currentTraits(agenda).isWrapUp) return !isUnbegun(view) || ticket.finished + ticket.finishing > 0;
   return agenda.slide === 0 && ticket.finishing > 0 && (agenda.elapsed ?? 0) < TICKET_GRACE_MS;
 }
 
 /** The index of the running meeting's column. -1 if no meeting is running, or nobody has been marked in it. */
-export function runningColumn({ columns }: Gradebook, view: DeskView): number {
+export function runningColumn({ columns }: Gradebook, view: DashboardView): number {
   if (!isRunning(view)) return -1;
   return columns.findIndex((one) => one.kind === 'meeting' && one.meeting === view.meeting && one.part !== 'legacy');
 }
 
 /** The gradebook for display: a 0 is shown as pending while the student can still earn more. */
-export function withoutEarlyZeros(book: Gradebook, view: DeskView): Gradebook {
+export function withoutEarlyZeros(book: Gradebook, view: DashboardView): Gradebook {
   const index = runningColumn(book, view);
   const column = book.columns[index];
   if (column === undefined) return book;

@@ -1,10 +1,10 @@
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { Fetched } from '../../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { isRunning } from './running-meeting.ts';
 
 /** The class's gradebook, which stays current while the calling component is mounted. */
-export function watchGradebook(of: () => { readonly model: ClassModel; readonly view: DeskView }) {
+export function watchGradebook(of: () => { readonly model: ClassModel; readonly view: DashboardView }) {
   const { model, view } = $derived(of());
   return new Fetched(
     () => model.request('gradebook', {}),

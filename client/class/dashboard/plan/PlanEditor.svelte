@@ -22,7 +22,7 @@
   import { draftOf } from './plan-draft.ts';
   import PlanFileButtons from './PlanFileButtons.svelte';
   import StepFields from './StepFields.svelte';
-  import type { ShownMeeting } from '../../../../shared/wire/meeting-view.ts';
+  import type { MeetingWithSteps } from '../../../../shared/wire/meeting-view.ts';
   import { watchMeeting } from '../../meetings/watch-meeting.svelte.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
   import StepLine from './StepLine.svelte';
@@ -30,7 +30,7 @@
 
   /** Edits the plan of any meeting. It keeps editing the same meeting even if the class moves on to another. */
   interface Props extends DeskProps {
-    meeting: ShownMeeting;
+    meeting: MeetingWithSteps;
     onclose: () => void;
   }
   let { model, view: classView, meeting: known, onclose }: Props = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { minutesOf, AGENDAS } from '../../../../shared/class/model/plan.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../../platform/net/credentials.ts';
@@ -11,7 +11,7 @@
   import StepLine from './StepLine.svelte';
 
   /** The whole plan with its notes, to read beforehand or to print. A repeated step's built-in notes appear once. */
-  let { view, lecture, onclose }: { view: DeskView; lecture: Lecture; onclose: () => void } = $props();
+  let { view, lecture, onclose }: { view: DashboardView; lecture: Lecture; onclose: () => void } = $props();
 
   const { steps } = $derived(view.agenda);
   const sections = $derived(

@@ -8,7 +8,7 @@ import {
 } from '../../../../shared/class/model/plan.ts';
 import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { contentOf, isSamePlan, isUnbegun, plansAfter } from '../../meetings/meeting-list.ts';
 import { viewsOf } from '../../steps/table.ts';
 import type { Meeting } from './next-press.ts';
@@ -46,7 +46,7 @@ export const isShortPlan = (steps: readonly MeetingStep[]): boolean =>
 export const isJustPlaying = ({ steps, at }: AgendaView): boolean => at === 1 && isShortPlan(steps);
 
 /** Whether students are arriving for a meeting that hasn't begun. */
-export function isGathering(view: DeskView): boolean {
+export function isGathering(view: DashboardView): boolean {
   const [first] = view.agenda.steps;
   return isUnbegun(view) && first !== undefined && viewsOf(first).showsCode === true;
 }

@@ -11,7 +11,7 @@ import { faultInAgenda, lessonsIn, type AgendaFault, type AgendaFile } from '../
 import type { AgendaView } from '../../../../shared/class/model/plan.ts';
 import type { BaseProtocols } from '../../../../shared/full-protocol.ts';
 import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../../shared/wire/refusal.ts';
 import type { StoredDraft } from '../../../platform/browser/stored-draft.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
@@ -22,7 +22,7 @@ import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts'
 type Steps = AgendaView['steps'];
 
 /** The stored edits on top of the class's plan as it is now. */
-export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, view: DeskView) {
+export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, view: DashboardView) {
   const { agenda } = view;
   const { base, steps: mine, file } = stored.value ?? { base: agenda.steps, steps: agenda.steps };
   const { steps: merged, conflicts } = mergeSteps(base, mine, agenda.steps);

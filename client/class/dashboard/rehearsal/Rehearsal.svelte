@@ -16,7 +16,13 @@
   import type { ClientSocket } from '../../../platform/net/socket-interface.ts';
   import { demoStep, leadProjector, rehearsedIn } from './rehearsal.ts';
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
-  import { DEMO, habitOf, isOffline, REHEARSAL, type Part } from '../../../../shared/simulation/casts.ts';
+  import {
+    DEMO_STUDENTS,
+    habitOf,
+    isOffline,
+    REHEARSAL_STUDENTS,
+    type StudentProfile,
+  } from '../../../../shared/simulation/casts.ts';
   import { currentTraits } from '../../../../shared/class/steps/traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
@@ -33,7 +39,7 @@
   const code = untrack(() => view.code);
   const real = rehearsedIn(code);
   const demo = isDemo(code);
-  const cast = demo ? DEMO : REHEARSAL;
+  const cast = demo ? DEMO_STUDENTS : REHEARSAL_STUDENTS;
   const isOn = $derived(view.rehearsal !== 'ended');
   const protocol = $derived(protocolIdOf(view.settings.room));
   const pace = (): readonly [number, number] => (view.students.length > cast.length ? SLOW : FAST);
@@ -75,7 +81,7 @@
     const sockets: ClientSocket[] = [];
     const students: SimulatedStudent[] = [];
 
-    function arrive(part: Part): void {
+    function arrive(part: StudentProfile): void {
       const number = students.length + 1;
       const socket = openSocket(code);
       // The same token after a reload brings the same student back.

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { goToDesk } from '../../../platform/browser/navigation.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { markAsDemo } from '../../../platform/net/demo-class.ts';
@@ -12,7 +12,7 @@
   import { openRehearsal, rehearsalOf } from './rehearsal.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  let { view, offersDemo = true }: { view: DeskView; offersDemo?: boolean } = $props();
+  let { view, offersDemo = true }: { view: DashboardView; offersDemo?: boolean } = $props();
 
   const protocols = offeredProtocols();
 

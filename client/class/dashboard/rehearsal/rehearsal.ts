@@ -6,7 +6,7 @@ import type { RehearsalStatus } from '../../../../shared/class/parts/team.ts';
 import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
 import type { Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { forget, recall, remember } from '../../../platform/browser/storage.ts';
 import { rehearsedMeeting, rehearsedSteps } from '../../model/unsaved-plan.ts';
 import type { Credential } from '../../../platform/net/credentials.ts';
@@ -30,7 +30,10 @@ export function rehearsedIn(code: string): string | null {
 }
 
 /** Rehearsals that were started by earlier releases are known only to their browser. */
-export function rehearsalOf({ code, rehearsal }: Pick<DeskView, 'code' | 'rehearsal'>): RehearsalStatus | undefined {
+export function rehearsalOf({
+  code,
+  rehearsal,
+}: Pick<DashboardView, 'code' | 'rehearsal'>): RehearsalStatus | undefined {
   return rehearsal ?? (rehearsedIn(code) === null ? undefined : 'on');
 }
 
@@ -40,7 +43,11 @@ export function demoStep(steps: readonly MeetingStep[]): number | null {
   return step === undefined ? null : steps.indexOf(step);
 }
 
-export async function openRehearsal(outline: Outline, view: DeskView, password: string): Promise<Reply<'openClass'>> {
+export async function openRehearsal(
+  outline: Outline,
+  view: DashboardView,
+  password: string,
+): Promise<Reply<'openClass'>> {
   const { code: real, agenda, settings } = view;
   const reply = await openClass(password, agenda.steps, {
     settings: { ...settings, room: defaultSettings(outline) },

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { MESSAGE_BYTES } from '../../../../shared/wire/wire.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -54,7 +54,7 @@
   const mode: 'add' | 'replace' = $derived(replaces || view.roster.length === 0 ? 'replace' : 'add');
   /** The view is replaced far more often than these change, and reading the groups takes a while. */
   const stored = $derived(JSON.stringify({ roster: view.roster, sections: view.sections }));
-  const current = $derived(JSON.parse(stored) as Pick<DeskView, 'roster' | 'sections'>);
+  const current = $derived(JSON.parse(stored) as Pick<DashboardView, 'roster' | 'sections'>);
   const grouping = $derived(groupingOf(roster.tooMany ? { students: [], groupCells: [] } : roster, current, choices));
   const leavers = $derived(mode === 'add' && !roster.tooMany ? leaversOn(current.roster, roster) : []);
   const upload = $derived(

@@ -12,7 +12,7 @@ import {
   type RosterEntry,
 } from '../../../../shared/class/students/roster.ts';
 import { nameKey, tidyText } from '../../../../shared/engine/room/names.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { byName } from '../../model/by-name.ts';
 import type { Cells } from './roster-columns.ts';
 import { LONGEST_CELL } from './roster-table.ts';
@@ -125,7 +125,7 @@ const inOrder = (names: readonly string[]): readonly string[] =>
 /** The class's sections begin ticked. So do new groups, if the file plainly has at most one for each student. */
 export function groupingOf(
   { students, groupCells }: { readonly students: readonly RosterEntry[]; readonly groupCells: readonly Cells[] },
-  { roster, sections = [] }: Pick<DeskView, 'roster' | 'sections'>,
+  { roster, sections = [] }: Pick<DashboardView, 'roster' | 'sections'>,
   { ticks, picks }: GroupChoices,
 ): Grouping {
   const existing = new Set([...sections, ...roster.flatMap((entry) => sectionIn(entry) ?? [])]);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { LONGEST_SECTION, type Section } from '../../../../shared/class/model/sections.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { RecordView } from '../../../../shared/class/students/records.ts';
@@ -15,7 +15,7 @@
   /** Adds, renames, merges and removes sections, and moves students between them. */
   interface Props {
     model: Pick<ClassModel, 'teach'>;
-    view: DeskView;
+    view: DashboardView;
     records: readonly RecordView[];
   }
   let { model, view, records }: Props = $props();

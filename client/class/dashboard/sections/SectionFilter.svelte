@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Section } from '../../../../shared/class/model/sections.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { ownSections } from '../../meetings/sections.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
 
   /** Limits a list or a file to one section. It appears only if there are several. */
-  let { view, section = $bindable() }: { view: DeskView; section: Section | null } = $props();
+  let { view, section = $bindable() }: { view: DashboardView; section: Section | null } = $props();
 
   const sections = $derived(ownSections(view));
 

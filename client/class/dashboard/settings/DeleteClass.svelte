@@ -2,7 +2,7 @@
   import { goHome } from '../../../platform/browser/navigation.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { codeFrom } from '../../../../shared/wire/altered-links.ts';
+  import { findJoinCode } from '../../../../shared/wire/altered-links.ts';
   import { formatCode } from '../../../platform/net/credentials.ts';
   import { forgetOwnClass } from '../../../platform/net/instructor-credentials.ts';
   import TextField from '../../../ui/parts/TextField.svelte';
@@ -16,7 +16,7 @@
 
   async function remove(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    const confirmed = codeFrom(typed);
+    const confirmed = findJoinCode(typed);
     isWrong = confirmed !== code;
     if (confirmed !== code || isBusy) return;
     isBusy = true;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClaimDoubt } from '../../../../shared/wire/class-view.ts';
+  import type { RejoinDoubt } from '../../../../shared/wire/class-view.ts';
   import AdmissionNotice from '../../../game/room/notices/AdmissionNotice.svelte';
   import Notice from '../../../game/room/notices/Notice.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -17,7 +17,7 @@
 
   const uid = $props.id();
   /** In the order of the list. */
-  const DOUBTS: Readonly<Record<ClaimDoubt, () => string>> = {
+  const DOUBTS: Readonly<Record<RejoinDoubt, () => string>> = {
     contested: m.desk_claim_contested,
     connected: m.desk_claim_here,
     personal: m.desk_claim_personal,

@@ -4,7 +4,7 @@ import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { seatsIn } from '../../../../shared/class/state/seating.ts';
 import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
-import type { DeskView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
 import { grouped } from '../../../../shared/class/collections.ts';
 import { plainKey } from '../../../../shared/engine/room/names.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -43,7 +43,7 @@ export type Filter = keyof typeof FILTERS;
 
 /** `people` are in the order of `students`. */
 export function rowsOf(
-  { students }: DeskView,
+  { students }: DashboardView,
   people: readonly Person[],
   records: readonly RecordView[],
 ): readonly Row[] {
@@ -77,7 +77,7 @@ export function fits({ name, stored }: Row, search: string): boolean {
 }
 
 /** Those who wait, then each room in the order of its seats, then those who are absent. */
-export function groupsOf(outline: Outline, view: DeskView, rows: readonly Row[]): readonly Group[] {
+export function groupsOf(outline: Outline, view: DashboardView, rows: readonly Row[]): readonly Group[] {
   const sitting = view.sittings?.at(-1) ?? { section: null };
   const whyAway = (stored: Row['stored']) => (isGuest(sitting, stored?.section ?? null) ? 'other' : 'absent');
   const at = grouped(rows, ({ present, stored }) => [

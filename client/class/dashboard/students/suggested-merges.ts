@@ -4,7 +4,7 @@ import { indexRoster } from '../../../../shared/class/students/identify.ts';
 import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { identifierKey, identifiersOf } from '../../../../shared/class/students/roster.ts';
 import { plainKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { wordsIn } from './search.ts';
 
 /** A name with more candidates than this is too ambiguous, and gets no suggestions. */
@@ -41,7 +41,7 @@ function closeness(typed: readonly string[], words: readonly string[]): number {
 /** Returns a function that gives a record's candidates, the likeliest first. */
 export function suggestionsAmong(
   records: readonly RecordView[],
-  { students, roster }: Pick<DeskView, 'students' | 'roster'>,
+  { students, roster }: Pick<DashboardView, 'students' | 'roster'>,
 ): (record: RecordView) => readonly RecordView[] {
   const online = new Set(students.flatMap(({ record, is }) => (is === 'here' ? [record] : [])));
   const index = indexRoster(roster);

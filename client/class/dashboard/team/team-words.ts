@@ -1,5 +1,5 @@
 import { OWNER, type Teacher, type TeacherId, type TeamRole } from '../../../../shared/class/model/team.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 
 const ROLES: Readonly<Record<TeamRole, () => string>> = {
@@ -13,6 +13,6 @@ export function positionWords({ role, sections }: Teacher): string {
   return [ROLES[role](), ...(sections === null ? [] : [sections.join(m.list_comma())])].join(' · ');
 }
 
-export function teacherName({ team }: Pick<DeskView, 'team'>, id: TeacherId): string {
+export function teacherName({ team }: Pick<DashboardView, 'team'>, id: TeacherId): string {
   return id === OWNER.id ? m.team_owner() : (team?.find((one) => one.id === id)?.name ?? m.team_former());
 }

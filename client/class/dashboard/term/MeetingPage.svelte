@@ -2,8 +2,8 @@
   import { untrack } from 'svelte';
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
   import { digestOf } from '../../../../shared/class/plan-edits.ts';
-  import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
-  import type { ShownMeeting } from '../../../../shared/wire/meeting-view.ts';
+  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
+  import type { MeetingWithSteps } from '../../../../shared/wire/meeting-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -32,7 +32,7 @@
   /** One meeting: its plan, and either the means to prepare it or what happened in it. */
   interface Props extends DeskProps {
     key: MeetingKey;
-    onlead: (session: string, from?: DebriefPlace) => void;
+    onlead: (session: string, from?: DebriefPosition) => void;
     onback: () => void;
   }
   let { model, view, key, onlead, onback }: Props = $props();
@@ -48,15 +48,15 @@
   let dialog = $state<'editor' | 'sheet' | 'replace' | null>(null);
   let copiedTo = $state<number | null>(null);
 
-  const add = ({ topic, protocol, steps }: ShownMeeting, id: string) =>
+  const add = ({ topic, protocol, steps }: MeetingWithSteps, id: string) =>
     model.teach({ type: 'add-meeting', id, topic, protocol, steps });
 
-  async function copyToNew(from: ShownMeeting): Promise<void> {
+  async function copyToNew(from: MeetingWithSteps): Promise<void> {
     const number = view.meetings.length + 1;
     if ((await add(from, newId())) === null) copiedTo = number;
   }
 
-  async function copyToCurrent({ protocol, steps }: ShownMeeting): Promise<void> {
+  async function copyToCurrent({ protocol, steps }: MeetingWithSteps): Promise<void> {
     dialog = null;
     const target = { meeting: currentKey(view), replaces: digestOf(view.agenda.steps) };
     const fresh = steps.map((step) => ({ ...step, id: newId() }));

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { minutesOf, type MeetingStep } from '../../../../shared/class/model/plan.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
@@ -8,7 +8,7 @@
   import StepLine from '../plan/StepLine.svelte';
 
   /** A plan to read. A step with slides or the instructor's own questions unfolds to show them. */
-  let { view }: { view: DeskView } = $props();
+  let { view }: { view: DashboardView } = $props();
 
   const protocols = classProtocols();
   const protocol = $derived(meetingProtocol(protocols, view.settings.room));

@@ -8,7 +8,7 @@
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
   import { minutesOf } from '../../../../shared/class/model/plan.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
+  import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
   import Fold from '../../../ui/parts/Fold.svelte';
@@ -30,7 +30,7 @@
     opened: MeetingKey | null;
     onopen: (key: MeetingKey | null) => Promise<unknown>;
     /** Starts a debrief of a game with the whole class. */
-    onlead: (session: string, from?: DebriefPlace) => void;
+    onlead: (session: string, from?: DebriefPosition) => void;
     /** Shows the current step. */
     onteach: () => void;
     /** Shows an assignment's marks. */

@@ -3,11 +3,11 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Fold from '../../../ui/parts/Fold.svelte';
   import NameList from './NameList.svelte';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { hasHeld } from '../../meetings/sections.ts';
 
   /** Who came to a meeting, by section. Nobody is absent until their section has met. */
-  let { view, meeting, students }: { view: DeskView; meeting: number; students: readonly Attendee[] } = $props();
+  let { view, meeting, students }: { view: DashboardView; meeting: number; students: readonly Attendee[] } = $props();
 
   const { sections = [], sittings } = $derived(view);
 </script>

@@ -2,7 +2,7 @@
   import type { Gradebook } from '../../../../shared/class/marks/gradebook.ts';
   import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
   import type { Sitting } from '../../../../shared/class/model/sections.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import { sittingWords } from '../../../ui/words/gradebook.ts';
@@ -14,7 +14,7 @@
 
   /** One section at one meeting: who came, or else when it is planned and a way to start it. */
   interface Props {
-    view: DeskView;
+    view: DashboardView;
     book: Gradebook | null;
     meeting: MeetingSummary;
     sitting: Sitting;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { grouped } from '../../../../shared/class/collections.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { allStudents, attendanceOf, rollOf } from '../../../ui/words/identities.ts';
@@ -23,7 +23,7 @@
 
   /** Students who have joined, and roster entries still missing. Names keep their position, so gaps stand out. */
   const people = $derived.by(() => {
-    const isHere = (some: DeskView['absent']): boolean => some.some((one) => 'is' in one && one.is === 'here');
+    const isHere = (some: DashboardView['absent']): boolean => some.some((one) => 'is' in one && one.is === 'here');
     const listed = rollOf(view)
       .filter(({ students }, line) => isExpected(line) || isHere(students))
       .map(({ label, students }) => ({

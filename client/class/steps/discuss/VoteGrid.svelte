@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
-  import type { DeskView, Student } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView, Student } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../../protocol.ts';
   import { optionLabel } from '../../../learning/questions/words.ts';
@@ -11,7 +11,7 @@
 
   /** A grid of students and the meeting's votes, with a column for each round. */
   interface Props {
-    students: DeskView['students'];
+    students: DashboardView['students'];
     questions: readonly DiscussionNotes[];
     /** The question and the round that students can vote in now. */
     open: { readonly number: number; readonly round: 'first' | 'second' | null };

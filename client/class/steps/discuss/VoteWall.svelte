@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isOwn } from '../../../../shared/class/model/questions.ts';
-  import type { DeskView } from '../../../../shared/wire/class-view.ts';
+  import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { offeredProtocols } from '../../../protocol.ts';
   import PositionView from '../../../learning/questions/PositionView.svelte';
   import VoteOptions from '../../../learning/questions/VoteOptions.svelte';
@@ -11,7 +11,7 @@
   import WholeGame from './WholeGame.svelte';
 
   /** The question of a discussion. Until the answer is revealed, it shows only how many have voted. */
-  let { view }: { view: DeskView } = $props();
+  let { view }: { view: DashboardView } = $props();
 
   const protocols = offeredProtocols();
   const { discussion } = $derived(view);

@@ -4,7 +4,7 @@
  */
 import type { DashboardDiscussion, DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
 import { votingRoundOf } from '../../../../shared/class/state/discussion.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { Fetched } from '../../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 
@@ -12,7 +12,7 @@ const PAUSE_MS = 2000;
 /** A changed vote doesn't show in the view's count, so an open round is also fetched after this long. */
 const QUIET_MS = 10_000;
 
-export function watchVotes(model: ClassModel, viewOf: () => DeskView, discussionOf: () => DashboardDiscussion) {
+export function watchVotes(model: ClassModel, viewOf: () => DashboardView, discussionOf: () => DashboardDiscussion) {
   const { number, stage, voted } = $derived(discussionOf());
   const isOnline = $derived(model.status.state === 'online');
   /** An edit of the plan may correct the key. */

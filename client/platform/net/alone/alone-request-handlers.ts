@@ -1,15 +1,15 @@
 /** Serves the page's requests for games that run in this browser. It is the counterpart of the server's session. */
-import { Json } from '../../../../shared/host/base/json-text.ts';
-import { give, type Reply, type Result } from '../../../../shared/host/requests/result.ts';
+import { RawJson } from '../../../../shared/host/base/json-text.ts';
+import { sendResult, type HandlerReply, type Result } from '../../../../shared/host/requests/result.ts';
 import { EnteredRooms } from '../../../../shared/host/requests/entered-rooms.ts';
-import { ROOM, type RoomSession } from '../../../../shared/host/requests/room-requests.ts';
+import { ROOM_HANDLERS, type RoomSession } from '../../../../shared/host/requests/room-requests.ts';
 import type { RoomSubscriber } from '../../../../shared/host/room/room-presence.ts';
 import type { Member } from '../../../../shared/engine/room/events.ts';
 import { tidyName } from '../../../../shared/engine/room/names.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../../../shared/wire/schemas.ts';
 import { newToken } from '../new-token.ts';
-import type { Fork } from '../../../../shared/host/room/fork.ts';
+import type { ForkOptions } from '../../../../shared/host/room/fork.ts';
 import type { WorkerRequest, WorkerMessage } from '../alone-worker-messages.ts';
 import type { RoomHost } from '../../../../shared/host/room-host.ts';
 
@@ -18,13 +18,16 @@ export interface AloneDeps {
   readonly tokenHash: (token: string) => string;
 }
 
-type Payloads = Pick<Requests, keyof typeof ROOM | 'open'> & { readonly fork: Fork; readonly recordOf: string };
+type Payloads = Pick<Requests, keyof typeof ROOM_HANDLERS | 'open'> & {
+  readonly fork: ForkOptions;
+  readonly recordOf: string;
+};
 type Served = Result<RequestName>;
 
 const HANDLERS: {
   readonly [Name in keyof Payloads]: (session: AloneSession, payload: Payloads[Name]) => Served | Promise<Served>;
 } = {
-  ...ROOM,
+  ...ROOM_HANDLERS,
   open: (session, payload) => session.open(payload),
   fork: (session, fork) => session.fork(fork),
   record: (session, { session: id }) => (id === undefined ? session.record() : session.recordOf(id)),
@@ -78,8 +81,8 @@ export class AloneSession implements RoomSession {
   }
 
   #serve({ id, name, payload }: WorkerRequest): void {
-    const respond = (answer: Reply<RequestName>): void => {
-      this.#say({ id, answer: answer instanceof Json ? (JSON.parse(answer.text) as unknown) : answer });
+    const respond = (answer: HandlerReply<RequestName>): void => {
+      this.#say({ id, answer: answer instanceof RawJson ? (JSON.parse(answer.text) as unknown) : answer });
     };
     const failed = (error: unknown): void => {
       console.error(error);
@@ -88,8 +91,8 @@ export class AloneSession implements RoomSession {
     try {
       // No other player can join a local game, so all other requests are refused.
       const result = isServed(name) ? this.#result(name, payload) : refused('unknown-room', { code: '' });
-      if (result instanceof Promise) result.then((late) => give(late, respond)).catch(failed);
-      else Promise.resolve(give(result, respond)).catch(failed);
+      if (result instanceof Promise) result.then((late) => sendResult(late, respond)).catch(failed);
+      else Promise.resolve(sendResult(result, respond)).catch(failed);
     } catch (error) {
       failed(error);
     }
@@ -118,7 +121,7 @@ export class AloneSession implements RoomSession {
     return { ok: true, name: `${session}.jsonl`, text: await this.#host.verdicts.record(session) };
   }
 
-  async fork(fork: Fork): Promise<Served> {
+  async fork(fork: ForkOptions): Promise<Served> {
     const opened = await this.#host.forks.open(fork);
     return 'ok' in opened ? opened : { ok: true, ...opened };
   }

@@ -2,11 +2,11 @@
 import { createStore, promisifyRequest as done } from 'idb-keyval';
 import {
   checkAppends,
-  groupsOf,
+  appendGroupsOf,
   type Append,
-  type Kept,
+  type AppendResult,
   type Store,
-  type Stretch,
+  type StoredChunk,
 } from '../../../../shared/host/base/store.ts';
 
 interface Head {
@@ -29,11 +29,15 @@ export function browserStore(now: () => number, name = 'three-armies-games'): St
   const get = <Value>(rows: IDBObjectStore, section: Section, stream: string): Promise<Value | undefined> =>
     done(rows.get([section, stream]) as IDBRequest<Value | undefined>);
 
-  async function append(rows: IDBObjectStore, group: readonly Append[], moment: number): Promise<readonly Kept[]> {
+  async function append(
+    rows: IDBObjectStore,
+    group: readonly Append[],
+    moment: number,
+  ): Promise<readonly AppendResult[]> {
     const heads = await Promise.all(group.map(({ stream }) => get<Head>(rows, 'head', stream)));
     if (group.some(({ after }, i) => (heads[i]?.length ?? 0) !== after)) return group.map(() => 'stale');
     return group.map(({ stream, after, lines, commands, quiet }, i) => {
-      rows.put({ after, lines, commands } satisfies Stretch, ['lines', stream, after]);
+      rows.put({ after, lines, commands } satisfies StoredChunk, ['lines', stream, after]);
       const at = quiet === true ? (heads[i]?.at ?? moment) : moment;
       rows.put({ stream, length: after + lines.length, at } satisfies Head, ['head', stream]);
       return 'kept';
@@ -64,9 +68,9 @@ export function browserStore(now: () => number, name = 'three-armies-games'): St
       checkAppends(appends);
       if (appends.length === 0) return [];
       return change(async (rows) => {
-        const kept: Kept[] = [];
+        const kept: AppendResult[] = [];
         const moment = now();
-        for (const group of groupsOf(appends)) kept.push(...(await append(rows, group, moment)));
+        for (const group of appendGroupsOf(appends)) kept.push(...(await append(rows, group, moment)));
         return kept;
       });
     },
@@ -74,7 +78,7 @@ export function browserStore(now: () => number, name = 'three-armies-games'): St
       open('readonly', async (rows) => {
         const length = (await get<Head>(rows, 'head', stream))?.length ?? 0;
         const from = after < 0 ? length + after : after;
-        const stretches = await done(rows.getAll(all('lines', stream)) as IDBRequest<Stretch[]>);
+        const stretches = await done(rows.getAll(all('lines', stream)) as IDBRequest<StoredChunk[]>);
         return stretches.filter((stretch) => stretch.after + stretch.lines.length > from);
       }),
     idleSince: (moment) =>

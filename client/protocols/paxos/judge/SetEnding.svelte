@@ -11,7 +11,7 @@
   import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
   import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import { countIn } from '../../../../shared/protocols/paxos/table/table.ts';
-  import type { SetView } from '../../../../shared/wire/room-view.ts';
+  import type { BattleSetView } from '../../../../shared/wire/room-view.ts';
   import CreditList from '../../../game/dawn/CreditList.svelte';
   import ResultHeader from '../../../game/dawn/ResultHeader.svelte';
   import type { SetEndingProps } from '../../../game/room/protocol-parts.ts';
@@ -29,7 +29,7 @@
   const laptop = new MediaQuery('(min-width: 62rem)');
 
   /** Null for a battle from before the reader joined. */
-  async function open({ session, trick }: SetView['battles'][number]) {
+  async function open({ session, trick }: BattleSetView['battles'][number]) {
     const reply = await model.record(session);
     const read = reply.ok ? readRecord(reply.text) : null;
     if (read?.ok !== true) return null;

@@ -3,7 +3,7 @@
   import { writeRecord } from '../../../../shared/engine/game/record.ts';
   import type { Seat } from '../../../../shared/engine/game/seats.ts';
   import { protocolOfRecord, readRecord } from '../../../../shared/engine/judge/judge.ts';
-  import type { Offer, ShareDays, ShareRequests } from '../../../../shared/wire/shares.ts';
+  import type { ShareOptions, ShareDays, ShareRequests } from '../../../../shared/wire/shares.ts';
   import { HAS_SERVER } from '../../../platform/browser/base.ts';
   import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
   import { viewerOf } from '../../../platform/browser/lazy.svelte.ts';
@@ -52,7 +52,7 @@
   const moment = momentHere()();
   const opening = open();
 
-  let offer = $state.raw<Offer | null>(null);
+  let offer = $state.raw<ShareOptions | null>(null);
   let chosen = $state.raw<Chosen | null>(null);
   /** Null while the chosen link is being made. */
   let made = $state.raw<Made | null>(null);

@@ -5,7 +5,7 @@ import { afterEach, expect, test } from 'vitest';
 import { movesFor, presenceWords } from '../../../../client/class/rooms/seat-options.ts';
 import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
 import type { RecordView } from '../../../../shared/class/students/records.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import { deskView, fakeModel, OTHER, ROOM, student, STUDENTS } from '../../support/dashboard.ts';
 
@@ -16,7 +16,7 @@ const record = (id: string, name: string | null, rest: Partial<RecordView> = {})
   ...rest,
 });
 
-async function board(view: DeskView = deskView(), more: readonly RecordView[] = []) {
+async function board(view: DashboardView = deskView(), more: readonly RecordView[] = []) {
   const fake = fakeModel(view);
   const own = view.students.filter((one) => !more.some((other) => other.record === one.record));
   const records = [...own.map((one) => record(one.record, one.name)), ...more];

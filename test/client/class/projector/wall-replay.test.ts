@@ -3,7 +3,7 @@ import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
 import WallReplay from '../../../../client/class/projector/WallReplay.svelte';
 import { DebriefFollow, startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
-import type { DebriefPlace } from '../../../../shared/wire/debrief.ts';
+import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { caption, exampleSession } from '../../support/replays.ts';
 import { fakeJudge } from '../../support/stand-ins.ts';
@@ -74,7 +74,7 @@ test('the dashboard follows the clicker through a debrief, and takes the lead wh
 test('only the debrief’s last position shows “End of the game”', async () => {
   const session = exampleSession('story-sequential');
   const debrief = new DebriefFollow(() => new Promise(() => undefined));
-  const stand = async (place?: DebriefPlace) => {
+  const stand = async (place?: DebriefPosition) => {
     debrief.take({ room: null, cursor: startOf(session.record.header.id, place) });
     await settled();
     flushSync();

@@ -8,7 +8,7 @@ import { ticketMarks } from '../../../../shared/class/marks/marks.ts';
 import { keyOwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { allConcepts } from '../../../../shared/learning/questions/concepts.ts';
 import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
-import { workView } from '../../../../shared/wire/marks-view.ts';
+import { studentMarksView } from '../../../../shared/wire/marks-view.ts';
 
 afterEach(cleanup);
 
@@ -76,7 +76,7 @@ test.each([
   const work = { activities: {}, evidence: [{ concept: 'knowing', right: false, helped: false, source }] };
   const portfolio = new Map([['assignment 1', new Map([['p1', work]])]]);
   const state = { portfolio, assignments: [], worksheets: new Map(), played: [] };
-  const { evidence } = workView(PROTOCOLS, state, { assignment: 1 }, 'p1');
+  const { evidence } = studentMarksView(PROTOCOLS, state, { assignment: 1 }, 'p1');
   const { container } = render(EvidenceList, { evidence });
   await waitFor(() => expect(container.textContent).toMatch(words));
 });

@@ -4,7 +4,7 @@ import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.t
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
-import type { DeskView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView, StudentOfClass } from '../../../../shared/wire/class-view.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
 import RoomFull from '../../../../client/class/rooms/RoomFull.svelte';
@@ -30,7 +30,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-async function board(all: readonly DeskRoom[], rest: Partial<DeskView> = {}, progress?: readonly []) {
+async function board(all: readonly DeskRoom[], rest: Partial<DashboardView> = {}, progress?: readonly []) {
   rooms = all;
   const one = fakeClass(all, { agenda: PLAYING, ...rest });
   const onroom = vi.fn();

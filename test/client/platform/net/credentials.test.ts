@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { codeFrom } from '../../../../shared/wire/altered-links.ts';
+import { findJoinCode } from '../../../../shared/wire/altered-links.ts';
 import {
   type Credential,
   credentialsIn,
@@ -24,7 +24,7 @@ test.each([
   ['将军将军将军', null],
   ['', null],
 ])('the typed code %j is normalised to %j', (typed, code) => {
-  expect(codeFrom(typed)).toBe(code);
+  expect(findJoinCode(typed)).toBe(code);
 });
 
 test('a code is shown as two groups of three characters', () => {

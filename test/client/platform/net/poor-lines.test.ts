@@ -6,7 +6,7 @@ import { isMistake } from '../../../../shared/engine/game/verdict.ts';
 import { battleSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
 import { judge, readRecord } from '../../../../shared/engine/judge/judge.ts';
-import { Game } from '../../../../shared/host/room/game.ts';
+import { RunningGame } from '../../../../shared/host/room/game.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import { FAKED, LectureHall, moveOnScreen, TICK_MS } from '../../support/lecture-hall.ts';
@@ -20,7 +20,7 @@ let confirmed;
 
 beforeEach(() => {
   vi.useFakeTimers(FAKED);
-  [applied, confirmed] = [vi.spyOn(Game.prototype, 'act'), 0];
+  [applied, confirmed] = [vi.spyOn(RunningGame.prototype, 'act'), 0];
 });
 afterEach(async () => {
   await hall.close();

@@ -1,7 +1,7 @@
 /** What this browser played stays here when it is over, and nothing of what others did. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import type { You } from '../../../../shared/wire/room-view.ts';
+import type { OwnMemberView } from '../../../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../../../shared/wire/wire.ts';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
@@ -31,7 +31,7 @@ afterEach(() => {
   model.close();
 });
 
-async function enter(role: You['role'], ...events: readonly PlayerEvent[]): Promise<void> {
+async function enter(role: OwnMemberView['role'], ...events: readonly PlayerEvent[]): Promise<void> {
   const seat = role === 'player' || role === 'partner' ? 'P1' : null;
   const room = roomView({ seat, role, rest: { class: 'CLASS1' } });
   const log: LogFrame = { session: 'g1', from: 0, events };

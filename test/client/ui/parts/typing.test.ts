@@ -9,7 +9,7 @@ import JoinForm from '../../../../client/pages/home/JoinForm.svelte';
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '../../../../client/learning/lessons/form/PlainField.svelte';
 import { timeIn } from '../../../../client/protocols/paxos/words/typed-time.ts';
-import { codeFrom } from '../../../../shared/wire/altered-links.ts';
+import { findJoinCode } from '../../../../shared/wire/altered-links.ts';
 import { shortcutOf } from '../../../../client/replay/viewer/keys.ts';
 import { readScript } from '../../../../client/game/room/settings/script-text.ts';
 import WishFields from '../../../../client/protocols/paxos/WishFields.svelte';
@@ -82,7 +82,7 @@ describe('a code', () => {
     `https://paxos.example/room/${encodeURIComponent('Ｋ７Ｑ４ＭＸ')}`,
     'https://mail.example/?url=https%3A%2F%2Fpaxos.example%2Fclass%2FK7Q4MX&data=%E4',
   ])('is found in %j', (typed) => {
-    expect(codeFrom(typed)).toBe('K7Q4MX');
+    expect(findJoinCode(typed)).toBe('K7Q4MX');
   });
 
   test.each([
@@ -91,7 +91,7 @@ describe('a code', () => {
     'K7Q4MX or B8R5NY',
     'where is the code?',
   ])('is not guessed from %j', (typed) => {
-    expect(codeFrom(typed)).toBeNull();
+    expect(findJoinCode(typed)).toBeNull();
   });
 
   test('an assignment’s link opens the assignment', async () => {

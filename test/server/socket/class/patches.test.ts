@@ -8,7 +8,7 @@ import { AGENDAS } from '../../../../shared/class/model/plan.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { SimulatedStudent, type StudentSocket } from '../../../../shared/simulation/student.ts';
-import type { DeskView } from '../../../../shared/wire/class-view.ts';
+import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { LastViews, type PatchFrame } from '../../../../shared/wire/view-patches.ts';
 import { PAXOS_QUESTIONS } from '../../../support/class-state.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -27,7 +27,7 @@ async function watchedClass(seed: string) {
     const line = server.connect();
     const entered = await line.ask('enterClass', { code, token, patches });
     if (!entered.ok) throw new Error(entered.code);
-    const last = new LastViews(entered.class as DeskView);
+    const last = new LastViews(entered.class as DashboardView);
     /** The latest view of the class and of each room, and when it came. */
     const views = new Map<string, { view: unknown; at: number }>();
     const frames: PatchFrame[] = [];
@@ -72,7 +72,7 @@ test.each(seedsFrom(1, 20))(
       pages.set(person.name, { line, student: new SimulatedStudent([paxos], line as StudentSocket, options) });
     }
 
-    function anyCommand({ plan, students, rooms, discussion, meeting, locked }: DeskView): ClassCommand {
+    function anyCommand({ plan, students, rooms, discussion, meeting, locked }: DashboardView): ClassCommand {
       const student = dice.pick([...students.map((one) => one.student), 's1']);
       const stage = discussion && stageAfter(discussion.stage);
       if (discussion && stage) return { type: 'advance-discussion', discussion: discussion.number, stage };

@@ -8,9 +8,9 @@ import { sqliteStore } from '../../../../server/store/sqlite-store.ts';
 import { systemClock } from '../../../../server/system/system-clock.ts';
 import { inspectPicture } from '../../../../shared/files/picture.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
-import { albumStream, classStream } from '../../../../shared/host/base/stream-names.ts';
+import { pictureListStream, classStream } from '../../../../shared/host/base/stream-names.ts';
 import { DAY_MS } from '../../../../shared/host/class/retention-policy.ts';
-import { deleteOld } from '../../../../shared/host/retention.ts';
+import { deleteExpired } from '../../../../shared/host/retention.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { isInstalled } from '../../../../tools/programs.ts';
 import { instructorAt, studentsAt } from '../../../support/live-class.ts';
@@ -73,7 +73,7 @@ test('bad files are refused, and nothing is stored', async () => {
     [Buffer.concat([png(1)], 3_000_000), 'too-large'],
   ])
     expect(await upload(file)).toMatchObject({ ok: false, code: refusal });
-  expect((await store.names(albumStream(code))).size).toBe(0);
+  expect((await store.names(pictureListStream(code))).size).toBe(0);
 });
 
 test('a file is damaged wherever it is cut, even after a whole thumbnail', () => {
@@ -137,9 +137,9 @@ test('pictures expire with their class, and not before', async () => {
     limits: LIMITS,
     now: Date.now() + 999 * DAY_MS,
   };
-  await deleteOld({ ...later, inUse: () => new Set([classStream(code)]) });
+  await deleteExpired({ ...later, inUse: () => new Set([classStream(code)]) });
   expect(await has(1)).toEqual([true]);
-  await deleteOld({ ...later, inUse: () => new Set() });
+  await deleteExpired({ ...later, inUse: () => new Set() });
   expect(await has(1)).toEqual([false]);
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { moveCursor, type DebriefAccess } from '../../../../server/socket/handlers/debrief.ts';
-import { Presenter } from '../../../../shared/host/base/debrief-presenter.ts';
+import { DebriefPresenter } from '../../../../shared/host/base/debrief-presenter.ts';
 import type { Refused } from '../../../../shared/wire/refusal.ts';
 import type { DebriefCursor } from '../../../../shared/wire/debrief.ts';
 import { fakeClock } from '../../../../bench/support/fake-clock.ts';
@@ -11,7 +11,7 @@ const at = (session: string): DebriefCursor => ({ session, seq: 1, at: 0, eyes: 
 function leader() {
   const lookups = new Map<string, (reason: Refused | null) => void>();
   const subscriber = { led: () => undefined, followers: () => undefined };
-  const presenter = new Presenter(fakeClock(), () => [subscriber]);
+  const presenter = new DebriefPresenter(fakeClock(), () => [subscriber]);
   const audience: DebriefAccess = {
     presenter,
     subscriber,

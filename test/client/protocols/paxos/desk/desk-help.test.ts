@@ -2,7 +2,7 @@
 import { cleanup } from '@testing-library/svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import { afterEach, describe, expect, test } from 'vitest';
-import { stumbles } from '../../../../../shared/wire/stumbles.ts';
+import { newStuckReporter } from '../../../../../shared/wire/stumbles.ts';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
 import { canTap, prompt, settled, showMe, shown, tap, warning } from '../../../support/desk.ts';
@@ -85,7 +85,7 @@ describe('a warning', () => {
   test('reaches the instructor the third time in a row, and so does the right move that follows', async () => {
     const told = [];
     const game = await asked('guided').sit();
-    game.play.objected = stumbles(
+    game.play.objected = newStuckReporter(
       'g',
       () => 1000,
       (on) => told.push(on),
@@ -99,7 +99,7 @@ describe('a warning', () => {
   test('reaches the instructor the first time if no move follows, until the player insists', async () => {
     const [told, timers] = [[], new Set<() => void>()];
     const game = await asked('coached').sit();
-    game.play.objected = stumbles(
+    game.play.objected = newStuckReporter(
       'g',
       () => 1000,
       (on) => told.push(on),
