@@ -11,19 +11,24 @@ import { writeRecord } from '../shared/engine/game/record.ts';
 import { isAcceptor } from '../shared/engine/game/seats.ts';
 import { readRecord } from '../shared/engine/judge/judge.ts';
 import { isRequest } from '../shared/protocols/paxos/letters.ts';
-import { isMoot, nextMove, USUAL, type Way } from '../shared/protocols/paxos/march/bots.ts';
+import {
+  isPointlessToAnswer,
+  nextMarchMove,
+  DEFAULT_STRATEGY,
+  type Strategy,
+} from '../shared/protocols/paxos/march/bots.ts';
 import { mayAccuse } from '../shared/protocols/paxos/march/decide.ts';
-import { isVanguards, stepsOf, type MarchMove, type PageAnswer } from '../shared/protocols/paxos/march/events.ts';
-import { atFort, ownerOf } from '../shared/protocols/paxos/march/header.ts';
+import { isVanguards, fortStepsOf, type MarchMove, type PageAnswer } from '../shared/protocols/paxos/march/events.ts';
+import { atFort, fortOwner } from '../shared/protocols/paxos/march/header.ts';
 import { outline } from '../shared/protocols/paxos/march/outline.ts';
 import { protocol } from '../shared/protocols/paxos/march/protocol.ts';
-import { gapIn, type MarchView } from '../shared/protocols/paxos/march/view.ts';
-import { adviceOn, hintsOn } from '../shared/protocols/paxos/play/help.ts';
+import { firstOpenFort, type MarchView } from '../shared/protocols/paxos/march/view.ts';
+import { advisedAnswer, hintsOn } from '../shared/protocols/paxos/play/help.ts';
 import { campaignSettings } from '../shared/engine/room/campaign.ts';
 import { march, muster, type Habits } from './support/marcher.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
 
-interface Style extends Partial<Way> {
+interface Style extends Partial<Strategy> {
   readonly pace?: Habits['pace'];
   /** General 1 says yes to everything, once mistakes play out. */
   readonly careless?: true;
@@ -94,23 +99,23 @@ function carelessly({ pages }: MarchView, move: MarchMove): MarchMove {
 }
 
 /** Attacks the first fort where it should propose. */
-function hastily(view: MarchView, now: number, way: Way): MarchMove | null {
+function hastily(view: MarchView, now: number, way: Strategy): MarchMove | null {
   const first = atFort(view.pages, 1);
   const [claim] = first.view.claims;
   if (claim)
-    return nextMove(
+    return nextMarchMove(
       { ...view, pages: view.pages.with(0, { ...first, order: { ...claim, by: view.seat, at: 0 } }) },
       now,
       way,
     );
-  const move = nextMove(view, now, way);
+  const move = nextMarchMove(view, now, way);
   if (move?.type !== 'accept' || move.fort > 1 || view.header.level === 'guided') return move;
   return { type: 'attack', fort: 1, n: move.n, value: move.value, evidence: [] };
 }
 
 /** Everyone votes once, without talking it over, for the officer whose fort is holding the army up. */
 function voteOf(view: MarchView, now: number): MarchMove | null {
-  const seat = ownerOf(view.header, gapIn(view)?.fort ?? 1);
+  const seat = fortOwner(view.header, firstOpenFort(view)?.fort ?? 1);
   return mayAccuse(view, now) && !view.votes.has(view.seat) && seat !== null && seat !== view.seat
     ? { type: 'accuse', seat }
     : null;
@@ -120,13 +125,13 @@ type Note = (view: MarchView, name: string, sample: boolean) => void;
 
 function noteMove(note: Note, view: MarchView, move: MarchMove): void {
   if ('to' in move) {
-    const { ballot } = atFort(view.pages, stepsOf(move)[0]?.fort ?? 0);
+    const { ballot } = atFort(view.pages, fortStepsOf(move)[0]?.fort ?? 0);
     note(view, 'resends', ballot?.n === move.n && (move.type !== 'accept' || ballot.value !== null));
   } else if (move.type === 'attack') note(view, 'resends', false);
-  for (const { fort, command } of stepsOf(move)) {
+  for (const { fort, command } of fortStepsOf(move)) {
     const page = atFort(view.pages, fort);
     if (command.type === 'answer') {
-      const mustRefuse = adviceOn(page.view, command.re).reply?.kind === 'reject';
+      const mustRefuse = advisedAnswer(page.view, command.re).reply?.kind === 'reject';
       note(view, 'refusals', mustRefuse);
       if (!isVanguards(command.re)) note(view, 'refusalsToFriends', mustRefuse);
     } else if (command.type === 'accept' && page.ballot?.value === null) {
@@ -141,15 +146,15 @@ function noteMove(note: Note, view: MarchView, move: MarchMove): void {
 }
 
 function habitsOf({ pace = [3000, 7000], careless, hasty, ...changes }: Style, note: Note): Habits {
-  const way = { ...USUAL, ...changes };
+  const way = { ...DEFAULT_STRATEGY, ...changes };
   return {
     pace,
     think(view, now) {
-      const move = voteOf(view, now) ?? (hasty && view.seat === 'P1' ? hastily : nextMove)(view, now, way);
+      const move = voteOf(view, now) ?? (hasty && view.seat === 'P1' ? hastily : nextMarchMove)(view, now, way);
       if (view.councilAt !== null) return move;
       // Clearing away the vanguard's stale letters counts as waiting.
       if (isAcceptor(view.seat))
-        note(view, 'generalsWait', move === null || view.pending.every((letter) => isMoot(view, letter)));
+        note(view, 'generalsWait', move === null || view.pending.every((letter) => isPointlessToAnswer(view, letter)));
       else note(view, view.isTurncoat ? 'turncoatWaits' : 'officersWait', move === null);
       return move;
     },

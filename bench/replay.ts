@@ -13,7 +13,7 @@ import { chromium, expect, type Locator } from '@playwright/test';
 import { RECORD_FORMAT } from '../shared/engine/game/header.ts';
 import { writeRecord, type RecordEvent } from '../shared/engine/game/record.ts';
 import { acceptorsOf, proposerOf } from '../shared/engine/game/seats.ts';
-import { nextMove } from '../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove } from '../shared/protocols/paxos/march/bots.ts';
 import { outline } from '../shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '../shared/engine/room/campaign.ts';
 import { buildIfStale } from '../tools/build.ts';
@@ -82,7 +82,7 @@ function longRecord(): string {
 async function longestNight(): Promise<string> {
   const world = new SimulatedHost('replay');
   const room = await world.host.rooms.open(campaignSettings(outline));
-  const players = await muster(world, room, 6, { pace: [3000, 7000], think: nextMove });
+  const players = await muster(world, room, 6, { pace: [3000, 7000], think: nextMarchMove });
   for (let played = 0; played < outline.nights.length; played += 1) {
     players[0]?.arrange({ type: 'start' });
     await march(world, room, players);

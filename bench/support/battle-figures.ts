@@ -1,7 +1,7 @@
 /** What a battle's record says about the experience of its players. */
 import type { Seat } from '../../shared/engine/game/seats.ts';
-import { gameOf, type Game } from '../../shared/protocols/paxos/account/ballots.ts';
-import { featsIn, MOMENTS as BY_ROLE, type Feat } from '../../shared/protocols/paxos/account/feats.ts';
+import { analyseGame, type Game } from '../../shared/protocols/paxos/account/ballots.ts';
+import { featsIn, TEACHING_FEATS, type Feat } from '../../shared/protocols/paxos/account/feats.ts';
 import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
 import type { Letter } from '../../shared/protocols/paxos/letters.ts';
 import { sessionIndexOf } from '../../shared/protocols/paxos/replay/session-index.ts';
@@ -22,9 +22,9 @@ export function isParted({ events }: PlayedBattle): boolean {
   return new Set([...orders.values()].filter((value) => value !== null)).size > 1;
 }
 
-export const gameIn = (battle: PlayedBattle): Game => gameOf(sessionIndexOf(battle), judgeRecord(battle));
+export const gameIn = (battle: PlayedBattle): Game => analyseGame(sessionIndexOf(battle), judgeRecord(battle));
 
-export const MOMENTS = Object.values(BY_ROLE).flat();
+export const MOMENTS = Object.values(TEACHING_FEATS).flat();
 
 export const featsOf = (game: Game, seat: Seat): readonly Feat['type'][] =>
   featsIn(game).flatMap((feat) => (feat.seat === seat ? feat.type : []));

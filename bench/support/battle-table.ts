@@ -15,7 +15,7 @@ import type { RoomSettings } from '../../shared/engine/room/settings.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import { isRequest } from '../../shared/protocols/paxos/letters.ts';
 import { outline } from '../../shared/protocols/paxos/outline.ts';
-import { generalBot, unanswered } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { generalBot, unansweredRequests } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { officerBot } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
@@ -77,7 +77,7 @@ function generalMove(
   { dawdling = 0 }: Company,
   belief?: Misconception,
 ): PlayerCommand | null {
-  const [move, [letter]] = [generalBot(view), unanswered(view)];
+  const [move, [letter]] = [generalBot(view), unansweredRequests(view)];
   if (move?.type !== 'answer') return move;
   if (dawdling > 0 && now - Math.max(view.lastSentAt, view.received.get(move.re)?.firstAt ?? 0) < dawdling) return null;
   if (belief === 'accepts-all' && letter?.kind === 'accept') {

@@ -2,8 +2,8 @@
 import { RECORD_FORMAT } from '../../shared/engine/game/header.ts';
 import type { RecordEvent } from '../../shared/engine/game/record.ts';
 import type { SessionRecord } from '../../shared/protocols/paxos/play/record.ts';
-import { dutifulAnswer, toReply } from '../../shared/protocols/paxos/answer.ts';
-import { castVote, grant, newAcceptorState } from '../../shared/protocols/paxos/acceptor-state.ts';
+import { textbookAnswer, toReply } from '../../shared/protocols/paxos/answer.ts';
+import { castVote, recordGrant, newAcceptorState } from '../../shared/protocols/paxos/acceptor-state.ts';
 import type { Pair, Reply, Request } from '../../shared/protocols/paxos/letters.ts';
 import { acceptorsOf, armyOf, proposerOf, type Acceptor } from '../../shared/engine/game/seats.ts';
 
@@ -29,10 +29,10 @@ export function longRecord(length: number, armies = 3): SessionRecord {
     if (!carry(request)) return null;
     const duty = duties.get(request.to);
     if (!duty) return null;
-    const { notebook, reply } = dutifulAnswer(duty, request);
+    const { notebook, reply } = textbookAnswer(duty, request);
     if (reply === null) return null;
     const sealed = toReply(reply, request, nextId());
-    if (reply.kind === 'promise') grant(duty, request.n, request.from);
+    if (reply.kind === 'promise') recordGrant(duty, request.n, request.from);
     if (reply.kind === 'accepted' && request.kind === 'accept') castVote(duty, request, request.from);
     add({ type: 'answered', by: request.to, re: request.id, notebook, reply: sealed });
     return carry(sealed) ? sealed : null;

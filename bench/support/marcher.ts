@@ -2,7 +2,7 @@
 import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
-import type { MarchMove, SeenEvent } from '../../shared/protocols/paxos/march/events.ts';
+import type { MarchMove, MarchPlayerEvent } from '../../shared/protocols/paxos/march/events.ts';
 import type { PlayerHeader } from '../../shared/protocols/paxos/march/header.ts';
 import { newView, viewEvent, type MarchView } from '../../shared/protocols/paxos/march/view.ts';
 import type { RoomCommand } from '../../shared/engine/room/commands.ts';
@@ -25,7 +25,7 @@ export class Marcher {
   view: RoomView | null = null;
   play: MarchView | null = null;
   /** Tonight's log, as it was sent to this player. */
-  seen: SeenEvent[] = [];
+  seen: MarchPlayerEvent[] = [];
   readonly #world: SimulatedHost;
   readonly #habits: Habits;
   readonly #subscriber: RoomSubscriber;
@@ -91,7 +91,7 @@ export class Marcher {
   };
 
   readonly #take = (frame: RawJson): void => {
-    for (const event of (JSON.parse(frame.text) as { events: SeenEvent[] }).events) {
+    for (const event of (JSON.parse(frame.text) as { events: MarchPlayerEvent[] }).events) {
       this.seen.push(event);
       if (this.play !== null) viewEvent(this.play, event);
     }

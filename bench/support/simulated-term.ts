@@ -9,7 +9,7 @@ import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
 import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
 import { paxos } from '../../shared/compat/paxos/index.ts';
-import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import { CONCEPTS } from '../../shared/protocols/paxos/questions/concepts.ts';
 import { conceptsOf } from '../../shared/learning/questions/concepts.ts';
@@ -267,7 +267,7 @@ export class SimulatedTerm {
       if (view === null) return begin();
       const { cue } = view;
       const option = cuedQuestion(protocolIn(PROTOCOLS, view.header), view)?.key;
-      const command = cue && option ? ({ type: 'choose', step: cue.step, option } as const) : moveAsked(view);
+      const command = cue && option ? ({ type: 'choose', step: cue.step, option } as const) : promptedMove(view);
       if (command !== null)
         line.emit('act', { id: `move-at-${now}`, command }, (answer) => answer.ok && see(answer.log));
     };

@@ -12,7 +12,7 @@ import type { Letter, Pair } from '../../shared/protocols/paxos/letters.ts';
 import { RULES } from '../../shared/protocols/paxos/rules.ts';
 import type { Seat } from '../../shared/engine/game/seats.ts';
 import type { Input } from '../../shared/protocols/paxos/programs/lines.ts';
-import type { Move } from '../../shared/protocols/paxos/programs/seat.ts';
+import type { ProgramMove } from '../../shared/protocols/paxos/programs/seat.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 
 const MESSAGES: Readonly<Record<string, string>> = { ...errors, ...rules };
@@ -49,7 +49,7 @@ export function eventWords(event: PlayerEvent): string | null {
   }
 }
 
-export function refusedMoveWords(move: Move, refusal: Refused): string {
+export function refusedMoveWords(move: ProgramMove, refusal: Refused): string {
   const what = move.type === 'answer' ? 'answer was neither stored nor sent' : `${move.type} was refused`;
   return `The program's ${what}. ${refusalWords(refusal)}`;
 }

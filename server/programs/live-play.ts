@@ -6,14 +6,14 @@ import { isAcceptor } from '../../shared/engine/game/seats.ts';
 import { outline } from '../../shared/protocols/paxos/outline.ts';
 import { protocolIdOf } from '../../shared/engine/game/protocol-id.ts';
 import { explainIgnored } from '../../shared/learning/lab/ignored-fields.ts';
-import { FIELDS, type Input, type Output } from '../../shared/protocols/paxos/programs/lines.ts';
-import { ProgramSeat, type Move, type Turn } from '../../shared/protocols/paxos/programs/seat.ts';
+import { OUTPUT_FIELDS, type Input, type Output } from '../../shared/protocols/paxos/programs/lines.ts';
+import { ProgramSeat, type ProgramMove, type ProgramTurn } from '../../shared/protocols/paxos/programs/seat.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
 import { eventWords, inputWords, refusedMoveWords, verdictWords } from './commentary.ts';
 import type { Program } from './program.ts';
 import { OTHER_PROTOCOL, RoomConnection, SeatError, type Destination } from './room-connection.ts';
-import type { SeatOrders } from '../../shared/protocols/paxos/play/stage.ts';
+import type { SeatInstructions } from '../../shared/protocols/paxos/play/stage.ts';
 
 /** How often an idle proposer checks whether its round has stalled. */
 const POLL_MS = 250;
@@ -71,7 +71,7 @@ export class LivePlay {
     }
   }
 
-  #nextTurn(seat: ProgramSeat): Turn | null {
+  #nextTurn(seat: ProgramSeat): ProgramTurn | null {
     const room = this.#room;
     if (!this.#connection.isLive || room?.game?.running !== true || !this.#isPlaying(seat)) return null;
     const now = room.game.now + (performance.now() - this.#roomSeenAt) * room.game.speed;
@@ -85,20 +85,20 @@ export class LivePlay {
     return isSameGame && room.phase === 'playing' && !isCovered(room);
   }
 
-  async #take(seat: ProgramSeat, turn: Turn): Promise<void> {
+  async #take(seat: ProgramSeat, turn: ProgramTurn): Promise<void> {
     if ('isStranded' in turn) {
       throw new SeatError(
         `This lesson has ${this.#to.seat} continue an old round, which a program can't do. ${ADVICE}`,
       );
     }
-    let moves: readonly Move[];
+    let moves: readonly ProgramMove[];
     if ('move' in turn) moves = [turn.move];
     else {
       this.#say(inputWords(turn.input));
       const output = await this.#program.ask(turn.input);
       const ignored = output.ignored?.filter((field) => !this.#ignored.has(field)) ?? [];
       for (const field of ignored) this.#ignored.add(field);
-      for (const line of explainIgnored(ignored, FIELDS)) this.#say(line);
+      for (const line of explainIgnored(ignored, OUTPUT_FIELDS)) this.#say(line);
       moves = turn.movesFor(output);
     }
     for (const move of moves) {
@@ -177,6 +177,6 @@ function obstacleIn(room: RoomView, { seat }: Destination): string | null {
   if ((game?.header as PlayerHeader | undefined)?.letters === 'announcements') {
     return `This game has only announcements, so a Paxos program has nothing to play. ${ADVICE}`;
   }
-  const isScripted = ((you.part as SeatOrders | null)?.cues?.length ?? 0) > 0;
+  const isScripted = ((you.part as SeatInstructions | null)?.cues?.length ?? 0) > 0;
   return isScripted ? `This lesson gives ${seat} a script, which a program can't follow. ${ADVICE}` : null;
 }

@@ -3,7 +3,7 @@ import { isAcceptor, type Seat } from '../../shared/engine/game/seats.ts';
 import type { Question } from '../../shared/compat/lessons/format.ts';
 import { keyOf, hasCome } from '../../shared/compat/lessons/questions.ts';
 import { matchesLetter } from '../../shared/engine/game/network.ts';
-import { generalBot, unanswered } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { generalBot, unansweredRequests } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
 import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
 import { officerBot } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
@@ -123,7 +123,7 @@ function nextMove(view: PlayerView, { you: { part } }: RoomView, now: number): o
   const temper = { wish: view.header.wish ?? '06:00', patience: 15_000, used: view.header.armies === 5 ? 2 : 0 };
   if (cue !== undefined && cue.do.type !== 'answer' && part?.due === true) return commandFor(view, cue.do);
   if (isAcceptor(view.seat)) {
-    const [letter] = unanswered(view);
+    const [letter] = unansweredRequests(view);
     if (letter === undefined || cue?.do.type !== 'answer' || !matchesLetter(cue.do.letter, letter))
       return generalBot(view);
     return part?.due === true ? { type: 'answer', re: letter.id, entry: cue.do.entry, reply: cue.do.reply } : null;

@@ -18,7 +18,7 @@ import type { openDatabase } from '../../server/store/open-postgres.ts';
 import type { sqliteStore } from '../../server/store/sqlite-store.ts';
 import type { recordOfLine, sideLineOf } from '../../shared/engine/replay/side-line.ts';
 import type { Role } from '../../shared/learning/lab/role.ts';
-import type { playOn } from '../../shared/protocols/paxos/replay/play-on.ts';
+import type { applyReaderAction } from '../../shared/protocols/paxos/replay/play-on.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import type { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
@@ -106,7 +106,7 @@ export interface ReleaseCode extends ExportCode {
   readonly ROLES: readonly Role[];
   readonly linkTo?: typeof linkTo;
   readonly anonymise: typeof anonymise;
-  readonly playOn: typeof playOn;
+  readonly playOn: typeof applyReaderAction;
   readonly sideLineOf: typeof sideLineOf;
   readonly recordOfLine: typeof recordOfLine;
   readonly saveLines: typeof saveLines;

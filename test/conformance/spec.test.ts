@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ALLOWED } from '../../shared/protocols/paxos/judge/repair.ts';
+import { UNREPAIRED_RULES } from '../../shared/protocols/paxos/judge/repair.ts';
 import { RULES } from '../../shared/protocols/paxos/rules.ts';
 
 const root = path.join(import.meta.dirname, '../..');
@@ -51,5 +51,5 @@ test('SPEC.md lists every error code for an invalid record', () => {
 });
 
 test('the section on blame names each rule that is not repaired', () => {
-  expect(/\.([^.]+) never invalidate a move/.exec(spec)?.[1]?.match(/D\d+/g)).toEqual([...ALLOWED]);
+  expect(/\.([^.]+) never invalidate a move/.exec(spec)?.[1]?.match(/D\d+/g)).toEqual([...UNREPAIRED_RULES]);
 });

@@ -1,6 +1,6 @@
 /** The march as a guest on a phone plays it, with scripted friends. */
 import { seatsOf } from '../../shared/engine/game/seats.ts';
-import { nextMove, USUAL } from '../../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from '../../shared/protocols/paxos/march/bots.ts';
 import { outline } from '../../shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '../../shared/engine/room/campaign.ts';
 import { LivePlayer } from '../support/live-player.ts';
@@ -32,7 +32,7 @@ async function playUntil(friends, holds) {
       const { game } = friend.room;
       if (!seenAt.has(game)) seenAt.set(game, performance.now());
       const now = game.now + (performance.now() - seenAt.get(game)) * game.speed;
-      const move = nextMove(friend.view, now, { ...USUAL, takeOver: 4000 });
+      const move = nextMarchMove(friend.view, now, { ...DEFAULT_STRATEGY, takeOver: 4000 });
       if (move !== null) await friend.act(move);
     }
     return holds();

@@ -2,7 +2,7 @@
 import type { ScriptLine } from '../../shared/engine/game/network.ts';
 import type { Acceptor } from '../../shared/engine/game/seats.ts';
 import { lessonRoomSettings } from '../../shared/learning/lessons/settings-of.ts';
-import { crossing } from '../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { expect, test } from './fixtures.ts';
 import { dawnOn } from './table/dawn.ts';
 import { accept, promise, refuse } from './table/general.ts';
@@ -49,7 +49,7 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
   browser,
   baseURL,
 }) => {
-  const settings = lessonRoomSettings(paxos, crossing, false);
+  const settings = lessonRoomSettings(paxos, crossingLesson, false);
   const table = await onPhones(browser, baseURL ?? '', { ...settings, valley: { ...settings.valley, walk: [0, 0] } });
   const [olga, omar, otto] = [table.at('P1'), table.at('P2'), table.at('P3')];
   const [ann, bo, cem] = [table.at('A1'), table.at('A2'), table.at('A3')];

@@ -1,10 +1,10 @@
 /** A seeded student who makes any rule-abiding move at any speed, and in the end does what the table asks. */
-import { dutifully, unanswered } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { correctAnswerTo, unansweredRequests } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { claimOf, nextNumber } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../../shared/protocols/paxos/play/help.ts';
-import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import { answerCue, dueCue, isOver, type Part } from '../../shared/compat/lessons/script-progress.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import { isRequest } from '../../shared/protocols/paxos/letters.ts';
@@ -17,13 +17,13 @@ const TIMES = ['06:00', '07:00', '08:00', '23:15'] as const;
 
 /** The move that the table asks for. `part` is the seat's script in a version-1 lesson. */
 export function promptOf(view: PlayerView, part: Part | undefined, now: number): PlayerCommand | null {
-  if (view.header.officers !== undefined) return moveAsked(view);
-  const [request] = unanswered(view);
+  if (view.header.officers !== undefined) return promptedMove(view);
+  const [request] = unansweredRequests(view);
   const scripted = request === undefined || part === undefined ? null : answerCue(part, request)?.action;
   if (request !== undefined) {
     return scripted
       ? { type: 'answer', re: request.id, entry: scripted.entry, reply: scripted.reply }
-      : dutifully(view, request);
+      : correctAnswerTo(view, request);
   }
   const action = part === undefined ? undefined : dueCue(part)?.do;
   if (action !== undefined && action.type !== 'answer') return commandFor(view, action);
@@ -101,7 +101,7 @@ function generalMoves(view: PlayerView): readonly PlayerCommand[] {
           ? ([{ kind: 'promise', accepted } as const, { kind: 'promise', accepted: null }] as const)
           : ([{ kind: 'accepted' }] as const);
       return [
-        dutifully(view, letter),
+        correctAnswerTo(view, letter),
         { ...answer, entry: {}, reply: null },
         { ...answer, entry, reply: null },
         { ...answer, entry: {}, reply: { kind: 'reject', promised } },

@@ -4,7 +4,7 @@ import { sha256 } from '../../shared/engine/game/chance.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { seatsOf } from '../../shared/engine/game/seats.ts';
 import { RunningGame } from '../../shared/host/room/game.ts';
-import { nextMove } from '../../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove } from '../../shared/protocols/paxos/march/bots.ts';
 import { hosted } from '../../shared/compat/march/hosted.ts';
 import { campaignSettings } from '../../shared/engine/room/campaign.ts';
 import { gameHeader } from '../../shared/engine/room/settings.ts';
@@ -62,7 +62,7 @@ export class Night {
   /** Each of these seats makes the move that a bot would. */
   dutifully(...seats) {
     for (const seat of seats) {
-      const move = nextMove(this.views[seat], this.game.now());
+      const move = nextMarchMove(this.views[seat], this.game.now());
       const refusal = move && this.act(seat, move);
       if (refusal) throw new Error(`${seat}: ${JSON.stringify([move, refusal])}`);
     }

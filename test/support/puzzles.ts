@@ -1,5 +1,5 @@
 /** Ways to play puzzles in tests. */
-import { startOf, type Challenge } from '../../shared/protocols/paxos/puzzles/challenge.ts';
+import { startPosition, type Challenge } from '../../shared/protocols/paxos/puzzles/challenge.ts';
 import { legalMove, play } from '../../shared/protocols/paxos/puzzles/moves.ts';
 import type { Move, Position } from '../../shared/protocols/paxos/puzzles/position.ts';
 import { puzzles as model } from '../../shared/protocols/paxos/puzzles/model.ts';
@@ -14,7 +14,7 @@ export function finish<Result>(steps: Generator<unknown, Result>): Result {
   }
 }
 
-export const solve = (challenge: Challenge, from = startOf(challenge)): SearchResult<Move> =>
+export const solve = (challenge: Challenge, from = startPosition(challenge)): SearchResult<Move> =>
   finish(searchForWin(model, challenge, from));
 
 export function shortestWin(challenge: Challenge, from?: Position): readonly Move[] {
@@ -24,7 +24,7 @@ export function shortestWin(challenge: Challenge, from?: Position): readonly Mov
 }
 
 export const endOf = (challenge: Challenge, moves: readonly Move[]): Position =>
-  moves.reduce((before, move) => play(challenge, before, move), startOf(challenge));
+  moves.reduce((before, move) => play(challenge, before, move), startPosition(challenge));
 
 /** The record of the game with these moves, which include any prologue. */
 export const recordAfter = (challenge: Challenge, moves: readonly Move[], id: string) =>

@@ -3,12 +3,12 @@ import { outline } from '../../shared/protocols/paxos/march/outline.ts';
 import { nextAmbush } from '../../shared/compat/march/hosted.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, proposersOf } from '../../shared/engine/game/seats.ts';
-import { nextMove, USUAL } from '../../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from '../../shared/protocols/paxos/march/bots.ts';
 import { SIGNALS } from '../../shared/protocols/paxos/march/events.ts';
 import { hasLongLetters } from '../../shared/protocols/paxos/march/header.ts';
 import { TIMES } from '../../shared/protocols/paxos/march/nights.ts';
 import { newNumber, prepareFor } from '../../shared/protocols/paxos/march/view.ts';
-import { adviceOn } from '../../shared/protocols/paxos/play/help.ts';
+import { advisedAnswer } from '../../shared/protocols/paxos/play/help.ts';
 import { Night } from './march.ts';
 
 /** Within the rules, but not what a bot would do. */
@@ -24,7 +24,7 @@ function whim(view, dice) {
     return prepareFor(pages, Math.max(...pages.map(newNumber)), dice.shuffled(acceptorsOf(armies)).slice(1));
   }
   const re = dice.pick([...page.view.received.keys(), 'none']);
-  return { type: 'answer', fort: page.fort, re, ...adviceOn(page.view, re) };
+  return { type: 'answer', fort: page.fort, re, ...advisedAnswer(page.view, re) };
 }
 
 function slip(view, move, dice) {
@@ -51,12 +51,12 @@ export function randomNight(seed, slips, wire) {
     seed % 2
       ? new Night('turncoat', { ...options, header: everything })
       : new Night(dice.pick(outline.nights), options);
-  const way = { ...USUAL, triage: dice.below(2) === 0, takeOver: dice.pick([5000, 35_000]) };
+  const way = { ...DEFAULT_STRATEGY, triage: dice.below(2) === 0, takeOver: dice.pick([5000, 35_000]) };
   while (!night.game.ended) {
     const seat = dice.pick(night.seats);
     const view = night.views[seat];
     const isAmbusher = view.isTurncoat && wire < 8;
-    const move = isAmbusher ? nextAmbush(view, night.game.now()) : nextMove(view, night.game.now(), way);
+    const move = isAmbusher ? nextAmbush(view, night.game.now()) : nextMarchMove(view, night.game.now(), way);
     const isSlip = view.isTurncoat ? dice.below(2) === 0 : slips && dice.below(5) === 0;
     if (dice.below(8) === 0) night.act(seat, whim(view, dice));
     else if (move !== null) night.act(seat, isSlip ? slip(view, move, dice) : move);

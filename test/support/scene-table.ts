@@ -4,7 +4,7 @@ import type { Command, PlayerCommand } from '../../shared/protocols/paxos/play/c
 import { nextArrival } from '../../shared/engine/game/delivery.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
-import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import type { Scene } from '../../shared/protocols/paxos/play/scene/scene.ts';
 import type { Stage } from '../../shared/compat/lessons/script.ts';
 import { hasEnded } from '../../shared/engine/game/state.ts';
@@ -36,7 +36,7 @@ export const lessonHeader = (lesson: Lesson): GameHeader =>
 export function modelMove(view: PlayerView, stage?: Stage): PlayerCommand | ChooseCommand | null {
   const question = cuedQuestion(protocolIn(PROTOCOLS, view.header), view);
   if (question !== null) return { type: 'choose', step: view.cue?.step ?? 0, option: question.key };
-  const move = moveAsked(view);
+  const move = promptedMove(view);
   const sabotages = move?.type === 'accept' && stage?.[view.seat]?.breaks !== undefined;
   return sabotages ? { ...move, value: view.header.wish ?? move.value } : move;
 }

@@ -4,7 +4,7 @@ import { stageBot } from '../../shared/compat/lessons/script-bot.ts';
 import type { ChooseCommand } from '../../shared/engine/game/commands.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
-import { moveAsked } from '../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
 import { adviceForOfficer } from '../../shared/protocols/paxos/play/help.ts';
 import { nextDeadline } from '../../shared/engine/game/delivery.ts';
@@ -101,7 +101,7 @@ function commandOf(
   if (scene !== null) {
     const key = seat === person ? cuedQuestion(protocolIn(PROTOCOLS, view.header), view)?.key : undefined;
     if (key !== undefined) return { type: 'choose', step: scene.index, option: key };
-    return seat === person ? moveAsked(view) : null;
+    return seat === person ? promptedMove(view) : null;
   }
   const part = parts.get(seat);
   const isFree = part === undefined || (isOver(part) && part.plan.then !== 'rest');

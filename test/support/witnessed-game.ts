@@ -1,7 +1,7 @@
 /** What a watcher makes of a game: its events as the referee saw them, and the space-time diagram folded from them. */
 import { drawEvent, newSpaceTime, type SpaceTime } from '../../shared/engine/diagram/space-time.ts';
 import { paxos } from '../../shared/protocols/paxos/index.ts';
-import { watcher, type JudgedEvent } from '../../shared/protocols/paxos/judged-event.ts';
+import { newEventJudge, type JudgedEvent } from '../../shared/protocols/paxos/judged-event.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import { readRecord } from '../../shared/protocols/paxos/play/record.ts';
 import { newReferee } from '../../shared/protocols/paxos/referee.ts';
@@ -16,7 +16,7 @@ export interface WitnessedGame {
 
 /** Events of a record that names no messengers will do as well. */
 export function witnessed(settings: RuleSettings, events: Iterable<unknown>): WitnessedGame {
-  const judge = watcher(newReferee(settings));
+  const judge = newEventJudge(newReferee(settings));
   const seen = Array.from(events, (event) => judge(event as GameEvent));
   return { armies: settings.armies, seen };
 }

@@ -10,7 +10,7 @@ import { MISCONCEPTIONS as RAFT_MISCONCEPTIONS } from '../../shared/protocols/ra
 import { puzzles as commitPuzzles } from '../../shared/protocols/two-phase-commit/puzzles/model.ts';
 import { STEP_KINDS } from '../../shared/class/steps/table.ts';
 import type { RecordErrorCode } from '../../shared/engine/game/record-error.ts';
-import { SENTENCES } from '../../shared/protocols/paxos/play/hint.ts';
+import { HINT_SENTENCES } from '../../shared/protocols/paxos/play/hint.ts';
 import type { LessonFaultCode } from '../../shared/learning/lessons/fault.ts';
 import { CHOICES as RAFT_CHOICES } from '../../shared/protocols/raft/design.ts';
 import { GOALS as RAFT_GOALS } from '../../shared/protocols/raft/programs/calm.ts';
@@ -192,7 +192,7 @@ const IDS: Readonly<Record<string, readonly string[]>> = {
   'strike_*': unionMembers('shared/protocols/paxos/table/table.ts', 'TrickBlow'),
   'feat_*': FEATS,
   'dawn_battle_*': ['astray', 'unknown', 'unheard', 'unused', 'most', 'unproven'],
-  'dawn_credit_*': unionMembers('shared/protocols/paxos/account/credits.ts', 'Deed', 'type'),
+  'dawn_credit_*': unionMembers('shared/protocols/paxos/account/credits.ts', 'PaxosContribution', 'type'),
   'march_deed_*': DEEDS,
   'tpc_kind_*': COMMIT_LETTERS,
   'tpc_means_*': COMMIT_LETTERS,
@@ -231,7 +231,7 @@ const FAMILIES: readonly string[] = [
   ...PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ rules }) => rules)
     .flatMap(({ id }) => ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`)),
-  ...[...SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
+  ...[...HINT_SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
   ...ALL_PROTOCOLS.map(({ outline }) => outline)
     .flatMap(({ syllabus }) => syllabus?.concepts ?? [])
     .map((concept) => `concept_${concept}`),

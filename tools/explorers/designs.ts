@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { getHeapStatistics } from 'node:v8';
 import { writeRecord } from '../../shared/engine/game/record.ts';
-import { BALLOTS } from '../../shared/protocols/paxos/puzzles/design.ts';
+import { MAX_ATTACK_ROUNDS } from '../../shared/protocols/paxos/puzzles/design.ts';
 import { timesChosen, type Position as PaxosPosition } from '../../shared/protocols/paxos/puzzles/position.ts';
 import { workshop as paxos } from '../../shared/protocols/paxos/puzzles/workshop.ts';
 import type { Types } from '../../shared/learning/puzzles/part.ts';
@@ -31,7 +31,12 @@ interface Subject<T extends Types, D extends Design> {
 }
 
 export const SUBJECTS = {
-  paxos: { name: 'Paxos', workshop: paxos, bound: `3 acceptors, up to ${BALLOTS} ballots`, moveText: paxosMove },
+  paxos: {
+    name: 'Paxos',
+    workshop: paxos,
+    bound: `3 acceptors, up to ${MAX_ATTACK_ROUNDS} ballots`,
+    moveText: paxosMove,
+  },
   raft: {
     name: 'Raft',
     workshop: raft,

@@ -14,7 +14,7 @@
   import { isAlone, lessonAt } from '../../game/model/room-view.ts';
   import { askWords, gradeWords } from './script-words.ts';
   import type { PlayerGame } from '../../protocols/paxos/player-game.ts';
-  import { positionOf } from '../../../shared/protocols/paxos/questions/knowledge.ts';
+  import { positionFromView } from '../../../shared/protocols/paxos/questions/knowledge.ts';
   import { pictureOfPosition } from '../../protocols/paxos/questions/picture.ts';
   import { reasonWords } from '../../protocols/paxos/questions/words.ts';
   import PositionBoard from '../../learning/questions/PositionBoard.svelte';
@@ -88,7 +88,7 @@
   {#key index}
     <AskSheet heading={askWords(question.ask)}>
       {#if game !== null}
-        <PositionBoard picture={pictureOfPosition(positionOf(game.view), 'is-chosen')} />
+        <PositionBoard picture={pictureOfPosition(positionFromView(game.view), 'is-chosen')} />
         {#if graded === null}
           {#if question.ask !== 'sure'}<p class="quiet">{m.def_chosen_means()}</p>{/if}
           <AskForm ask={question.ask} armies={view.armies} onanswer={answer} />

@@ -12,7 +12,7 @@ import type { Stage } from '../../../shared/compat/lessons/script.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Letter } from '../../../shared/protocols/paxos/letters.ts';
 import { honestBot } from '../../../shared/protocols/paxos/play/bots/honest-bot.ts';
-import type { OfficerTemper } from '../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import type { OfficerBotOptions } from '../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
 import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
@@ -55,7 +55,7 @@ export class WatchedScripts {
     return part !== undefined && answerCue(part, letter)?.due === false;
   }
 
-  nextMove(view: PlayerView, temper: OfficerTemper, now: number): PlayerCommand | null {
+  nextMove(view: PlayerView, temper: OfficerBotOptions, now: number): PlayerCommand | null {
     const part = this.#parts.get(view.seat);
     return part === undefined ? honestBot(view, temper, now) : stageBot(view, part, temper, now);
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { armyOf, proposersOf } from '../../../shared/engine/game/seats.ts';
-  import { areUsual, SETTINGS } from '../../../shared/protocols/paxos/settings.ts';
+  import { areDefaultWishes, SETTINGS } from '../../../shared/protocols/paxos/settings.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { timeIn } from './words/typed-time.ts';
   import Emblem from '../../ui/parts/Emblem.svelte';
@@ -16,7 +16,7 @@
   let wrong = $state<number | null>(null);
 
   const mayDeal = $derived(draft.settings.cunning === true && draft.settings.armies >= 3 && draft.settings.armies <= 5);
-  const isDealt = $derived(mayDeal && areUsual(draft.settings.wishes));
+  const isDealt = $derived(mayDeal && areDefaultWishes(draft.settings.wishes));
 
   function write(i: number, typed: string): void {
     const time = timeIn(typed);
@@ -29,7 +29,7 @@
     // Typing the default time counts as setting it. Swapping two unused entries makes the list differ from the default.
     const usual = SETTINGS.wishes.default;
     const swapped = [...usual.slice(0, -2), ...usual.slice(-2).toReversed()];
-    draft.change({ wishes: mayDeal && areUsual(wishes) ? swapped : wishes });
+    draft.change({ wishes: mayDeal && areDefaultWishes(wishes) ? swapped : wishes });
   }
 </script>
 

@@ -1,5 +1,5 @@
 /** Remembers which ideas this browser's player has met in battles, so that the desk and dawn explain each only once. */
-import type { Experience } from '../../../shared/protocols/paxos/account/own-move.ts';
+import type { CoachingHistory } from '../../../shared/protocols/paxos/account/own-move.ts';
 import { recall, remember, tabMemory } from '../../platform/browser/storage.ts';
 
 const MET = 'battles/met';
@@ -25,7 +25,7 @@ export function slip(game: string, rule: string): void {
 }
 
 /** The player's experience in this game. It excludes what the game's own dawn has shown, so a reload shows the same text. */
-export function experienceIn(game: string): Experience {
+export function experienceIn(game: string): CoachingHistory {
   const shown = keptFor(game, MET_BEFORE) ?? wordsIn(recall(MET));
   tabMemory.remember(MET_BEFORE, [game, ...shown].join(' '));
   return { slips: keptFor(game, SLIPS) ?? [], shown };

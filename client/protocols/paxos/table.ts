@@ -1,7 +1,7 @@
 /** What a page needs to play Paxos. */
 import { isAcceptor } from '../../../shared/engine/game/seats.ts';
 import { countNewLetters } from '../../../shared/engine/game/view.ts';
-import { orderAsTold, unanswered } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { orderForToldTime, unansweredRequests } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
 import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
 import { lessons } from '../../../shared/protocols/paxos/lessons/lessons.ts';
@@ -18,7 +18,7 @@ const mistakes = (log: PlayerLog) => mistakesIn(log).flatMap(({ remarks }) => re
 
 /** For the tab's title. An officer's letters count only while a move is due, and a due move counts as at least one. */
 function lettersWaiting(view: PlayerView): number {
-  if (isAcceptor(view.seat)) return unanswered(view).length + (orderAsTold(view) === null ? 0 : 1);
+  if (isAcceptor(view.seat)) return unansweredRequests(view).length + (orderForToldTime(view) === null ? 0 : 1);
   const due = view.header.officers === undefined ? adviceForOfficer(view, view.at) : view.cue;
   return due === null ? 0 : Math.max(1, countNewLetters(view));
 }

@@ -1,7 +1,7 @@
 /** What a night of a campaign asks of a seat, judged by that seat's own view. */
 import { isAcceptor } from '../../engine/game/seats.ts';
 import { notBefore } from './back-off.ts';
-import { dutifully, orderAsTold, unanswered } from '../../protocols/paxos/play/bots/general-bot.ts';
+import { correctAnswerTo, orderForToldTime, unansweredRequests } from '../../protocols/paxos/play/bots/general-bot.ts';
 import { officerBot } from '../../protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../protocols/paxos/play/commands.ts';
 import type { NightView } from './protocol.ts';
@@ -16,8 +16,8 @@ export function dueInCampaign(view: NightView, now: number, patience = Infinity)
     const move = officerBot(view, { wish: view.header.wish ?? '06:00', patience }, now);
     return move !== null && notBefore(view, move) <= now ? move : null;
   }
-  const [request] = unanswered(view);
-  if (request !== undefined) return dutifully(view, request);
+  const [request] = unansweredRequests(view);
+  if (request !== undefined) return correctAnswerTo(view, request);
   const toldAt = [...view.received.values()].find(({ letter }) => letter.kind === 'announce')?.firstAt ?? Infinity;
-  return view.ends !== null || now - toldAt >= OFFICER_ORDERS_MS ? orderAsTold(view) : null;
+  return view.ends !== null || now - toldAt >= OFFICER_ORDERS_MS ? orderForToldTime(view) : null;
 }

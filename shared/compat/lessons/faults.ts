@@ -1,16 +1,16 @@
 /** Finds what can't be played in a version-1 lesson, such as a script in which an officer answers. */
 import type { CueAction, SeatScript, Stage } from './script.ts';
 import { armyOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
-import { isRuleOf } from '../../protocols/paxos/room/settings-schema.ts';
+import { isRuleForSeat } from '../../protocols/paxos/room/settings-schema.ts';
 import type { LessonFault } from '../../learning/lessons/fault.ts';
-import { momentFaults, seatFaults, wayFaults } from '../../protocols/paxos/lessons/files/letter-faults.ts';
-import { againstGuided, isBlockedWhenGuided } from '../../protocols/paxos/lessons/files/guided-faults.ts';
-import type { Shape } from '../../protocols/paxos/lessons/files/sense.ts';
+import { untilFaults, seatFaults, routeFaults } from '../../protocols/paxos/lessons/files/letter-faults.ts';
+import { guidedConflict, isBlockedWhenGuided } from '../../protocols/paxos/lessons/files/guided-faults.ts';
+import type { ShapeReport } from '../../protocols/paxos/lessons/files/sense.ts';
 import type { Lesson } from '../../protocols/paxos/lessons/lesson.ts';
 import type { ScriptLesson } from './format.ts';
 import { witnessOf } from './questions.ts';
 
-export function scriptLessonFaults(given: Lesson, shape: Shape): readonly LessonFault[] {
+export function scriptLessonFaults(given: Lesson, shape: ShapeReport): readonly LessonFault[] {
   const lesson = given as ScriptLesson;
   const { sound, there, armies } = shape;
   const questions = there('questions') ? lesson.questions : [];
@@ -19,7 +19,7 @@ export function scriptLessonFaults(given: Lesson, shape: Shape): readonly Lesson
   return [
     ...questions.flatMap((question, i) => {
       const path = `questions.${i}.at`;
-      return sound(path) ? momentFaults(question.at, path, armies) : [];
+      return sound(path) ? untilFaults(question.at, path, armies) : [];
     }),
     ...scripts.flatMap(([seat, script]) => scriptFaults(seat, script, armies, sound)),
     ...unreachableGoals(lesson, shape),
@@ -35,7 +35,7 @@ export function isSoundStage(stage: Stage, armies: number): boolean {
 const scriptsIn = (stage: Stage) => Object.entries(stage) as [Seat, SeatScript][];
 
 /** A seat with no decision, or no question, could never reach the goal of getting them right. */
-function unreachableGoals(lesson: ScriptLesson, { sound, armies }: Shape): readonly LessonFault[] {
+function unreachableGoals(lesson: ScriptLesson, { sound, armies }: ShapeReport): readonly LessonFault[] {
   if (!sound('goals') || !sound('decisions') || !sound('seats') || armies === null) return [];
   const seats = lesson.seats.filter((seat) => seat === 'red' || armyOf(seat) <= armies);
   const needs = {
@@ -49,11 +49,15 @@ function unreachableGoals(lesson: ScriptLesson, { sound, armies }: Shape): reado
   });
 }
 
-function blockedMistakes(seat: Seat, { temper, breaks }: SeatScript, sound: Shape['sound']): readonly LessonFault[] {
+function blockedMistakes(
+  seat: Seat,
+  { temper, breaks }: SeatScript,
+  sound: ShapeReport['sound'],
+): readonly LessonFault[] {
   const [tempered, broken] = [`stage.${seat}.temper`, `stage.${seat}.breaks`];
   return [
-    ...(temper !== undefined && sound(tempered) ? [againstGuided(tempered, temper)] : []),
-    ...(breaks !== undefined && sound(broken) && isBlockedWhenGuided(breaks) ? [againstGuided(broken, breaks)] : []),
+    ...(temper !== undefined && sound(tempered) ? [guidedConflict(tempered, temper)] : []),
+    ...(breaks !== undefined && sound(broken) && isBlockedWhenGuided(breaks) ? [guidedConflict(broken, breaks)] : []),
   ];
 }
 
@@ -74,14 +78,14 @@ function scriptFaults(
   if (sound(`${path}.temper`) && temper === 'echo' && armies !== null && armies !== 2) {
     faults.push({ path: `${path}.temper`, code: 'echo-armies', params: { armies } });
   }
-  if (sound(`${path}.breaks`) && breaks !== undefined && !isRuleOf(seat, breaks)) foreign('breaks', breaks);
+  if (sound(`${path}.breaks`) && breaks !== undefined && !isRuleForSeat(seat, breaks)) foreign('breaks', breaks);
   for (const field of ['patience', 'used'] as const) {
     if (script[field] !== undefined && isAcceptor(seat)) foreign(field, field);
   }
   const cues = sound(`${path}.cues`) ? (script.cues ?? []) : [];
   for (const [i, cue] of cues.entries()) {
     const at = `${path}.cues.${i}`;
-    if (cue.when !== null) faults.push(...momentFaults(cue.when, `${at}.when`, armies));
+    if (cue.when !== null) faults.push(...untilFaults(cue.when, `${at}.when`, armies));
     if (isActionOf(seat, cue.do)) faults.push(...actionFaults(seat, cue.do, `${at}.do`, armies));
     else foreign(`cues.${i}.do`, cue.do.type);
   }
@@ -133,7 +137,7 @@ function answerFaults(
   path: string,
   armies: number | null,
 ): readonly LessonFault[] {
-  const faults = [...wayFaults(letter, `${path}.letter`, armies)];
+  const faults = [...routeFaults(letter, `${path}.letter`, armies)];
   const { kind } = letter;
   if (letter.to !== undefined && letter.to !== seat) {
     faults.push({ path: `${path}.letter.to`, code: 'not-its-part', params: { seat, what: letter.to } });

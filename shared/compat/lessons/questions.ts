@@ -1,7 +1,7 @@
 /** When a version-1 lesson's fixed questions are due, and which answers the player can deduce (SPEC.md, "Answer keys"). */
 import type { PlayerView } from '../../protocols/paxos/play/view.ts';
 import { deduce } from '../../protocols/paxos/questions/deductions.ts';
-import { isChosen, isOpen, positionOf } from '../../protocols/paxos/questions/knowledge.ts';
+import { deduceIsChosen, deduceIsOpen, positionFromView } from '../../protocols/paxos/questions/knowledge.ts';
 import type { Reason } from '../../protocols/paxos/questions/question.ts';
 import type { LessonAnswer } from '../../engine/room/events.ts';
 import type { Ask } from './format.ts';
@@ -44,8 +44,8 @@ export function keyOf(view: PlayerView, ask: Ask): Key {
   const aboutChosen = ask !== 'open';
   if (view.header.letters === 'announcements') return { answer: !aboutChosen, reason: { code: 'no-proposals' } };
 
-  const position = positionOf(view);
-  const { verdict, reason } = aboutChosen ? isChosen(position) : isOpen(position);
+  const position = positionFromView(view);
+  const { verdict, reason } = aboutChosen ? deduceIsChosen(position) : deduceIsOpen(position);
   if (verdict !== 'unknown') return { answer: verdict === 'yes', reason };
   // An officer without rivals, or one of only two armies, may be able to rule out a majority.
   const { chosen, open } = deduce(position, view.header);

@@ -5,7 +5,7 @@ import { LEAST_PATIENCE, TEMPERS, type CueAction, type LetterEvent, type SeatScr
 import { acceptor, durationSchema, number, seat, some } from '../../engine/game/schemas.ts';
 import { LESSON_FORMAT } from '../../learning/lessons/lesson.ts';
 import { MOST_QUESTIONS } from '../../learning/lessons/schema.ts';
-import { LESSON_FIELDS, listOf, rule, PLAYER_FIELDS } from '../../protocols/paxos/lessons/files/schema.ts';
+import { LESSON_FIELDS, listOf, ruleSchema, PLAYER_FIELDS } from '../../protocols/paxos/lessons/files/schema.ts';
 import { entry, reply, time, happening, match } from '../../protocols/paxos/play/command-schemas.ts';
 
 const moment: v.GenericSchema<unknown, LetterEvent> = v.strictObject({ ...happening, times: v.exactOptional(number) });
@@ -26,7 +26,7 @@ const script: v.GenericSchema<unknown, SeatScript> = v.strictObject({
   temper: v.exactOptional(v.picklist(TEMPERS)),
   patience: v.exactOptional(v.pipe(durationSchema, v.minValue(LEAST_PATIENCE, 'a-second-to-an-hour'))),
   used: v.exactOptional(number),
-  breaks: v.exactOptional(rule),
+  breaks: v.exactOptional(ruleSchema),
 });
 
 export const STAGE = v.record(v.pipe(v.string(), seat), script) as v.GenericSchema<unknown, Stage>;

@@ -2,8 +2,8 @@
  * A bot that follows a lesson's script. Between scripted acts it plays like any bot, or makes the mistakes of its
  * temper. It sees only its seat's redacted log. The caller sees more and decides when a scripted act is due.
  */
-import { dutifulAnswer } from '../../protocols/paxos/answer.ts';
-import { dutyByNotebook } from '../../protocols/paxos/acceptor-state.ts';
+import { textbookAnswer } from '../../protocols/paxos/answer.ts';
+import { stateFromNotebook } from '../../protocols/paxos/acceptor-state.ts';
 import type { Request } from '../../protocols/paxos/letters.ts';
 import { isAcceptor } from '../../engine/game/seats.ts';
 import type { PlayerCommand } from '../../protocols/paxos/play/commands.ts';
@@ -11,12 +11,12 @@ import { answerCue, dueCue, isOver, type Part } from './script-progress.ts';
 import type { CueAction } from './script.ts';
 import type { PlayerView } from '../../protocols/paxos/play/view.ts';
 import { hintsOn } from '../../protocols/paxos/play/help.ts';
-import { dutifully, orderAsTold, unanswered } from '../../protocols/paxos/play/bots/general-bot.ts';
-import { claimOf, officerBot, type OfficerTemper } from '../../protocols/paxos/play/bots/officer-bot.ts';
-import { echo, honestBot } from '../../protocols/paxos/play/bots/honest-bot.ts';
+import { correctAnswerTo, orderForToldTime, unansweredRequests } from '../../protocols/paxos/play/bots/general-bot.ts';
+import { claimOf, officerBot, type OfficerBotOptions } from '../../protocols/paxos/play/bots/officer-bot.ts';
+import { twoGeneralsBot, honestBot } from '../../protocols/paxos/play/bots/honest-bot.ts';
 
 /** The next act, or null while there is nothing to do. `now` is game time. */
-export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, now: number): PlayerCommand | null {
+export function stageBot(view: PlayerView, part: Part, temper: OfficerBotOptions, now: number): PlayerCommand | null {
   const cue = dueCue(part);
   if (cue !== null && cue.do.type !== 'answer') {
     const command = commandFor(view, cue.do);
@@ -29,7 +29,7 @@ export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, no
   // The bot waits until its next scripted act is due.
   if (!isOver(part) && !waitsInVain(part, temper, now)) return null;
   const { temper: errs } = part.plan;
-  if (errs === 'echo') return echo(view, temper.wish);
+  if (errs === 'echo') return twoGeneralsBot(view, temper.wish);
   return officerBot(view, { ...temper, stubborn: errs === 'stubborn', hasty: errs === 'hasty' }, now);
 }
 
@@ -37,7 +37,7 @@ export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, no
  * Whether a player left the script at least `patience` ago while this officer still has a ballot scripted. It then
  * proposes by itself.
  */
-function waitsInVain({ astray, cues, done }: Part, { patience }: OfficerTemper, now: number): boolean {
+function waitsInVain({ astray, cues, done }: Part, { patience }: OfficerBotOptions, now: number): boolean {
   if (astray === null || now - astray < patience) return false;
   return cues.slice(done).some(({ do: { type } }) => type === 'prepare' || type === 'accept');
 }
@@ -55,7 +55,7 @@ export function commandFor(view: PlayerView, action: Exclude<CueAction, { type: 
 }
 
 function generalOnStage(view: PlayerView, part: Part): PlayerCommand | null {
-  for (const letter of unanswered(view)) {
+  for (const letter of unansweredRequests(view)) {
     const cue = answerCue(part, letter);
     if (cue !== null && !cue.due) continue;
     if (cue !== null) {
@@ -63,12 +63,12 @@ function generalOnStage(view: PlayerView, part: Part): PlayerCommand | null {
       const wanted: PlayerCommand = { type: 'answer', re: letter.id, entry, reply };
       if (isInTheStory(view, part, wanted)) return wanted;
     }
-    return part.plan.temper === 'notebook' ? answerByNotebook(view, letter) : dutifully(view, letter);
+    return part.plan.temper === 'notebook' ? answerByNotebook(view, letter) : correctAnswerTo(view, letter);
   }
-  return orderAsTold(view);
+  return orderForToldTime(view);
 }
 
 function answerByNotebook({ acceptor, notebook }: PlayerView, letter: Request): PlayerCommand {
-  const { notebook: entry, reply } = dutifulAnswer(dutyByNotebook(acceptor, notebook), letter);
+  const { notebook: entry, reply } = textbookAnswer(stateFromNotebook(acceptor, notebook), letter);
   return { type: 'answer', re: letter.id, entry, reply };
 }

@@ -6,7 +6,7 @@ import type { Acceptor, Seat } from '../../engine/game/seats.ts';
 import type { ReplyDraft } from '../../protocols/paxos/answer.ts';
 import type { NotebookChange } from '../../protocols/paxos/play/commands.ts';
 import type { LetterMatch, ReleaseTrigger } from '../../engine/game/network.ts';
-import type { SeatOrders } from '../../protocols/paxos/play/stage.ts';
+import type { SeatInstructions } from '../../protocols/paxos/play/stage.ts';
 import type { LessonPartView } from '../../engine/room/hosting.ts';
 
 /** This many events (by default 1) of this type with a matching letter, counted from the beginning of the game. */
@@ -50,7 +50,7 @@ export type Temper = (typeof TEMPERS)[number];
 export const LEAST_PATIENCE = 1000;
 
 /** A lesson's script for one seat. An empty script means an honest player. */
-export interface SeatScript extends SeatOrders {
+export interface SeatScript extends SeatInstructions {
   /** The scripted acts, in order. Between them a general answers correctly, and an officer does nothing. */
   readonly cues?: readonly Cue[];
   /** The kind of mistake that a bot in this seat makes. */

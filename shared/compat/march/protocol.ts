@@ -10,24 +10,24 @@ import { defineProtocol } from '../../engine/game/protocol.ts';
 import type { At } from '../../engine/game/redact.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { messengerKey, viewAt } from '../../engine/game/state.ts';
-import { carryOut, obstacleTo, waitFor } from '../../protocols/paxos/march/decide.ts';
+import { decideAtForts, refusalOfMove, refusalIfTooSoon } from '../../protocols/paxos/march/decide.ts';
 import {
   envelopeOf,
   fortOfLetter,
   type MarchAct,
   type MarchEvent,
   type MarchMove,
-  type SeenEvent,
+  type MarchPlayerEvent,
 } from '../../protocols/paxos/march/events.ts';
-import type { Table } from '../../protocols/paxos/march/header.ts';
+import type { MarchSetup } from '../../protocols/paxos/march/header.ts';
 import { definition as today, type Types as Today } from '../../protocols/paxos/march/protocol.ts';
-import { reveal, type MarchReferee } from '../../protocols/paxos/march/referee.ts';
-import { vanguardOf } from '../../protocols/paxos/march/vanguard.ts';
+import { redactMarchEvent, type MarchReferee } from '../../protocols/paxos/march/referee.ts';
+import { vanguardEvents } from '../../protocols/paxos/march/vanguard.ts';
 import type { MarchView } from '../../protocols/paxos/march/view.ts';
-import { isFlooded, nextInValley, ON_FOOT_MS, type MarchState } from '../../protocols/paxos/march/world.ts';
+import { isFlooded, nextValleyEvents, ON_FOOT_MS, type MarchState } from '../../protocols/paxos/march/world.ts';
 import { leftoversOn } from './nights.ts';
 
-export const isFirstEdition = ({ march }: Pick<Table, 'march'>): boolean => march.edition === undefined;
+export const isFirstEdition = ({ march }: Pick<MarchSetup, 'march'>): boolean => march.edition === undefined;
 
 /** Marks an older client's `attack`, which the armies obey in either edition. No client can send a symbol. */
 export const UNCHECKED = Symbol('unchecked');
@@ -58,16 +58,16 @@ export interface Types extends Pick<Today, 'recordHeader' | 'header' | 'playerHe
   readonly move: MarchMove | { readonly type: 'ambush'; readonly fort: number };
   readonly act: MarchAct | Ambushed;
   readonly event: MarchEvent | (Stamp & Ambushed);
-  readonly seen: SeenEvent | (At & Ambushed) | Sighting;
+  readonly seen: MarchPlayerEvent | (At & Ambushed) | Sighting;
   readonly view: MarchView & { readonly treason: Treason };
-  readonly referee: MarchReferee & Pick<Table, 'march'>;
+  readonly referee: MarchReferee & Pick<MarchSetup, 'march'>;
   /** `onFoot`: the messengers under way who are slow enough to be ambushed, by `messengerKey`. */
   readonly state: MarchState & { readonly treason: Treason; readonly onFoot: Set<string> };
 }
 
 /** Null unless this game is a night of the march with rules that a client of version 7 doesn't know. */
-export function secondEditionIn(header: { readonly protocol?: string } | undefined): Table['march'] | null {
-  const night = header?.protocol === 'march' ? (header as Table) : null;
+export function secondEditionIn(header: { readonly protocol?: string } | undefined): MarchSetup['march'] | null {
+  const night = header?.protocol === 'march' ? (header as MarchSetup) : null;
   return night === null || isFirstEdition(night) ? null : night.march;
 }
 
@@ -86,7 +86,7 @@ function revealAsBefore({ messages, turncoat }: MarchReferee, event: Types['even
   const { at } = event;
   if (event.type === 'ambushed') return event.by === seat ? { at, type: event.type, by: seat, fort: event.fort } : null;
   if (event.type === 'flooded' && event.seat !== seat) return null;
-  if (event.type !== 'departed' && event.type !== 'captured') return reveal(event, seat);
+  if (event.type !== 'departed' && event.type !== 'captured') return redactMarchEvent(event, seat);
   if (seat !== turncoat || (event.type === 'captured' && !event.byRed)) return null;
   const [letter, fort] = [letterOf(messages, event.letter), fortOfLetter(event.letter)];
   if (letter === null || fort === null || letter.kind === 'announce') return null;
@@ -125,10 +125,10 @@ export const protocol = defineProtocol<Types>({
     if ('fort' in move && move.fort > forts) return { code: 'unknown-fort', params: { forts } };
     if (move.type !== 'signal' && view.isTurncoat !== (move.type === 'ambush')) return notYours;
     if (move.type === 'ambush')
-      return waitFor(state.treason.readyAt, at) ?? [{ type: 'ambushed', by, fort: move.fort }];
+      return refusalIfTooSoon(state.treason.readyAt, at) ?? [{ type: 'ambushed', by, fort: move.fort }];
     return (
-      obstacleTo(view, move, at) ??
-      (move.type === 'accuse' ? [{ type: 'accused', by, seat: move.seat }] : carryOut(state, move, by, false))
+      refusalOfMove(view, move, at) ??
+      (move.type === 'accuse' ? [{ type: 'accused', by, seat: move.seat }] : decideAtForts(state, move, by, false))
     );
   },
   dawnAfter: (state, acts) => today.dawnAfter(state, acts as MarchAct[]),
@@ -143,15 +143,15 @@ export const protocol = defineProtocol<Types>({
   nextHappening(state) {
     const { header, seq, at } = state;
     if (!isFirstEdition(header)) return today.nextHappening(state);
-    if (seq === 0 && header.march.night !== 'first') return { at, events: vanguardOf(header, leftoversOn) };
+    if (seq === 0 && header.march.night !== 'first') return { at, events: vanguardEvents(header, leftoversOn) };
     const caught = ambush(state);
-    return caught === null ? nextInValley(state) : { at, events: [caught] };
+    return caught === null ? nextValleyEvents(state) : { at, events: [caught] };
   },
   revealer: (referee) => (event, seat) =>
-    isFirstEdition(referee) ? revealAsBefore(referee, event, seat) : reveal(event as MarchEvent, seat),
+    isFirstEdition(referee) ? revealAsBefore(referee, event, seat) : redactMarchEvent(event as MarchEvent, seat),
   newView: (header, seat) => ({ ...today.newView(header, seat), treason: newTreason() }),
   viewEvent(view, event) {
-    today.viewEvent(view, event as SeenEvent);
+    today.viewEvent(view, event as MarchPlayerEvent);
     follow(view.treason, event);
   },
 });

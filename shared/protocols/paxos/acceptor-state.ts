@@ -31,7 +31,7 @@ export function hasVotedOther(acceptor: AcceptorState, n: number, value: string)
 }
 
 /** Records a promise or a vote at n. No request numbered below n may be granted afterwards. */
-export function grant(acceptor: AcceptorState, n: number, officer: Proposer): void {
+export function recordGrant(acceptor: AcceptorState, n: number, officer: Proposer): void {
   if (n <= acceptor.promised) return;
   acceptor.promised = n;
   acceptor.boundTo = officer;
@@ -39,7 +39,7 @@ export function grant(acceptor: AcceptorState, n: number, officer: Proposer): vo
 
 /** Records a vote. Returns false if it had been cast before. */
 export function castVote(acceptor: AcceptorState, vote: Pair, officer: Proposer): boolean {
-  grant(acceptor, vote.n, officer);
+  recordGrant(acceptor, vote.n, officer);
   const votes = acceptor.votes.get(vote.n);
   if (votes?.has(vote.value)) return false;
   if (votes) votes.add(vote.value);
@@ -49,7 +49,7 @@ export function castVote(acceptor: AcceptorState, vote: Pair, officer: Proposer)
 }
 
 /** The acceptor state that the notebook implies. It is used to tell root violations from their consequences. */
-export function dutyByNotebook(acceptor: AcceptorState, notebook: Notebook): AcceptorState {
+export function stateFromNotebook(acceptor: AcceptorState, notebook: Notebook): AcceptorState {
   const { promised, accepted } = notebook;
   return {
     promised,

@@ -18,7 +18,7 @@ export type ReplyDraft =
   | { readonly kind: 'accepted' }
   | { readonly kind: 'reject'; readonly promised: number };
 
-export interface Answer {
+export interface GeneralAnswer {
   readonly notebook: Notebook;
   readonly reply: ReplyDraft | null;
 }
@@ -45,9 +45,9 @@ function mayRejectAccept(acceptor: AcceptorState, { n, value }: AcceptLetter, ac
  * The textbook answer: the general grants whatever it may, and refuses the rest with its promised number. Its notebook
  * then equals its state.
  */
-export function dutifulAnswer(acceptor: AcceptorState, request: Request): Answer {
+export function textbookAnswer(acceptor: AcceptorState, request: Request): GeneralAnswer {
   const { promised, accepted } = acceptor;
-  const refusal: Answer = { notebook: { promised, accepted }, reply: { kind: 'reject', promised } };
+  const refusal: GeneralAnswer = { notebook: { promised, accepted }, reply: { kind: 'reject', promised } };
   if (request.kind === 'prepare') {
     if (mayRejectPrepare(acceptor, request)) return refusal;
     return { notebook: { promised: request.n, accepted }, reply: { kind: 'promise', accepted } };
@@ -63,14 +63,14 @@ export function dutifulAnswer(acceptor: AcceptorState, request: Request): Answer
  * The right answer nearest to a given one. A right refusal stays a refusal, and silence stays silence. A silent vote
  * stays a silent vote if it is allowed.
  */
-export function rightAnswerNear(
+export function nearestRightAnswer(
   acceptor: AcceptorState,
   request: Request,
   given: { readonly reply: ReplyDraft['kind'] | null; readonly voted: boolean },
   acceptRule: AcceptRule,
-): Answer {
+): GeneralAnswer {
   const { promised, accepted } = acceptor;
-  const dutiful = dutifulAnswer(acceptor, request);
+  const dutiful = textbookAnswer(acceptor, request);
   if (given.reply === 'reject' && mayReject(acceptor, request, acceptRule)) {
     return { notebook: { promised, accepted }, reply: { kind: 'reject', promised } };
   }
@@ -83,7 +83,7 @@ export function rightAnswerNear(
  * Whether this kind of reply answers the letter. A prepare gets a promise, an accept gets accepted; both may be
  * refused.
  */
-export function fits({ kind }: ReplyDraft, letter: Letter): letter is Request {
+export function replyFits({ kind }: ReplyDraft, letter: Letter): letter is Request {
   if (letter.kind === 'prepare') return kind !== 'accepted';
   return letter.kind === 'accept' && kind !== 'promise';
 }

@@ -3,7 +3,7 @@
  * The predicates read the acceptor's state, the act, and the notebook before and after it.
  */
 import { mayReject } from './answer.ts';
-import { dutyByNotebook, hasVoted, hasVotedOther, type AcceptorState } from './acceptor-state.ts';
+import { stateFromNotebook, hasVoted, hasVotedOther, type AcceptorState } from './acceptor-state.ts';
 import { isRequest, samePair, type Letter, type Pair, type Reply } from './letters.ts';
 import type { Notebook } from './notebook.ts';
 import type { Finding } from './finding.ts';
@@ -142,7 +142,7 @@ export function judgeGeneral(
   for (const { by, hides } of HIDES) {
     if (found.some(({ id }) => by.includes(id))) told = told.filter((rule) => !hides(rule));
   }
-  const byNotebook = caseOf(dutyByNotebook(acceptor, act.before), act, acceptRule);
+  const byNotebook = caseOf(stateFromNotebook(acceptor, act.before), act, acceptRule);
   const stillHolds = (id: RuleId) => RULES.some((rule) => rule.id === id && rule.holds(byNotebook));
   const ids = [...new Set(told.map(({ id }) => id))];
   return ids.map((rule) => ({ rule, severity: severityIn(c, rule), root: stillHolds(rule) }));

@@ -7,7 +7,7 @@ import type { ProtocolEvent } from './events.ts';
 import { isExcused } from './finding.ts';
 import { voteOf } from './general-rules.ts';
 import type { Pair } from './letters.ts';
-import { advance, findings, generalActOf, knowledgeOf, type Referee } from './referee.ts';
+import { advance, findingsOnAct, generalActOf, knowledgeOf, type Referee } from './referee.ts';
 import type { RuleId } from './rules.ts';
 import { armyOf, proposerOf, type Seat } from '../../engine/game/seats.ts';
 import { addToLog, letterOf } from '../../engine/game/message-log.ts';
@@ -31,7 +31,7 @@ export interface Learned {
 
 const NOTHING = { broken: [], chosen: false, vote: null, learned: [] } as const;
 
-export function watcher(referee: Referee): (event: GameEvent) => JudgedEvent {
+export function newEventJudge(referee: Referee): (event: GameEvent) => JudgedEvent {
   const ruined = new Set<Seat>();
   return (event) => judgeEvent(referee, event, ruined);
 }
@@ -44,11 +44,11 @@ function judgeEvent(referee: Referee, event: GameEvent, ruined: Set<Seat>): Judg
     return { event, ...NOTHING };
   }
   if (isRain(event)) ruined.add(event.by);
-  const broken = findings(referee, event).flatMap((one) =>
+  const broken = findingsOnAct(referee, event).flatMap((one) =>
     isMistake(one) && !isExcused(one, event, ruined) ? [one.rule] : [],
   );
   const vote = event.type === 'answered' ? voteOf(generalActOf(referee, event)) : null;
-  const minds = seatsReached(referee, event).map((seat) => {
+  const minds = seatsAffected(referee, event).map((seat) => {
     const knowledge = knowledgeOf(referee, seat);
     return { seat, knowledge, before: knowledge.known };
   });
@@ -61,7 +61,7 @@ function judgeEvent(referee: Referee, event: GameEvent, ruined: Set<Seat>): Judg
 }
 
 /** The seats whose state or knowledge an event can change. In a shared tent, the officer sees the general's vote. */
-export function seatsReached(
+export function seatsAffected(
   { messages, settings: { tent } }: Referee,
   event: GameEvent | ProtocolEvent,
 ): readonly Seat[] {

@@ -4,10 +4,10 @@
  */
 import type { RuleSettings } from './settings.ts';
 import type { Pair } from './letters.ts';
-import { addTo, countIn, type Tally } from './tally.ts';
+import { addToTally, tallyCount, type AcceptorTally } from './tally.ts';
 
 export interface Knowledge {
-  readonly evidence: Tally;
+  readonly evidence: AcceptorTally;
   /** Value → seq at which it became known. The first entry is the first value known. */
   known: ReadonlyMap<string, number>;
   /** Value → seq at which it was told. */
@@ -26,7 +26,7 @@ function withValue(values: ReadonlyMap<string, number>, value: string, seq: numb
 }
 
 export function learnVote(knowledge: Knowledge, vote: Pair, army: number, quorum: number, seq: number): void {
-  const complete = addTo(knowledge.evidence, vote, army, quorum);
+  const complete = addToTally(knowledge.evidence, vote, army, quorum);
   if (complete) knowledge.known = withValue(knowledge.known, vote.value, seq);
 }
 
@@ -36,7 +36,7 @@ export function hearOf(knowledge: Knowledge, value: string, seq: number): void {
 
 /** Whether the seat has a quorum's evidence for exactly this number and value, which a claim requires. */
 export function canProve(knowledge: Knowledge, pair: Pair, quorum: number): boolean {
-  return countIn(knowledge.evidence, pair) >= quorum;
+  return tallyCount(knowledge.evidence, pair) >= quorum;
 }
 
 export function knowsOrWasTold({ known, told }: Knowledge, value: string): boolean {
@@ -54,5 +54,5 @@ export function firstKnownAt(values: ReadonlyMap<string, number>): { value: stri
 }
 
 /** The time on which a seat would act: the first that it knew, or else the first that it was told. */
-export const beliefIn = ({ known, told }: Knowledge): string | null =>
+export const believedTime = ({ known, told }: Knowledge): string | null =>
   (firstKnownAt(known) ?? firstKnownAt(told))?.value ?? null;

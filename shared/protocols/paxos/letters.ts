@@ -86,7 +86,7 @@ export function pairOf(pair: Pair | null): Pair | null {
 }
 
 /** The highest number in a letter, or 0 if it has none. */
-export function highestIn(letter: Letter): number {
+export function highestNumberIn(letter: Letter): number {
   switch (letter.kind) {
     case 'announce':
       return 0;

@@ -5,7 +5,7 @@ import type { Seat } from '../../engine/game/seats.ts';
 import type { JudgedEvent } from './judged-event.ts';
 import { isRequest, type Letter, type LetterKind, type Pair } from './letters.ts';
 import type { GameEvent } from './play/events.ts';
-import { isYesterdays } from './march/fort-game.ts';
+import { isVanguardEvent } from './march/fort-game.ts';
 
 export interface VoteMark extends MarkPosition, Pair {
   readonly type: 'vote';
@@ -78,7 +78,7 @@ function earliest({ folds, reported, replied }: SpaceTime, { event }: JudgedEven
 }
 
 function draw(state: SpaceTime, { event, chosen, vote, learned }: JudgedEvent): void {
-  if (isYesterdays(event)) state.prelude = event.seq;
+  if (isVanguardEvent(event)) state.prelude = event.seq;
   const mark = markOf(state, event);
   if (mark !== null) addMark(state, mark);
   if (mark?.type === 'promise') markCommitted(state, mark.seat);

@@ -4,19 +4,19 @@
  */
 import type { Finding } from './finding.ts';
 import { hasUsed, type ProposerState } from './proposer-state.ts';
-import { allowedBy, allows, highestReported, type Allowed, type Reports } from './safe-values.ts';
+import { valuesAllowedBy, allowsValue, highestReported, type Allowed, type Reports } from './safe-values.ts';
 import { severityOf, type RuleId } from './rules.ts';
 import { bitCount } from './tally.ts';
 
 /** A prepare (value null) or an accept, about to leave. */
-export interface Proposal {
+export interface OutgoingProposal {
   readonly n: number;
   readonly value: string | null;
   /** Another officer owns n. */
   readonly foreign: boolean;
 }
 
-interface Case extends Proposal {
+interface Case extends OutgoingProposal {
   readonly proposer: ProposerState;
   readonly quorum: number;
   /** No letter of this officer carried n before. */
@@ -34,7 +34,7 @@ interface OfficerRule {
 
 const hasQuorum = ({ reports, quorum }: Case) => reports.size >= quorum;
 const isPrepared = ({ proposer, n }: Case) => proposer.prepared.has(n);
-const isAllowed = ({ allowed, value }: Case) => value !== null && allows(allowed, value);
+const isAllowed = ({ allowed, value }: Case) => value !== null && allowsValue(allowed, value);
 const isReported = ({ reports, value }: Case) => [...reports.values()].some((report) => report?.value === value);
 
 const RULES: readonly OfficerRule[] = [
@@ -76,13 +76,13 @@ const NOTHING_ALLOWED: Allowed = { values: new Set(), open: false };
  * All violations of a proposal, in table order. A pair (n, value) is judged when it is first sent. Later promises
  * change nothing.
  */
-export function judgeProposal(proposer: ProposerState, quorum: number, proposal: Proposal): readonly Finding[] {
+export function judgeProposal(proposer: ProposerState, quorum: number, proposal: OutgoingProposal): readonly Finding[] {
   const { n, value, foreign } = proposal;
   if (value !== null && proposer.accepts.get(n)?.has(value)) return NOTHING;
 
   const kind = value === null ? 'prepare' : 'accept';
   const reports = (value === null ? null : proposer.promises.get(n)) ?? NO_REPORTS;
-  const allowed = reports.size < quorum ? NOTHING_ALLOWED : allowedBy(reports, quorum);
+  const allowed = reports.size < quorum ? NOTHING_ALLOWED : valuesAllowedBy(reports, quorum);
   const c: Case = { n, value, foreign, proposer, quorum, firstUse: !hasUsed(proposer, n), reports, allowed };
 
   let found: RuleId[] | null = null;

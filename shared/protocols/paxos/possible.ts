@@ -20,7 +20,7 @@ export const ROUTING: Routing = {
 };
 
 /** Why an event cannot happen in this game, or null if it can. */
-export function impossible(messages: MessageLog<Letter>, event: ProtocolAct): Impossible | null {
+export function paxosImpossibility(messages: MessageLog<Letter>, event: ProtocolAct): Impossible | null {
   if (event.type === 'claimed' || event.type === 'ordered') {
     if (messages.ended) return { code: 'after-end', params: {} };
     return event.type === 'claimed' ? whyUnableToMove(ROUTING, messages, event.by) : impossibleToOrder(messages, event);

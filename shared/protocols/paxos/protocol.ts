@@ -3,7 +3,7 @@ import { defineProtocol, type ProtocolDefinition } from '../../engine/game/proto
 import { judgeRecord, starsOf } from './judge/judge.ts';
 import { timeline } from './judge/timeline.ts';
 import type { Verdict } from './judge/verdict.ts';
-import { watcher, type JudgedEvent } from './judged-event.ts';
+import { newEventJudge, type JudgedEvent } from './judged-event.ts';
 import type { Letter } from './letters.ts';
 import { EMPTY_NOTEBOOK } from './notebook.ts';
 import { outline } from './outline.ts';
@@ -11,13 +11,13 @@ import { decideMove, mayMove } from './play/act.ts';
 import type { PlayerCommand } from './play/commands.ts';
 import type { Act, GameEvent } from './play/events.ts';
 import { playerHeader, type GameHeader, type Header, type PlayerHeader } from './play/header.ts';
-import { noteNumbers } from './play/known-numbers.ts';
+import { noteKnownNumbers } from './play/known-numbers.ts';
 import { completesAnnouncement, completesOrders, endOfBattle, noteProgress, standingOrder } from './play/mission.ts';
 import { isProtocolEvent, RECORD } from './play/record.ts';
-import { redactionContext, reveal, type PlayerEvent } from './play/redact.ts';
-import { progress } from './play/scene/conditions.ts';
-import type { Step, Turn } from './play/scene/scene.ts';
-import { atOnce, fateOf, owesAnswer, takeTurn } from './play/scene/turns.ts';
+import { redactionContext, redactPaxosEvent, type PlayerEvent } from './play/redact.ts';
+import { turnProgress } from './play/scene/conditions.ts';
+import type { SceneStep, Turn } from './play/scene/scene.ts';
+import { directNow, fateOf, owesAnswer, takeTurn } from './play/scene/turns.ts';
 import type { GameState, SceneState } from './play/state.ts';
 import { newView, viewEvent, type PlayerView } from './play/view.ts';
 import { advance, agreementHolds, newReferee, type Referee } from './referee.ts';
@@ -37,7 +37,7 @@ export interface Types {
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
-  readonly step: Step;
+  readonly step: SceneStep;
   readonly turn: Turn;
 }
 
@@ -49,10 +49,10 @@ export const definition = {
   timeline,
   blankNotebook: EMPTY_NOTEBOOK,
   newReferee,
-  watcher,
+  watcher: newEventJudge,
   extendState: (state) => Object.assign(state, { known: new Map(), answered: new Set() }) as GameState,
   evolve(state, event) {
-    noteNumbers(state, event);
+    noteKnownNumbers(state, event);
     if (isProtocolEvent(event)) advance(state.referee, event);
     else addToLog(state.referee.messages, event);
     noteProgress(state, event);
@@ -65,11 +65,18 @@ export const definition = {
   playerHeader,
   revealer(referee) {
     const around = redactionContext(referee);
-    return (event, seat) => reveal(event, seat, around);
+    return (event, seat) => redactPaxosEvent(event, seat, around);
   },
   newView,
   viewEvent,
-  scenes: { atOnce, owesAnswer, takeTurn, progress, fateOf, isBroken: (referee) => !agreementHolds(referee) },
+  scenes: {
+    atOnce: directNow,
+    owesAnswer,
+    takeTurn,
+    progress: turnProgress,
+    fateOf,
+    isBroken: (referee) => !agreementHolds(referee),
+  },
 } satisfies ProtocolDefinition<Types>;
 
 export const protocol = defineProtocol<Types>(definition);

@@ -1,9 +1,9 @@
 /**
  * The referee: a fold over a game's events that reports which rules each act broke. Every event costs the same, however
- * long the game is. `findings` only reads the state; `advance` changes it.
+ * long the game is. `findingsOnAct` only reads the state; `advance` changes it.
  */
-import type { Round } from './choosable.ts';
-import { castVote, grant, newAcceptorState, type AcceptorState } from './acceptor-state.ts';
+import type { RoundFacts } from './choosable.ts';
+import { castVote, recordGrant, newAcceptorState, type AcceptorState } from './acceptor-state.ts';
 import type { Answered, Claimed, Ordered, ProtocolAct, ProtocolEvent, SentLetter } from './events.ts';
 import type { Unstamped } from '../../engine/game/events.ts';
 import type { Finding } from './finding.ts';
@@ -27,7 +27,7 @@ import {
 } from '../../engine/game/seats.ts';
 import type { RuleSettings } from './settings.ts';
 import { addToLog, letterOf, newMessageLog, type MessageLog } from '../../engine/game/message-log.ts';
-import { addTo, type Tally } from './tally.ts';
+import { addToTally, type AcceptorTally } from './tally.ts';
 
 export interface GeneralState {
   readonly acceptor: AcceptorState;
@@ -42,7 +42,7 @@ export interface OfficerState {
   readonly knowledge: Knowledge;
 }
 
-export interface Order {
+export interface AttackOrder {
   readonly seq: number;
   readonly value: string | null;
   /** True for a hold. True for an attack if one of the army's players knew or had been told the time. */
@@ -62,13 +62,13 @@ export interface Referee {
   readonly rounds: Set<number>;
   /** Values of the accepts sent, by anyone, by number. */
   readonly proposed: Map<number, Set<string>>;
-  readonly votes: Tally;
+  readonly votes: AcceptorTally;
   /** Every pair that has ever had a quorum of votes, in the order in which they got one. */
   readonly chosen: (Pair & { readonly seq: number })[];
   /** The values in `chosen`. More than one means that agreement is broken. */
   readonly chosenValues: Set<string>;
   /** The last order of each army. */
-  readonly orders: Map<number, Order>;
+  readonly orders: Map<number, AttackOrder>;
   /** The unproven claims and announcements so far, so that each is reported only once. */
   readonly unproven: Set<string>;
 }
@@ -129,7 +129,7 @@ function at<T>(byArmy: readonly T[], army: number): T {
 const NOTHING: readonly Finding[] = [];
 
 /** The rules that an event breaks, given everything before it. The event must be possible in this game. */
-export function findings(referee: Referee, event: ProtocolAct): readonly Finding[] {
+export function findingsOnAct(referee: Referee, event: ProtocolAct): readonly Finding[] {
   switch (event.type) {
     case 'sent':
       return findingsOfLetter(referee, event.letter);
@@ -245,7 +245,7 @@ function answer(referee: Referee, event: Answered): void {
   const { letter, reply } = act;
   if (letter === null) return;
   if (reply?.kind === 'promise') {
-    grant(general.acceptor, reply.n, reply.to);
+    recordGrant(general.acceptor, reply.n, reply.to);
     referee.rounds.add(reply.n);
     general.reported.set(reply.n, reply.accepted);
   }
@@ -258,7 +258,7 @@ function cast(referee: Referee, { by, seq }: Answered, { n, value }: Pair, offic
   const army = armyOf(by);
   const { quorum } = referee;
   if (!castVote(general.acceptor, { n, value }, officer)) return;
-  if (addTo(referee.votes, { n, value }, army, quorum)) {
+  if (addToTally(referee.votes, { n, value }, army, quorum)) {
     referee.chosen.push({ n, value, seq });
     referee.chosenValues.add(value);
   }
@@ -276,12 +276,12 @@ function order(referee: Referee, { army, value, seq }: Ordered): void {
 const NO_VALUES: ReadonlySet<string> = new Set();
 
 /** Every round, as choosable.ts asks for them. */
-export function roundsIn(referee: Referee): readonly Round[] {
+export function allRounds(referee: Referee): readonly RoundFacts[] {
   return [...referee.rounds].map((n) => roundIn(referee, n));
 }
 
 /** What has happened under one number. */
-export function roundIn({ proposed, generals }: Referee, n: number): Round {
+export function roundIn({ proposed, generals }: Referee, n: number): RoundFacts {
   const promises = new Map<number, Pair | null>();
   generals.forEach(({ reported }, i) => {
     const report = reported.get(n);

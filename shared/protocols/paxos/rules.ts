@@ -4,7 +4,7 @@
  */
 import type { Severity } from '../../engine/game/verdict.ts';
 
-export type Breaker = 'general' | 'officer' | 'anyone';
+export type RuleRole = 'general' | 'officer' | 'anyone';
 
 /**
  * Where the harm of a violation comes from.
@@ -43,7 +43,7 @@ export const RULES = [
   { id: 'D2', name: 'vote-unanswered', severity: 'odd', by: 'general', cause: 'act' },
   { id: 'D3', name: 'number-lowered', severity: 'odd', by: 'officer', cause: 'act' },
   { id: 'D4', name: 'value-unconventional', severity: 'odd', by: 'officer', cause: 'act' },
-] as const satisfies readonly { id: string; name: string; severity: Severity; by: Breaker; cause: Cause }[];
+] as const satisfies readonly { id: string; name: string; severity: Severity; by: RuleRole; cause: Cause }[];
 
 export type RuleId = (typeof RULES)[number]['id'];
 
@@ -53,6 +53,6 @@ export function severityOf(id: RuleId): Severity {
   return SEVERITIES.get(id) ?? 'unsafe';
 }
 
-export function causeOf(id: RuleId): Cause {
+export function ruleCauseOf(id: RuleId): Cause {
   return RULES.find((rule) => rule.id === id)?.cause ?? 'act';
 }

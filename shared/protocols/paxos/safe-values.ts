@@ -24,7 +24,7 @@ function countUpTo(reports: Reports, n: number): number {
  * A quorum with the highest report (m, v) exists exactly if a quorum reports nothing above m. So counting replaces the
  * search through all quorums.
  */
-export function allowedBy(reports: Reports, quorum: number): Allowed {
+export function valuesAllowedBy(reports: Reports, quorum: number): Allowed {
   const values = new Set<string>();
   for (const report of reports.values()) {
     if (report !== null && countUpTo(reports, report.n) >= quorum) values.add(report.value);
@@ -32,7 +32,7 @@ export function allowedBy(reports: Reports, quorum: number): Allowed {
   return { values, open: countUpTo(reports, 0) >= quorum };
 }
 
-export function allows({ values, open }: Allowed, value: string): boolean {
+export function allowsValue({ values, open }: Allowed, value: string): boolean {
   return open || values.has(value);
 }
 

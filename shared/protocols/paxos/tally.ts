@@ -1,10 +1,10 @@
 /** Counts distinct acceptors for each (n, value): votes, or the evidence of votes that a player holds. */
 import type { Pair } from './letters.ts';
 
-export type Tally = Map<number, Map<string, number>>;
+export type AcceptorTally = Map<number, Map<string, number>>;
 
 /** Adds one acceptor (by its army); true when exactly this one completes a quorum for the pair. */
-export function addTo(tally: Tally, { n, value }: Pair, army: number, quorum: number): boolean {
+export function addToTally(tally: AcceptorTally, { n, value }: Pair, army: number, quorum: number): boolean {
   let values = tally.get(n);
   if (!values) tally.set(n, (values = new Map<string, number>()));
   const before = values.get(value) ?? 0;
@@ -14,7 +14,7 @@ export function addTo(tally: Tally, { n, value }: Pair, army: number, quorum: nu
   return bitCount(after) === quorum;
 }
 
-export function countIn(tally: Tally, { n, value }: Pair): number {
+export function tallyCount(tally: AcceptorTally, { n, value }: Pair): number {
   return bitCount(tally.get(n)?.get(value) ?? 0);
 }
 

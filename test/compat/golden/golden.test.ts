@@ -12,7 +12,7 @@ import type { StoredEvent } from '../../../shared/compat/class/log.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
-import { fold } from '../../../shared/protocols/paxos/play/game.ts';
+import { foldEvents } from '../../../shared/protocols/paxos/play/game.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
 import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import { judgeText } from '../../../shared/engine/judge/judge.ts';
@@ -72,7 +72,7 @@ test.each(GAMES)('the record of a game still loads: %s', async (name) => {
   const read = readRecord(textOf(name));
   if (!read.ok) expect.fail(JSON.stringify(read.flaw));
   const { header, events } = read.record;
-  const state = fold(header as unknown as GameHeader, events as readonly GameEvent[]);
+  const state = foldEvents(header as unknown as GameHeader, events as readonly GameEvent[]);
   await expect(written({ state, verdict: judgeRecord(read.record) })).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
 

@@ -2,13 +2,13 @@
 import type { Ordered } from '../../../shared/protocols/paxos/events.ts';
 import { armiesOf, quorumOf } from '../../../shared/engine/game/seats.ts';
 import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
-import type { ArmyBattle, Battle } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { ArmyOutcome, BattleOutcome } from '../../../shared/protocols/paxos/judge/verdict.ts';
 import type { History } from './history.ts';
 import { armyKnowsOrWasTold, chosenValues } from './knowledge.ts';
 import type { Violation } from './violation.ts';
 
-export function battleOf(settings: RuleSettings, history: History): Battle {
-  const armies = armiesOf(settings.armies).map((army): ArmyBattle => {
+export function battleOf(settings: RuleSettings, history: History): BattleOutcome {
+  const armies = armiesOf(settings.armies).map((army): ArmyOutcome => {
     const order = lastOrderOf(history, army);
     return {
       army,

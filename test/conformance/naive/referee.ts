@@ -5,7 +5,7 @@
 import type { ProtocolEvent } from '../../../shared/protocols/paxos/events.ts';
 import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
 import { type Seat, acceptorsOf, seatsOf } from '../../../shared/engine/game/seats.ts';
-import type { Moment, Outcome, Since, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { TimelineEntry, Outcome, ValueSince, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
 import type { Quadrant } from '../../../shared/engine/game/verdict.ts';
 import { battleOf, orderViolations } from './battle.ts';
 import { choosableIn } from './choosable.ts';
@@ -35,8 +35,8 @@ export function naiveVerdict(header: NaiveHeader, events: readonly ProtocolEvent
   };
 }
 
-export function naiveTimeline(header: NaiveHeader, events: readonly ProtocolEvent[]): Moment[] {
-  return events.map((event, place): Moment => {
+export function naiveTimeline(header: NaiveHeader, events: readonly ProtocolEvent[]): TimelineEntry[] {
+  return events.map((event, place): TimelineEntry => {
     const until = events.slice(0, place + 1);
     return {
       seq: event.seq,
@@ -98,7 +98,7 @@ function bySeat<T>(settings: RuleSettings, of: (seat: Seat) => T): Record<Seat, 
 }
 
 /** The first value that a list ever held, and the event that put it there. */
-function firstSince(events: History, valuesAfter: (past: History) => readonly string[]): Since | null {
+function firstSince(events: History, valuesAfter: (past: History) => readonly string[]): ValueSince | null {
   // Nobody forgets, so who has nothing at the end never had anything.
   if (valuesAfter(events).length === 0) return null;
   for (const [place, event] of events.entries()) {

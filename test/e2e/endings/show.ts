@@ -12,8 +12,8 @@ import { storyOf } from '../../../client/protocols/paxos/judge/story.ts';
 import { SYMBOLS } from '../../../client/ui/parts/symbols.ts';
 import { namedCast } from '../../../client/ui/words/named-cast.ts';
 import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
-import { gameOf } from '../../../shared/protocols/paxos/account/ballots.ts';
-import { dawnOf } from '../../../shared/protocols/paxos/account/dawn.ts';
+import { analyseGame } from '../../../shared/protocols/paxos/account/ballots.ts';
+import { dawnSummaryOf } from '../../../shared/protocols/paxos/account/dawn.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
 import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
 import { castOf, cleanup, render } from '../../client/support/render.ts';
@@ -39,7 +39,7 @@ function showDawn({ record, people, red = null, predictions = [], locale }) {
   const rest = { startedAt: 0, isRed: false, retry: '/retry', onrest() {} };
   const props = { index, verdict, account, reader, story, predictions, children, ...rest };
   render(InCast, { named: record.header, names, Component: BattleDawn, props });
-  return revealOf(dawnOf(gameOf(index, verdict), account).table, story.battle).scenes;
+  return revealOf(dawnSummaryOf(analyseGame(index, verdict), account).table, story.battle).scenes;
 }
 
 document.body.insertAdjacentHTML('beforeend', SYMBOLS);

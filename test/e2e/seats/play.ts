@@ -13,7 +13,7 @@ import MarchSeat from '../../../client/protocols/paxos/march/seat/Seat.svelte';
 import { SYMBOLS } from '../../../client/ui/parts/symbols.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { newRedactor } from '../../../shared/engine/game/evolve.ts';
-import { nextMove as marchMove, USUAL } from '../../../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from '../../../shared/protocols/paxos/march/bots.ts';
 import { generalBot } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
 import { protocol } from '../../../shared/protocols/paxos/protocol.ts';
@@ -93,7 +93,7 @@ const GAMES = {
     render(MarchSeat, { play, act, now: () => night.game.now(), connected: true, paused: false }, march);
     return () => {
       for (const other of night.seats.filter((one) => one !== seat && dice.below(2) === 0)) {
-        const move = marchMove(night.views[other], night.game.now(), { ...USUAL, takeOver: 5000 });
+        const move = nextMarchMove(night.views[other], night.game.now(), { ...DEFAULT_STRATEGY, takeOver: 5000 });
         if (move !== null) night.act(other, move);
       }
       night.wait(1000);

@@ -6,7 +6,7 @@ import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
 import { explainFailure } from '../../../shared/protocols/paxos/programs/explain.ts';
 import { explainHarm } from '../../../shared/protocols/paxos/programs/harm.ts';
-import { playOn } from '../../../shared/protocols/paxos/programs/play-on.ts';
+import { playUntilHarm } from '../../../shared/protocols/paxos/programs/play-on.ts';
 import { Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
 import { sessionIndexOf } from '../../../shared/protocols/paxos/replay/session-index.ts';
 import { paxos } from '../../support/programs/paxos.mjs';
@@ -180,7 +180,7 @@ describe('in a given game', () => {
 
 describe('continuing a failed game to show the harm', () => {
   /** The search is bounded by its tries too, so a slow machine finds the same games. */
-  const continued = (failed, subject) => playOn(failed, subject, () => false);
+  const continued = (failed, subject) => playUntilHarm(failed, subject, () => false);
 
   test.each([
     ['acceptor', 'forgets-promise'],

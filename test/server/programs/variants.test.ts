@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rules.ts';
 import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import { explainFailure, explainRemark } from '../../../shared/protocols/paxos/programs/explain.ts';
-import { randomGame, scenes, type Role } from '../../../shared/protocols/paxos/programs/games.ts';
+import { randomGame, sceneGames, type PaxosLabRole } from '../../../shared/protocols/paxos/programs/games.ts';
 import { type Game } from '../../../shared/learning/lab/role.ts';
 import { scenesFor } from '../../../shared/protocols/paxos/programs/scenes.ts';
 import { Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
-import { isVariant, variantOf, VARIANTS } from '../../../shared/protocols/paxos/programs/variants.ts';
-import { findings, officerIn, type Referee } from '../../../shared/protocols/paxos/referee.ts';
+import { isSafeVariant, excusingVariant, SAFE_VARIANTS } from '../../../shared/protocols/paxos/programs/variants.ts';
+import { findingsOnAct, officerIn, type Referee } from '../../../shared/protocols/paxos/referee.ts';
 import { armyOf } from '../../../shared/engine/game/seats.ts';
 import { firstFailure } from '../../support/programs/subject.ts';
 import { acceptorWith, highest, proposerWith } from '../../support/programs/variants.ts';
@@ -44,9 +44,9 @@ const SAFE = [
 ] as const;
 
 /** The long run plays every scene. Otherwise a few random games are enough, once all that a test needs has happened. */
-function* gamesOf(role: Role, seed: string, isEnough: () => boolean): Iterable<Game> {
+function* gamesOf(role: PaxosLabRole, seed: string, isEnough: () => boolean): Iterable<Game> {
   const setup = { seat: role === 'acceptor' ? 'A1' : 'P3', armies: 3, proposers: 3, values: ['a', 'b', 'c'] } as const;
-  yield* isLong ? scenes(role) : scenesFor(setup).map((scene) => ({ setup, steps: () => scene }));
+  yield* isLong ? sceneGames(role) : scenesFor(setup).map((scene) => ({ setup, steps: () => scene }));
   for (let game = 0; game < (isLong || !isEnough() ? 500 : 25); game += 1) yield randomGame(role, `${seed} ${game}`);
 }
 
@@ -82,7 +82,7 @@ test('every accept that the checker allows as a variant of Paxos is safe, at any
     for (const n of [current, current + step]) {
       for (const value of values) {
         const act = { type: 'sent', letter: { id: 'L0', from, to: 'A1', kind: 'accept', n, value } } as const;
-        const variants = findings(referee, act).map((finding) => variantOf(referee, act, finding));
+        const variants = findingsOnAct(referee, act).map((finding) => excusingVariant(referee, act, finding));
         if (variants.length === 0 || variants.includes(null)) continue;
         expect(isUnsafe(referee, act.letter), `${variants.join()} (${n}, ${value})`).toBe(false);
         for (const variant of variants) excused.add(variant);
@@ -216,7 +216,7 @@ describe('number 1 without phase 1', () => {
 });
 
 test('each variant has a remark of its own', () => {
-  for (const [id, text] of Object.entries(VARIANTS)) {
-    expect(isVariant(id) && explainRemark(id)).toBe(`Harmless (${id}): ${text}`);
+  for (const [id, text] of Object.entries(SAFE_VARIANTS)) {
+    expect(isSafeVariant(id) && explainRemark(id)).toBe(`Harmless (${id}): ${text}`);
   }
 });

@@ -1,11 +1,11 @@
 /** A scene on a real server: it goes on through restarts, pauses and changes of players, and can be forked. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { moveAsked } from '../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../shared/protocols/paxos/play/scene/moves.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { lostNotebook } from '../../../shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
 import { accept, announce, ask, prepare } from '../../../shared/protocols/paxos/lessons/ladder/notation.ts';
-import { retry } from '../../../shared/protocols/paxos/lessons/ladder/retry.ts';
+import { retryLesson } from '../../../shared/protocols/paxos/lessons/ladder/retry.ts';
 import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
@@ -24,7 +24,7 @@ import { scriptLesson } from '../../support/script-lesson.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
-const RETRY = lessonRoomSettings(paxos, retry, false);
+const RETRY = lessonRoomSettings(paxos, retryLesson, false);
 const WON = { outcome: 'consensus', violations: [], battle: { outcome: 'victory', value: '06:00' } };
 
 let store: Store;
@@ -170,7 +170,7 @@ describe('a scene goes on', () => {
     expect(late.view.notebook).toEqual({ promised: 1, accepted: { n: 1, value: '06:00' } });
     await player.do({ type: 'prepare', to: ALL, n: 2 });
     await passTime(clock, 30_000, [player, late], 10_000);
-    expect(moveAsked(late.view)).toMatchObject({ type: 'answer' });
+    expect(promptedMove(late.view)).toMatchObject({ type: 'answer' });
     expect(await finish(player, late)).toMatchObject(WON);
   });
 
@@ -178,7 +178,7 @@ describe('a scene goes on', () => {
     // The dashboard is updated on a timer, so this server needs the real clock.
     await server.close();
     server = await startServer();
-    const room = settingsWith({}, { scene: retry.scene });
+    const room = settingsWith({}, { scene: retryLesson.scene });
     const instructor = instructorAt(server);
     open.push(instructor);
     const [student = expect.fail()] = await studentsAt(server, await instructor.openClass(), 1);

@@ -8,7 +8,7 @@ import { AGENDA_LIMITS } from '../../../shared/class/model/plan.ts';
 import { QUESTION_LIMITS } from '../../../shared/class/model/questions.ts';
 import { readPicture } from '../../../shared/class/pictures.ts';
 import { PICTURE_LIMITS } from '../../../shared/files/picture.ts';
-import { crossing } from '../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { loadClass, saveClass } from '../../support/class-material.ts';
 import { startServer } from '../../support/live-server.ts';
 import { png } from '../../support/pictures.ts';
@@ -39,7 +39,7 @@ test('a class at every limit loads and saves under the default limits', async ()
   }));
   const material = {
     meetings,
-    lessons: times(MOST_LESSONS, (i) => ({ ...crossing, id: `ours-${i}` })),
+    lessons: times(MOST_LESSONS, (i) => ({ ...crossingLesson, id: `ours-${i}` })),
     homework: times(count(MOST_ASSIGNMENTS), () => ({
       title: null,
       until: null,

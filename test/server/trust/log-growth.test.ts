@@ -7,7 +7,7 @@ import { systemClock } from '../../../server/system/system-clock.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { chunksSize, type Store } from '../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import { MOVES } from '../../../shared/protocols/paxos/room/hosting.ts';
+import { MOVE_SCHEMAS } from '../../../shared/protocols/paxos/room/hosting.ts';
 import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { ENGINE_COMMANDS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
@@ -154,7 +154,7 @@ describe('in a game', () => {
       dawn: () => host.act({ type: 'dawn', within: HOUR }),
       end: () => host.act({ type: 'end' }),
     };
-    await expectBounded(commands, { options: [...MOVES, ...ENGINE_COMMANDS.options] }, AT_ONCE);
+    await expectBounded(commands, { options: [...MOVE_SCHEMAS, ...ENGINE_COMMANDS.options] }, AT_ONCE);
   });
 });
 

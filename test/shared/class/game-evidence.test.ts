@@ -5,7 +5,7 @@ import { evidenceInGame } from '../../../shared/class/marks/game-evidence.ts';
 import { blockedMoves } from '../../../shared/class/marks/blocked-moves.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
-import { moveAsked } from '../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../shared/protocols/paxos/play/scene/moves.ts';
 import { examOf } from '../../../shared/learning/lessons/lesson.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { LESSONS } from '../../support/built-in-lessons.ts';
@@ -68,7 +68,7 @@ describe('an officer who is told of an earlier vote', () => {
   function atTheDecision() {
     const table = new SceneTable(sceneHeader(scene, { level: 'coached' }), 'P2');
     table.follow(() => table.view.cue?.task === 'accept');
-    const right = moveAsked(table.view);
+    const right = promptedMove(table.view);
     if (right?.type !== 'accept') throw new Error('no proposal is asked');
     return { table, wrong: { ...right, value: '23:00' } };
   }

@@ -12,12 +12,12 @@ import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';
-import { fold } from '../../../shared/protocols/paxos/play/game.ts';
-import { dutifulAnswer } from '../../../shared/protocols/paxos/answer.ts';
+import { foldEvents } from '../../../shared/protocols/paxos/play/game.ts';
+import { textbookAnswer } from '../../../shared/protocols/paxos/answer.ts';
 import { isRequest } from '../../../shared/protocols/paxos/letters.ts';
 import { generalIn } from '../../../shared/protocols/paxos/referee.ts';
 import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
-import { questionBefore } from '../../../shared/protocols/paxos/questions/from-game.ts';
+import { questionBeforeMove } from '../../../shared/protocols/paxos/questions/from-game.ts';
 import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
 import { readRecord } from '../../../shared/engine/judge/judge.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
@@ -269,7 +269,7 @@ test('every decision of a random game gives a well-formed question or none', () 
     const game = gameOf('random', events, { header: { ...headerFor('seed'), ...header } });
     for (const candidate of candidateMomentsIn(paxos, game)) {
       const before = game.events.slice(0, candidate.seq);
-      const question = questionBefore(game.header, before, candidate, 'seed');
+      const question = questionBeforeMove(game.header, before, candidate, 'seed');
       if (question === null) continue;
       const { prompt, position, options, key, explanation } = question;
       forms.add(prompt.form);
@@ -280,8 +280,8 @@ test('every decision of a random game gives a well-formed question or none', () 
       const [request] = position.letters;
       const right = options.find(({ id }) => id === key);
       if (right?.kind !== 'move' || request === undefined || !isRequest(request)) continue;
-      const { acceptor } = generalIn(fold(game.header, before).referee, request.to);
-      expect(right).toMatchObject(dutifulAnswer(acceptor, request));
+      const { acceptor } = generalIn(foldEvents(game.header, before).referee, request.to);
+      expect(right).toMatchObject(textbookAnswer(acceptor, request));
     }
   }
   expect([...forms]).toEqual(

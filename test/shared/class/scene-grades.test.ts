@@ -9,11 +9,11 @@ import { isAsExpected } from '../../../shared/learning/lessons/expectation.ts';
 import { LESSONS } from '../../support/built-in-lessons.ts';
 import { lostNotebook } from '../../../shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
 import { accept, ask, prepare } from '../../../shared/protocols/paxos/lessons/ladder/notation.ts';
-import { retry } from '../../../shared/protocols/paxos/lessons/ladder/retry.ts';
+import { retryLesson } from '../../../shared/protocols/paxos/lessons/ladder/retry.ts';
 import { examOf, type Lesson } from '../../../shared/learning/lessons/lesson.ts';
 import { lessonResultOf } from '../../../shared/learning/lessons/result.ts';
 import { markScene } from '../../../shared/learning/lessons/scene-questions.ts';
-import { unanswered } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { unansweredRequests } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../../support/scene-table.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 
@@ -49,7 +49,7 @@ describe('the lost notebook', () => {
   test('a student who reports the lost vote from memory still sees agreement break, and loses no mark', () => {
     const table = new SceneTable(lessonHeader(lostNotebook), 'A2');
     table.follow(() => table.view.mishap === 'rain');
-    const { id: re, n } = unanswered(table.view)[0] ?? expect.fail('no prepare has arrived');
+    const { id: re, n } = unansweredRequests(table.view)[0] ?? expect.fail('no prepare has arrived');
     const accepted = { n: 1, value: '06:00' };
     expect(table.do({ type: 'answer', re, entry: { promised: n }, reply: { kind: 'promise', accepted } })).toBeNull();
     const marks = marksOf(lostNotebook, table.follow());
@@ -60,16 +60,16 @@ describe('the lost notebook', () => {
 
 describe('the moves of a prologue', () => {
   test.each(['P1', 'A1'] as const)('are not credited to a student at %s who does nothing', (seat) => {
-    const table = new SceneTable(lessonHeader(retry), seat);
+    const table = new SceneTable(lessonHeader(retryLesson), seat);
     table.do({ type: 'end' }, { role: 'host' });
-    const { result, homework, seats, rows } = marksOf(retry, table);
+    const { result, homework, seats, rows } = marksOf(retryLesson, table);
     expect([result.acted, homework, seats]).toEqual([false, 0, [{ seat, player: 'm1', acted: false, broken: 0 }]]);
     const own = rows.filter((row) => row.seat === seat).map(({ player, bot }) => JSON.stringify({ player, bot }));
     expect(new Set(own)).toEqual(new Set(['{"player":null,"bot":true}']));
   });
 
   test('are not credited to the red army’s commander', () => {
-    const { play } = new SceneTable(lessonHeader(retry), 'P1');
+    const { play } = new SceneTable(lessonHeader(retryLesson), 'P1');
     expect(play.events.some(({ type }) => type === 'captured')).toBe(true);
     expect(hasActed(paxos, 'red', play)).toBe(false);
   });

@@ -12,7 +12,7 @@ import { repairedGame } from '../../../shared/protocols/paxos/replay/repaired-ga
 import { outline } from '../../../shared/protocols/paxos/outline.ts';
 import { generalBot } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
-import { moveAsked } from '../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../shared/protocols/paxos/play/scene/moves.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { asBattle, battleSettings, storySettings } from '../../../shared/engine/room/battle.ts';
 import { mayOpenGame } from '../../../shared/engine/room/finished-nights.ts';
@@ -36,7 +36,7 @@ async function table(seats, { settings = BATTLE, seed = 'seed', pace = [4000, 12
   let room = await world.host.rooms.open(settings);
   const places = () => friends.map(({ view }) => view?.you.seat);
   const choose = (view, now) => {
-    if (settings.story) return twist(moveAsked(view), view);
+    if (settings.story) return twist(promptedMove(view), view);
     const hasRival = places().some((seat) => seat && seat !== view.seat && isProposer(seat));
     return twist(isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, now, hasRival), view);
   };

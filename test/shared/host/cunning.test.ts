@@ -12,8 +12,8 @@ import { Dice } from '../../../shared/engine/game/dice.ts';
 import { evolve, newGame, newRedactor } from '../../../shared/engine/game/evolve.ts';
 import { acceptorsOf, isAcceptor, seatsOf } from '../../../shared/engine/game/seats.ts';
 import { battleSettings } from '../../../shared/engine/room/battle.ts';
-import { Field } from '../../../shared/protocols/paxos/cunning/field.ts';
-import { Survey } from '../../../shared/protocols/paxos/cunning/rounds.ts';
+import { Situation } from '../../../shared/protocols/paxos/cunning/field.ts';
+import { LetterSurvey } from '../../../shared/protocols/paxos/cunning/rounds.ts';
 import { hosted } from '../../../shared/protocols/paxos/hosted.ts';
 import { judgeRecord } from '../../../shared/protocols/paxos/judge/judge.ts';
 import { nextNumber } from '../../../shared/protocols/paxos/play/bots/officer-bot.ts';
@@ -298,8 +298,8 @@ describe('a duel of hasty officers', () => {
     await duel(table, officersAt(table), 400);
     const before = table.room.game.state;
     expect(before.referee.messages.letters.size).toBeGreaterThan(700);
-    expect(new Survey(before).rounds.length).toBeLessThan(20);
-    expect(new Survey(before).open.length).toBeLessThanOrEqual(3);
+    expect(new LetterSurvey(before).rounds.length).toBeLessThan(20);
+    expect(new LetterSurvey(before).open.length).toBeLessThanOrEqual(3);
 
     await table.world.restart();
     const { state } = (await table.world.host.rooms.find(table.room.code)).game;
@@ -310,9 +310,9 @@ describe('a duel of hasty officers', () => {
 describe('the red army’s analysis of the game', () => {
   /** Lists the survey and the state behind each look at the clock, which every plan takes. */
   function watchPlans() {
-    const hasCome = Reflect.get(Field.prototype, 'hasCome');
+    const hasCome = Reflect.get(Situation.prototype, 'hasCome');
     const looks = [];
-    const spy = vi.spyOn(Field.prototype, 'hasCome').mockImplementation(function (moment) {
+    const spy = vi.spyOn(Situation.prototype, 'hasCome').mockImplementation(function (moment) {
       looks.push({ survey: this.survey, seq: this.state.seq });
       return hasCome.call(this, moment);
     });

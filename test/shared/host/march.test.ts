@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { march, muster } from '../../../bench/support/marcher.ts';
 import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
-import { nextMove } from '../../../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove } from '../../../shared/protocols/paxos/march/bots.ts';
 import { outline } from '../../../shared/protocols/paxos/march/outline.ts';
 import { campaignSettings } from '../../../shared/engine/room/campaign.ts';
 
-async function begin(people, { mission = 1, seed = 'march', think = nextMove, ...settings } = {}) {
+async function begin(people, { mission = 1, seed = 'march', think = nextMarchMove, ...settings } = {}) {
   const world = new SimulatedHost(seed);
   const room = await world.host.rooms.open({ ...campaignSettings(outline, 3, mission), ...settings });
   const players = await muster(world, room, people, { pace: [3000, 7000], think });
@@ -124,7 +124,7 @@ test('a night with a split fort is played again in the same seats, even after a 
 });
 
 test('bots leave the citadel to a slow beginner, whose first fort has a report', async () => {
-  const think = (view, now) => (view.pages[0].order === null ? nextMove(view, now) : null);
+  const think = (view, now) => (view.pages[0].order === null ? nextMarchMove(view, now) : null);
   const { world, room, players } = await begin(1, { think });
   await march(world, room, players, 120);
   const { pages } = players[0].play;

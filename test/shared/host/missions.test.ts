@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { generalBot, orderAsTold } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { generalBot, orderForToldTime } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer } from '../../../shared/protocols/paxos/play/help.ts';
 import type { PlayerEvent } from '../../../shared/protocols/paxos/play/redact.ts';
 import { newView, viewEvent } from '../../../shared/protocols/paxos/play/view.ts';
@@ -47,7 +47,7 @@ class World extends SimulatedHost {
       if (member === null || token === undefined || this.idle.has(token)) continue;
       const view = newView(game.view(seat).header, seat);
       for (const event of eventsIn(game.viewers.get(seat)?.after(0) ?? [])) viewEvent(view, event as PlayerEvent);
-      const move = orderAsTold(view) ?? (isAcceptor(seat) ? generalBot(view) : adviceForOfficer(view, game.now()));
+      const move = orderForToldTime(view) ?? (isAcceptor(seat) ? generalBot(view) : adviceForOfficer(view, game.now()));
       const at = this.#movesAt.get(token) ?? this.clock.now() + this.#prng.between(8000, 25_000);
       if (move !== null && at > this.clock.now()) this.#movesAt.set(token, at);
       else {

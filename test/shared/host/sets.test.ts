@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import * as figures from '../../../bench/support/battle-figures.ts';
 import { BattleTable } from '../../../bench/support/battle-table.ts';
 import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
-import { dawnOf } from '../../../shared/protocols/paxos/account/dawn.ts';
+import { dawnSummaryOf } from '../../../shared/protocols/paxos/account/dawn.ts';
 import { creditsIn } from '../../../shared/protocols/paxos/account/feats.ts';
-import { partIn } from '../../../shared/protocols/paxos/account/what-if.ts';
+import { playerDebriefOf } from '../../../shared/protocols/paxos/account/what-if.ts';
 
 const { featsOf, followsUnchosen, gameIn, isParted, MOMENTS, refutedFor, SHORTCUTS } = figures;
 
@@ -63,7 +63,7 @@ describe('a correct set', () => {
     async (name, blows) => {
       for (const [i, battle] of (await (await open(name)).playSet()).entries()) {
         const [{ game, account }, [{ seat }]] = [judged(battle), battle.people];
-        const { strike, table } = dawnOf(game, account, seat);
+        const { strike, table } = dawnSummaryOf(game, account, seat);
         expect(strike.blow).toContain(blows[i]);
         expect([strike.officer, strike.general]).toContain(seat);
         expect(table.filter(({ blow }) => blow).map(({ n }) => n)).toEqual([strike.n]);
@@ -103,7 +103,10 @@ it.each(['a', 'b', 'c'])(
     const table = await open('P1 A2 P3', { seed, mistaken: { A2: 'accepts-all' } });
     await table.start();
     const { game, account } = judged(await table.finish());
-    const { whatIf } = partIn(game, account, dawnOf(game, account).culprits, { seat: 'A2', isOwn: () => true });
+    const { whatIf } = playerDebriefOf(game, account, dawnSummaryOf(game, account).culprits, {
+      seat: 'A2',
+      isOwn: () => true,
+    });
     expect([account.ending, judged(whatIf.record).account.ending]).toEqual(['broken', 'together']);
   },
 );

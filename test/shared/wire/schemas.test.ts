@@ -4,7 +4,7 @@ import { isEngineCommand } from '../../../shared/engine/game/commands.ts';
 import { faultInMove } from '../../../shared/host/room/authorize.ts';
 import { forPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import { LESSONS } from '../../support/built-in-lessons.ts';
-import { crossing } from '../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { CONCEPTS } from '../../../shared/protocols/paxos/questions/concepts.ts';
@@ -212,7 +212,7 @@ test.each(CONCEPTS)('every option of a question on %s can be chosen', (concept) 
 });
 
 describe('the lesson of a room', () => {
-  const own = forPlayers(crossing);
+  const own = forPlayers(crossingLesson);
 
   test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('the settings of %s are accepted', (_, lesson) => {
     for (const isOwn of [false, true])

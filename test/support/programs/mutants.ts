@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';
 import { parseAst } from 'vite';
-import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';
+import type { PaxosLabRole } from '../../../shared/protocols/paxos/programs/games.ts';
 
 const SOURCE = readFileSync('test/support/programs/textbook.js', 'utf8');
 const BOUNDARIES = { '<': '<=', '<=': '<', '>': '>=', '>=': '>' };
@@ -28,12 +28,12 @@ function changesAt(node) {
   return changes;
 }
 
-const mainOf = (role: Role) =>
+const mainOf = (role: PaxosLabRole) =>
   nodesIn(parseAst(SOURCE)).find(({ type, id }) => type === 'FunctionDeclaration' && id.name === role);
 
-export const originalOf = (role: Role) => runInThisContext(`(${textOf(mainOf(role))})`);
+export const originalOf = (role: PaxosLabRole) => runInThisContext(`(${textOf(mainOf(role))})`);
 
-export function mutantsOf(role: Role) {
+export function mutantsOf(role: PaxosLabRole) {
   const main = mainOf(role);
   return nodesIn(main)
     .flatMap(changesAt)

@@ -1,14 +1,14 @@
 /** Runs a program in this process, through the same text as over a pipe. */
 import { Breakdown } from '../../../shared/learning/lab/breakdown.ts';
 import { checkProgram } from '../../../shared/learning/lab/check.ts';
-import type { Role } from '../../../shared/protocols/paxos/programs/games.ts';
+import type { PaxosLabRole } from '../../../shared/protocols/paxos/programs/games.ts';
 import { readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
-import type { Subject, Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
+import type { PaxosProgram, Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
 import { paxos } from './paxos.mjs';
 import { roleNamed } from './roles.ts';
 
 /** `start` stands for a new process, and returns the function that answers its inputs. */
-export function subjectOf(start): Subject {
+export function subjectOf(start): PaxosProgram {
   let answer = start();
   let init;
   return {
@@ -31,10 +31,10 @@ export function subjectOf(start): Subject {
 }
 
 /** The sample program with these traits, separated by spaces. */
-export const sampleOf = (traits: string): Subject => subjectOf(() => paxos(...traits.split(' ')));
+export const sampleOf = (traits: string): PaxosProgram => subjectOf(() => paxos(...traits.split(' ')));
 
 /** The first shrunk game that a program fails, or null. It saves the time that `check` spends on the other scores. */
-export async function firstFailure(role: Role, subject: Subject, randomGames = 0): Promise<Trial | null> {
+export async function firstFailure(role: PaxosLabRole, subject: PaxosProgram, randomGames = 0): Promise<Trial | null> {
   let hasFailed = false;
   const onFailure = () => Promise.resolve(void (hasFailed = true));
   const onGame = () => {

@@ -3,7 +3,7 @@ import type { Violation } from '../../../shared/protocols/paxos/finding.ts';
 import type { ProtocolEvent } from '../../../shared/protocols/paxos/events.ts';
 import { armiesOf, seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
 import { isProtocolEvent } from '../../../shared/protocols/paxos/play/record.ts';
-import type { ArmyBattle, ChosenPair, Since, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { ArmyOutcome, ChosenPair, ValueSince, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
 import { SceneError, type Place } from './place.ts';
 import type { Played, PlayedLine } from './play.ts';
 import type { Blamed, Fact, Scene } from './scene.ts';
@@ -47,8 +47,8 @@ function chosenIn({ lines }: Played): readonly ChosenPair[] {
   );
 }
 
-function sinceWhen({ settings }: Scene, played: Played, type: 'knows' | 'told'): Record<Seat, Since | null> {
-  const since = new Map<Seat, Since | null>(seatsOf(settings.armies).map((seat) => [seat, null]));
+function sinceWhen({ settings }: Scene, played: Played, type: 'knows' | 'told'): Record<Seat, ValueSince | null> {
+  const since = new Map<Seat, ValueSince | null>(seatsOf(settings.armies).map((seat) => [seat, null]));
   for (const { line, fact, seq } of factsOf(played)) {
     if (fact.type !== type) continue;
     const before = since.get(fact.seat);
@@ -74,8 +74,8 @@ function find({ by, rule, nth }: Blamed, violations: readonly Violation[], place
   return violation;
 }
 
-function lastOrder(army: number, { record }: Played, violations: readonly Violation[]): ArmyBattle {
-  let last: ArmyBattle = { army, value: null, justified: true };
+function lastOrder(army: number, { record }: Played, violations: readonly Violation[]): ArmyOutcome {
+  let last: ArmyOutcome = { army, value: null, justified: true };
   for (const event of record.events.filter(isProtocolEvent)) {
     if (event.type !== 'ordered' || event.army !== army) continue;
     const isUnproven = violations.some(({ seq, rule }) => seq === event.seq && rule === 'X1');

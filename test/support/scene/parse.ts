@@ -3,7 +3,7 @@ import { RULES, type RuleId } from '../../../shared/protocols/paxos/rules.ts';
 import type { Severity, Quadrant } from '../../../shared/engine/game/verdict.ts';
 import { MAX_ARMIES, MIN_ARMIES } from '../../../shared/engine/game/seats.ts';
 import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
-import type { Battle, Outcome } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { BattleOutcome, Outcome } from '../../../shared/protocols/paxos/judge/verdict.ts';
 import { takeAct } from './parse-act.ts';
 import { takeNth } from './letter-name.ts';
 import { SceneError, type Place } from './place.ts';
@@ -116,7 +116,7 @@ function takeBlamed(words: Words): Blamed {
   return { by, rule: takeRule(words), nth: takeNth(words) };
 }
 
-function takeBattle(words: Words): Omit<Battle, 'armies'> {
+function takeBattle(words: Words): Omit<BattleOutcome, 'armies'> {
   const outcome = words.take(oneOf('victory', 'defeat', 'stalemate'), 'victory, defeat or stalemate');
   if (outcome !== 'victory') return { outcome, value: null, earned: false };
   const value = words.take(readTime, TIME);

@@ -1,9 +1,9 @@
 /** Plays a scene: its lines become the events of a session record. */
-import { dutifulAnswer, toReply, type ReplyDraft } from '../../../shared/protocols/paxos/answer.ts';
+import { textbookAnswer, toReply, type ReplyDraft } from '../../../shared/protocols/paxos/answer.ts';
 import type { ProtocolEvent, SentLetter } from '../../../shared/protocols/paxos/events.ts';
 import { isRequest, samePair, type Letter, type Pair } from '../../../shared/protocols/paxos/letters.ts';
 import type { Notebook } from '../../../shared/protocols/paxos/notebook.ts';
-import { impossible } from '../../../shared/protocols/paxos/possible.ts';
+import { paxosImpossibility } from '../../../shared/protocols/paxos/possible.ts';
 import { advance, generalIn, newReferee, type Referee } from '../../../shared/protocols/paxos/referee.ts';
 import { armyOf, type Acceptor } from '../../../shared/engine/game/seats.ts';
 import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
@@ -111,7 +111,7 @@ class Game {
     const answered = toAnswer(this.#post, by, act.name, place);
     const { letter } = answered;
     if (!isRequest(letter)) throw new SceneError(place, `nothing answers ${letter.kind}`);
-    const { notebook, reply } = dutifulAnswer(generalIn(this.#referee, by).acceptor, letter);
+    const { notebook, reply } = textbookAnswer(generalIn(this.#referee, by).acceptor, letter);
     if (reply?.kind !== act.kind) {
       throw new SceneError(
         place,
@@ -148,7 +148,7 @@ class Game {
   #add(event: NewEvent, place: Place): void {
     const seq = this.events.length + 1;
     const stamped: ProtocolEvent = { seq, at: seq * STEP_MS, ...event };
-    const reason = impossible(this.#referee.messages, stamped);
+    const reason = paxosImpossibility(this.#referee.messages, stamped);
     if (reason !== null) {
       throw new SceneError(place, `that cannot happen: ${reason.code} ${JSON.stringify(reason.params)}`);
     }

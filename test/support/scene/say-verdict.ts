@@ -1,6 +1,6 @@
 /** A verdict in the words of a scene, line by line, so that a difference can be read. */
 import type { Violation } from '../../../shared/protocols/paxos/finding.ts';
-import type { Since, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { ValueSince, Verdict } from '../../../shared/protocols/paxos/judge/verdict.ts';
 import type { Played } from './play.ts';
 
 export function sayVerdict(verdict: Verdict, { lines }: Played): readonly string[] {
@@ -13,7 +13,7 @@ export function sayVerdict(verdict: Verdict, { lines }: Played): readonly string
   };
   const broken = ({ seq, by, rule, severity, root }: Violation) =>
     `${at(seq)} ! ${rule} ${severity}${root ? '' : ' consequence'} (${by})`;
-  const since = (what: string, seats: Readonly<Record<string, Since | null>>) =>
+  const since = (what: string, seats: Readonly<Record<string, ValueSince | null>>) =>
     Object.entries(seats).flatMap(([seat, moment]) =>
       moment === null ? [] : [`${at(moment.seq)} => ${seat} ${what} ${moment.value}`],
     );

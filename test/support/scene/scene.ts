@@ -5,7 +5,7 @@ import type { RuleId } from '../../../shared/protocols/paxos/rules.ts';
 import type { Severity, Quadrant } from '../../../shared/engine/game/verdict.ts';
 import type { Acceptor, Proposer, Seat } from '../../../shared/engine/game/seats.ts';
 import type { RuleSettings } from '../../../shared/protocols/paxos/settings.ts';
-import type { Battle, Outcome } from '../../../shared/protocols/paxos/judge/verdict.ts';
+import type { BattleOutcome, Outcome } from '../../../shared/protocols/paxos/judge/verdict.ts';
 import type { LetterName } from './letter-name.ts';
 import type { Place } from './place.ts';
 
@@ -79,7 +79,7 @@ export interface ExpectedVerdict {
   readonly outcome: Outcome;
   readonly quadrant: Quadrant;
   readonly blame: readonly Blamed[];
-  readonly battle: Omit<Battle, 'armies'>;
+  readonly battle: Omit<BattleOutcome, 'armies'>;
 }
 
 export interface Blamed {

@@ -1,7 +1,7 @@
 /** One acceptor of Paxos.tla, and what the referee keeps of it: the same past told twice. */
 import {
   castVote,
-  grant,
+  recordGrant,
   newAcceptorState,
   type AcceptorState,
 } from '../../../shared/protocols/paxos/acceptor-state.ts';
@@ -43,7 +43,7 @@ export function acceptorState(numbers: number, acceptor: number, officers: numbe
     // Its numbers never fall, and it promises a number before it votes for it. So events are in the order of n.
     if (hasPromised(acceptor, n)) {
       reports[n] = votes.at(-1) ?? null;
-      grant(state, n, leaderOf(n));
+      recordGrant(state, n, leaderOf(n));
       maxBal = n;
     }
     const value = proposedIn(officers, n);

@@ -1,5 +1,5 @@
 /** The values that the referee calls choosable in a state of the model, as a bit mask of VALUES. */
-import type { Round } from '../../../shared/protocols/paxos/choosable.ts';
+import type { RoundFacts } from '../../../shared/protocols/paxos/choosable.ts';
 import type { Pair } from '../../../shared/protocols/paxos/letters.ts';
 import type { FailedInvariant } from './invariants.ts';
 import { proposedIn } from './message-set.ts';
@@ -28,8 +28,8 @@ export function choosableMask(rules: RefereeRules, world: World, numbers: number
 }
 
 /** As the referee keeps them: the rounds in which something was promised or proposed. */
-function roundsIn({ officers, acceptors }: World, numbers: number): readonly Round[] {
-  const rounds: Round[] = [];
+function roundsIn({ officers, acceptors }: World, numbers: number): readonly RoundFacts[] {
+  const rounds: RoundFacts[] = [];
   for (const n of numbersUpTo(numbers)) {
     const promises = new Map<number, Pair | null>();
     acceptors.forEach(({ reports }, i) => {

@@ -1,4 +1,4 @@
-import { choosable } from '../../../shared/protocols/paxos/choosable.ts';
+import { choosableValues } from '../../../shared/protocols/paxos/choosable.ts';
 import { judgeGeneral } from '../../../shared/protocols/paxos/general-rules.ts';
 import { judgeProposal } from '../../../shared/protocols/paxos/officer-rules.ts';
 
@@ -6,7 +6,7 @@ import { judgeProposal } from '../../../shared/protocols/paxos/officer-rules.ts'
 export interface RefereeRules {
   readonly judgeGeneral: typeof judgeGeneral;
   readonly judgeProposal: typeof judgeProposal;
-  readonly choosable: typeof choosable;
+  readonly choosable: typeof choosableValues;
 }
 
-export const REFEREE_RULES: RefereeRules = { judgeGeneral, judgeProposal, choosable };
+export const REFEREE_RULES: RefereeRules = { judgeGeneral, judgeProposal, choosable: choosableValues };

@@ -3,13 +3,13 @@
   import { acceptorsOf, proposersOf } from '../../../../shared/engine/game/seats.ts';
   import { isInstance } from '../../../../shared/engine/replay/session-index.ts';
   import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
-  import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
+  import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
   import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
   import type { Header } from '../../../../shared/protocols/paxos/play/header.ts';
   import type { SessionRecord } from '../../../../shared/protocols/paxos/play/record.ts';
   import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import type { Round } from '../../../../shared/protocols/paxos/table/table.ts';
-  import { wholeTable } from '../../../../shared/protocols/paxos/table/whole.ts';
+  import { wholeGameTable } from '../../../../shared/protocols/paxos/table/whole.ts';
   import type { WatchProps } from '../../../game/room/protocol-parts.ts';
   import Board from '../../../ui/board/Board.svelte';
   import RoundTable from './RoundTable.svelte';
@@ -27,8 +27,8 @@
     const index = sessionIndexOf(record);
     // A fort and a game of announcements keep their boards.
     if (isInstance(index) || index.header.letters === 'announcements') return null;
-    const game = gameOf(index, judgeRecord(record));
-    return wholeTable(game, accountOf(game.verdict, index).mistakes, index.seqs.at(-1));
+    const game = analyseGame(index, judgeRecord(record));
+    return wholeGameTable(game, accountOf(game.verdict, index).mistakes, index.seqs.at(-1));
   });
 </script>
 

@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { isAcceptor, type Acceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-  import { faceDown, fold, heightOf, rowKey } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { withUnknownCells, foldRows, heightInRows, rowKey } from '../../../../shared/protocols/paxos/table/table.ts';
   import type { Cell, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
@@ -73,12 +73,12 @@
   /** How many rows to fold beyond the estimate, because the rendered table didn't fit. */
   let more = $derived.by(() => (void [table, room, slack, pointed, turned, isUnfolded], 0));
   const lines = $derived(
-    fold(table, isUnfolded ? Infinity : room / rowHeight, matters, more, focus ?? table.at(-1)?.n),
+    foldRows(table, isUnfolded ? Infinity : room / rowHeight, matters, more, focus ?? table.at(-1)?.n),
   );
   /** On a laptop the rows grow into the room that they have. Up to four, they keep their height as more are added. */
   const cellHeight = $derived.by(() => {
     if (!laptop.current || low || headed || room === Infinity) return undefined;
-    return `${Math.round(Math.min(96, Math.max(56, room / Math.max(4, heightOf(lines)) - 8)))}px`;
+    return `${Math.round(Math.min(96, Math.max(56, room / Math.max(4, heightInRows(lines)) - 8)))}px`;
   });
 
   $effect(() => {
@@ -140,7 +140,7 @@
     <tbody role="rowgroup">
       {#each lines as line, i ('row' in line ? rowKey(line.row) : i)}
         {#if 'row' in line}
-          {@const row = table.indexOf(line.row) < turned ? line.row : faceDown(line.row)}
+          {@const row = table.indexOf(line.row) < turned ? line.row : withUnknownCells(line.row)}
           {@const { n, value, officer, verdict, broke } = row}
           {@const tag = verdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
           <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>

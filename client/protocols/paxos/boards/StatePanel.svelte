@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { choosable } from '../../../../shared/protocols/paxos/choosable.ts';
-  import { roundsIn, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
+  import { choosableValues } from '../../../../shared/protocols/paxos/choosable.ts';
+  import { allRounds, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import GaugeCard from './GaugeCard.svelte';
   import type { StateProps } from '../../../game/room/protocol-parts.ts';
@@ -12,7 +12,7 @@
   const reading = $derived.by(() => {
     const { generals, quorum, chosenValues } = referee();
     const acceptors = generals.map(({ acceptor }) => acceptor);
-    const { values, open } = choosable(roundsIn(referee()), acceptors, quorum);
+    const { values, open } = choosableValues(allRounds(referee()), acceptors, quorum);
     return [...[...new Set([...values, ...chosenValues])].sort(), ...(open ? ['open'] : [])];
   });
 </script>

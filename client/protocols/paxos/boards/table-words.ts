@@ -1,7 +1,14 @@
 /** What the table of rounds says. Each call reads the current language, so callers redraw. */
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
-import type { Blow, Cell, CellState, Row, Table, TrickBlow } from '../../../../shared/protocols/paxos/table/table.ts';
+import type {
+  RedArmyAction,
+  Cell,
+  CellState,
+  Row,
+  Table,
+  TrickAction,
+} from '../../../../shared/protocols/paxos/table/table.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { IconName } from '../../../ui/parts/drawings.ts';
 import { listed } from '../../../ui/words/text.ts';
@@ -57,7 +64,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   return [state === 'unknown' || showsPromise ? m.cell_had_promised() : ''];
 }
 
-export function blowWords(blow: Blow): string {
+export function blowWords(blow: RedArmyAction): string {
   if (typeof blow === 'string') return BLOWS[blow]();
   const { move, kind } = blow;
   const letter =
@@ -65,7 +72,7 @@ export function blowWords(blow: Blow): string {
   return { capture: m.cell_blow_capture, hold: m.cell_blow_hold, copy: m.cell_blow_copy }[move]({ letter });
 }
 
-const BLOWS: Readonly<Record<TrickBlow, () => string>> = {
+const BLOWS: Readonly<Record<TrickAction, () => string>> = {
   late: m.cell_late,
   'copied-promise': m.cell_copied_promise,
   'copied-proposal': m.cell_copied_proposal,

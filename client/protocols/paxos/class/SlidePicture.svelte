@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Slide } from '../../../../shared/class/model/plan.ts';
-  import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+  import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
   import { movesNamed, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
   import type { Setup } from '../../../../shared/protocols/paxos/puzzles/position.ts';
   import NetworkPicture from '../../../learning/course/NetworkPicture.svelte';
@@ -14,7 +14,7 @@
   /** Shows a slide's picture. A story's board comes with the rule at work and the moves made so far. */
   let { slide, beat, night }: { slide: Slide; beat: number; night?: string | undefined } = $props();
 
-  const SETUP: Setup = { plan: PAXOS, cast: { generals: 3, officers: 2 } };
+  const SETUP: Setup = { plan: PAXOS_PLAN, cast: { generals: 3, officers: 2 } };
   const DISAGREEMENT = [
     ...broadcast(1, '06:00', (to) => (to === 1 ? 'delivered' : 'lost')).filter(({ to }) => to !== 3),
     ...broadcast(2, '07:00', () => 'delivered').filter(({ to }) => to === 3),

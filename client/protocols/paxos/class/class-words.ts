@@ -1,5 +1,5 @@
 import type { NotebookChange, PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { fits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
+import { replyFits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, letterWords, pairLabel } from '../words/letters.ts';
@@ -33,7 +33,7 @@ function moveWords(who: string, command: PlayerCommand, letter: Letter | undefin
       return m.marks_move_wrote({ who, entry: entryWords(command.entry) });
     case 'answer': {
       const { reply, entry } = command;
-      if (letter === undefined || reply === null || !fits(reply, letter)) {
+      if (letter === undefined || reply === null || !replyFits(reply, letter)) {
         return m.marks_move_wrote({ who, entry: entryWords(entry) });
       }
       const said = { who, letter: letterWords(letter), reply: letterWords(toReply(reply, letter, '')) };

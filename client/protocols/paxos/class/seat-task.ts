@@ -1,10 +1,10 @@
 /** Computes a seat's current task from what its own player can see. A seat that should wait has no task. */
-import { orderAsTold, unanswered } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { orderForToldTime, unansweredRequests } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { retryAt } from '../../../../shared/protocols/paxos/play/help.ts';
-import { isRefused, OFFICERS_ORDER_MS, refusedAt } from '../../../../shared/protocols/paxos/play/patience.ts';
-import { moveFor } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { isRefused, WAIT_FOR_ORDER_MS, roundRefusedAt } from '../../../../shared/protocols/paxos/play/patience.ts';
+import { moveForCue } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { SeatViews } from './seat-views.ts';
@@ -52,14 +52,14 @@ export function taskOf(
 /** Whether an officer's round is still alive, with a letter of it on a general's desk or on its way. */
 function mayYetHear({ views }: SeatViews, view: PlayerView, walkers: readonly Letter[]): boolean {
   if (isRefused(view) || view.mishap === 'raid') return false;
-  const letters = [...walkers, ...[...views.values()].flatMap((one) => (one.down ? [] : unanswered(one)))];
+  const letters = [...walkers, ...[...views.values()].flatMap((one) => (one.down ? [] : unansweredRequests(one)))];
   return letters.some((letter) => 'n' in letter && letter.n === view.proposer.highest);
 }
 
 /** In a battle, a general who has been told the time gives the order if their officer doesn't. */
 function orderFor({ learnt }: SeatViews, view: PlayerView): Task | null {
-  if (!view.header.battle || orderAsTold(view) === null) return null;
-  return { seat: view.seat, todo: 'order', since: (learnt.get(view.seat) ?? 0) + OFFICERS_ORDER_MS, begins: false };
+  if (!view.header.battle || orderForToldTime(view) === null) return null;
+  return { seat: view.seat, todo: 'order', since: (learnt.get(view.seat) ?? 0) + WAIT_FOR_ORDER_MS, begins: false };
 }
 
 /** True if the lesson needs nothing from the seat: it is raided, it has no turn in the scene, or its part is over. */
@@ -74,13 +74,13 @@ function rests({ views, scripts, scene }: SeatViews, seat: Seat): boolean {
 function cuedTask(view: PlayerView, since: number): Task | null {
   const { seat, cue } = view;
   if (cue?.task === 'ask') return { seat, todo: 'question', since, begins: false };
-  const move = cue === null ? null : moveFor(view, cue, ANY_TIME);
+  const move = cue === null ? null : moveForCue(view, cue, ANY_TIME);
   return move === null ? null : { seat, todo: taskKindOf(move, view), since, begins: false };
 }
 
 /** The first letter that this general is to answer now. */
 function letterFor({ scripts }: SeatViews, view: PlayerView): Task | null {
-  const letter = unanswered(view).find((one) => !scripts.delays(one));
+  const letter = unansweredRequests(view).find((one) => !scripts.delays(one));
   const since = letter === undefined ? undefined : view.received.get(letter.id)?.firstAt;
   return since === undefined ? null : { seat: view.seat, todo: 'letter', since, begins: false };
 }
@@ -96,7 +96,7 @@ function readySince({ learnt }: SeatViews, view: PlayerView, act: PlayerCommand)
   const replies = [...received.values()].filter(({ letter }) => 're' in letter && letter.n === proposer.highest);
   if (act.type === 'prepare') {
     if (proposer.highest === 0 || view.mishap === 'raid') return 0;
-    return Math.max(retryAt(view, true), refusedAt(view) ?? (header.battle ? 0 : (replies.at(-1)?.firstAt ?? 0)));
+    return Math.max(retryAt(view, true), roundRefusedAt(view) ?? (header.battle ? 0 : (replies.at(-1)?.firstAt ?? 0)));
   }
   if (act.type !== 'accept') return learnt.get(seat) ?? 0;
   const promises = replies.filter(({ letter }) => letter.kind === 'promise');

@@ -2,19 +2,19 @@
 import type { Item } from '../../../../shared/learning/course/course.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { CONCEPTS, type Concept, type Misconception } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { questionOf, type Draft, type Form } from '../../../../shared/protocols/paxos/questions/draft.ts';
+import { questionOf, type Draft, type DraftGenerator } from '../../../../shared/protocols/paxos/questions/draft.ts';
 import {
   answerAccept,
   mustReject,
-  notebookBeforePromise,
+  notebookBeforeForm,
 } from '../../../../shared/protocols/paxos/questions/general-forms.ts';
-import { chosenYet } from '../../../../shared/protocols/paxos/questions/knowledge-forms.ts';
+import { chosenYetForm } from '../../../../shared/protocols/paxos/questions/knowledge-forms.ts';
 import { generateQuestion } from '../../../../shared/protocols/paxos/questions/generate.ts';
 import {
-  conflictingReports,
+  rivalReportsForm,
   overlap,
-  promisesNeeded,
-  provenTime,
+  promisesNeededForm,
+  provenTimeForm,
 } from '../../../../shared/protocols/paxos/questions/officer-forms.ts';
 import type { Option, Position, Prompt, Question } from '../../../../shared/protocols/paxos/questions/question.ts';
 import type { DrawExam } from '../../../learning/course/exam.ts';
@@ -31,7 +31,7 @@ const EXAMINED = {
 
 interface Asked {
   readonly item: keyof typeof EXAMINED;
-  readonly draw: Form;
+  readonly draw: DraftGenerator;
   /** Whether the item teaches this variant. Without it, the item teaches every variant. */
   readonly admits?: (draft: Draft) => boolean;
   /** The misconceptions that the core path refutes. A wrong option that stands for any other is left out. */
@@ -50,7 +50,7 @@ const unasked = (item: Unasked['item']): Unasked => ({ item, draw: null });
 export const TAUGHT: Readonly<Record<Prompt['form'], Asked | Unasked>> = {
   'promises-needed': {
     item: 'one-reply',
-    draw: promisesNeeded,
+    draw: promisesNeededForm,
     refutes: ['minority-is-enough', 'majority-is-not-enough'],
   },
   overlap: {
@@ -74,19 +74,19 @@ export const TAUGHT: Readonly<Record<Prompt['form'], Asked | Unasked>> = {
   },
   'allowed-times': {
     item: 'first-report',
-    draw: conflictingReports,
+    draw: rivalReportsForm,
     refutes: ['first-delivered', 'last-delivered', 'own-value', 'majority-is-not-enough'],
   },
   'proven-time': {
     item: 'same-number',
-    draw: provenTime,
+    draw: provenTimeForm,
     // Only here do two generals hold one time under different numbers.
     admits: ({ reason }) => reason.code === 'too-few',
     refutes: ['numbers-add-up', 'first-proposal-wins'],
   },
   'is-chosen': {
     item: 'who-knows',
-    draw: chosenYet,
+    draw: chosenYetForm,
     // A general has only its own acceptance, or an officer has the replies of the majority that promised.
     admits: ({ position, reason }) =>
       position.votes !== null ||
@@ -95,7 +95,7 @@ export const TAUGHT: Readonly<Record<Prompt['form'], Asked | Unasked>> = {
   },
   'notebook-before-promise': {
     item: 'memory-only',
-    draw: notebookBeforePromise,
+    draw: notebookBeforeForm,
     refutes: ['memory-is-enough', 'promise-erases-vote'],
   },
 

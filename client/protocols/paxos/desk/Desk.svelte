@@ -5,10 +5,10 @@
   import type { Prediction } from '../../../../shared/engine/room/events.ts';
   import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
   import { isRequest, type Letter, type Request } from '../../../../shared/protocols/paxos/letters.ts';
-  import { dutifully } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+  import { correctAnswerTo } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
   import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import { hintsOn, retryAt } from '../../../../shared/protocols/paxos/play/help.ts';
-  import { OFFICERS_ORDER_MS } from '../../../../shared/protocols/paxos/play/patience.ts';
+  import { WAIT_FOR_ORDER_MS } from '../../../../shared/protocols/paxos/play/patience.ts';
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
   import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
   import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
@@ -126,7 +126,7 @@
     const [officer, [told]] = [proposerOf(armyOf(seat)), announcementsTo(play.view)];
     const hasOfficer = cast.player(officer) !== null && absenceOf(officer) === null;
     if (!hasOfficer || told === undefined || play.view.ends !== null || play.view.order !== undefined) return false;
-    return clock.now < told.firstAt + OFFICERS_ORDER_MS;
+    return clock.now < told.firstAt + WAIT_FOR_ORDER_MS;
   });
 
   const agenda = $derived(
@@ -342,7 +342,11 @@
   {#if pseudocode.shown && isPaxos && past === null && header.level !== 'exam'}
     <Later part={() => import('./PseudocodeLine.svelte')} quiet>
       {#snippet children(Line)}
-        <Line {play} due={letter === null ? step.move : dutifully(play.view, letter)} decisions={here.decisions} />
+        <Line
+          {play}
+          due={letter === null ? step.move : correctAnswerTo(play.view, letter)}
+          decisions={here.decisions}
+        />
       {/snippet}
     </Later>
   {/if}

@@ -3,7 +3,7 @@
   import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
   import { samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
   import type { Notebook as Page } from '../../../../shared/protocols/paxos/notebook.ts';
-  import { enter, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+  import { applyNotebookChange, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import Notebook, { type Line } from '../../../ui/board/Notebook.svelte';
   import Slip from '../../../ui/board/Slip.svelte';
   import Stamp from '../../../ui/board/Stamp.svelte';
@@ -60,8 +60,8 @@
   const notebook = $derived(play.view.notebook);
   const sheet = $derived(sheetFor(drafts, play.view, letter));
   const right = $derived(shown?.type === 'answer' && shown.re === letter?.id ? shown : null);
-  const due = $derived(enter(notebook, right?.entry ?? {}));
-  const written = $derived(enter(notebook, sheet.entry));
+  const due = $derived(applyNotebookChange(notebook, right?.entry ?? {}));
+  const written = $derived(applyNotebookChange(notebook, sheet.entry));
   /** An accept's number has to be written separately only if it raises the promise. */
   const fillsBoth = $derived(letter?.kind === 'accept' && letter.n > notebook.promised);
   const reports = $derived(reportsOf(play.view));

@@ -5,7 +5,7 @@
   import { isRequest } from '../../../../shared/protocols/paxos/letters.ts';
   import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-  import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+  import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { PlayerGame } from '../player-game.ts';
   import Pseudocode from '../Pseudocode.svelte';
@@ -41,5 +41,5 @@
 {#if step === 'withheld'}
   <p class="muted small">{m.line_withheld()}</p>
 {:else}
-  <div class="card"><Pseudocode plan={PAXOS} active={linesOf(step).active} folded /></div>
+  <div class="card"><Pseudocode plan={PAXOS_PLAN} active={linesOf(step).active} folded /></div>
 {/if}

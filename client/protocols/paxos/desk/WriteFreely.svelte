@@ -3,7 +3,7 @@
   import { acceptorsOf, isAcceptor, seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
   import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
   import { isRequest, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-  import { enter, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+  import { applyNotebookChange, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../ui/parts/cast.ts';
   import FreeForm from '../../../game/seat/FreeForm.svelte';
@@ -42,7 +42,7 @@
 
   const form = $state(
     untrack(() => {
-      const page = enter(play.view.notebook, 'entry' in draft ? draft.entry : {});
+      const page = applyNotebookChange(play.view.notebook, 'entry' in draft ? draft.entry : {});
       const reply = draft.type === 'answer' ? draft.reply : null;
       return {
         type: draft.type,

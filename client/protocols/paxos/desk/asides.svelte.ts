@@ -2,7 +2,7 @@
 import { SvelteSet } from 'svelte/reactivity';
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { maySuppose, seenTable } from '../../../../shared/protocols/paxos/table/seen.ts';
+import { maySuppose, playerTable } from '../../../../shared/protocols/paxos/table/seen.ts';
 import { cellKey, type Cell, type Row } from '../../../../shared/protocols/paxos/table/table.ts';
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -41,7 +41,7 @@ export class Asides {
   /** The comment on a general's answer, and when it was made. */
   #comment = $state.raw<{ words: () => string; at: number } | null>(null);
 
-  readonly table = $derived.by(() => seenTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
+  readonly table = $derived.by(() => playerTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
 
   readonly #moment = $derived.by(() => `${this.#agenda().view.count} ${this.#agenda().isTimedOut}`);
   readonly #current = $derived(this.#last?.moment === this.#moment ? this.#last : null);

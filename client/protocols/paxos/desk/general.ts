@@ -2,7 +2,11 @@
 import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
 import { samePair, type Pair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
-import { enter, type NotebookChange, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
+import {
+  applyNotebookChange,
+  type NotebookChange,
+  type PlayerCommand,
+} from '../../../../shared/protocols/paxos/play/commands.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
 import type { Offer } from '../../../game/seat/offer.ts';
@@ -98,7 +102,7 @@ export interface Progress {
 export function generalProgress(view: PlayerView, letter: Request | null, drafts: Drafts): Progress | null {
   if (letter === null) return null;
   const { entry, report } = sheetFor(drafts, view, letter);
-  const { promised, accepted } = enter(view.notebook, entry);
+  const { promised, accepted } = applyNotebookChange(view.notebook, entry);
   if (letter.kind === 'accept') {
     if (!samePair(accepted, letter)) return { current: 'write', words: m.desk_how_write() };
     if (promised < letter.n) return { current: 'write', words: m.desk_how_raise({ n: letter.n }) };

@@ -1,7 +1,7 @@
 /** Narrates a scene of the story as it is played. It reads only the player's own view, so it reveals nothing hidden by the fog. */
 import { acceptorsOf, armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
-import { unanswered } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { unansweredRequests } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
@@ -15,7 +15,7 @@ export function narrationOf(view: PlayerView, { label }: Pick<Cast, 'label'>): s
 
 function forGeneral(view: PlayerView, label: Cast['label']): string | null {
   const last = view.sent.at(-1);
-  if (last === undefined || last.kind === 'announce' || unanswered(view).length > 0) return null;
+  if (last === undefined || last.kind === 'announce' || unansweredRequests(view).length > 0) return null;
   const about = { who: label(last.to), n: last.n };
   if (last.kind === 'reject') return m.told_refusal({ who: about.who, n: last.promised });
   if (last.kind !== 'promise') return m.told_acceptance(about);

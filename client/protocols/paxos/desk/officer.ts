@@ -10,7 +10,11 @@ import {
 import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
 import { samePair, type Reply, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { firstOwnNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
-import { nextNumber, roundInHand, untold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import {
+  nextNumber,
+  highestPromisedRound,
+  armiesNotYetTold,
+} from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
@@ -69,7 +73,7 @@ function freeTurn(agenda: Agenda): Turn {
   const { knowledge, header } = view;
   const knows = knowledge.known.size > 0;
   // Without help, an announcement leads on to the order with or without proof, or the desk would reveal which it was.
-  const hasToldAll = header.level === 'exam' ? hasAnnounced(view) : knows && untold(view).length === 0;
+  const hasToldAll = header.level === 'exam' ? hasAnnounced(view) : knows && armiesNotYetTold(view).length === 0;
   if (hasToldAll || knowledge.told.size > 0) return hasOrdered(view) ? only() : only('order');
   if (knows && (detail === 'verdicts' || hasAnnounced(view)))
     return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 && !hasRemedies(view) };
@@ -206,7 +210,7 @@ function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
   const n = given?.type === 'accept' ? given.n : asked?.type === 'accept' ? asked.n : proposer.highest;
   if (n === 0) return [];
   // Late promises may have completed an earlier round. In a battle that is common, and would crowd out the current one.
-  const earlier = isBattle(header) && !retry ? n : (roundInHand(view) ?? n);
+  const earlier = isBattle(header) && !retry ? n : (highestPromisedRound(view) ?? n);
   const rounds = earlier === n || proposer.accepts.has(earlier) ? [n] : [n, earlier];
   const proposal = sent.findLast((one) => one.kind === 'accept');
   const more = [given?.type === 'accept' ? given.value : null, proposal?.n === n ? proposal.value : null];

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { accountOf, type Account } from '../../../../shared/protocols/paxos/account/account.ts';
-  import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
-  import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
-  import { partIn } from '../../../../shared/protocols/paxos/account/what-if.ts';
+  import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
+  import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
+  import { playerDebriefOf } from '../../../../shared/protocols/paxos/account/what-if.ts';
   import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
@@ -38,8 +38,8 @@
 
   // A different game creates a new component.
   const seat = untrack(() => reader.seat ?? null);
-  const game = untrack(() => gameOf(index, verdict));
-  const dawn = untrack(() => dawnOf(game, account, seat));
+  const game = untrack(() => analyseGame(index, verdict));
+  const dawn = untrack(() => dawnSummaryOf(game, account, seat));
   const isOwn = (seq: number): boolean => seat !== null && isOwnMove(account, { seat, seq });
 
   const reveal = untrack(() => revealOf(dawn.table, story.battle));
@@ -72,7 +72,9 @@
   /** Finding the reader's move is a search, so it waits until it is needed. */
   const part = $derived(
     isRevealed
-      ? untrack(() => partIn(game, account, dawn.culprits, { seat, isOwn, experience: experienceIn(index.header.id) }))
+      ? untrack(() =>
+          playerDebriefOf(game, account, dawn.culprits, { seat, isOwn, experience: experienceIn(index.header.id) }),
+        )
       : null,
   );
   $effect(() => {

@@ -2,12 +2,12 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { acceptorsOf, armyOf, proposerOf, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
   import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-  import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
-  import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
+  import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
+  import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-  import { isLinked, type Round } from '../../../../shared/protocols/paxos/table/table.ts';
-  import { wholeTable } from '../../../../shared/protocols/paxos/table/whole.ts';
+  import { hasLinkCell, type Round } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { wholeGameTable } from '../../../../shared/protocols/paxos/table/whole.ts';
   import type { BattleDawnProps, DawnBoardProps } from '../../../game/room/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Board from '../../../ui/board/Board.svelte';
@@ -47,8 +47,8 @@
   const { armies } = $derived(index.header);
   const generals = $derived(acceptorsOf(armies));
   const you = $derived(reader.seat ?? null);
-  const game = $derived(gameOf(index, verdict));
-  const dawn = $derived(dawnOf(game, account, you));
+  const game = $derived(analyseGame(index, verdict));
+  const dawn = $derived(dawnSummaryOf(game, account, you));
   const isOver = $derived(until >= (index.seqs.at(-1) ?? 0));
   const isTurning = $derived((turning?.turned ?? Infinity) < dawn.table.length);
   const rows = $derived.by(() => {
@@ -56,7 +56,7 @@
     // The general who links two rounds is outlined in a scene of their own.
     if (turning !== undefined && turning.turned < Infinity)
       return dawn.table.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, isLink: false })) }));
-    return isOver ? dawn.table : wholeTable(game, account.mistakes, until);
+    return isOver ? dawn.table : wholeGameTable(game, account.mistakes, until);
   });
   const { orders } = $derived(battleOf(account, false));
   /** The armies set out from their officers' camps, on the near edge. */
@@ -67,7 +67,7 @@
   const telling = $derived(tellingFor(account, reader));
   /** The rounds that dawn's sentence may mention. The others can be folded to make room for the armies. */
   const named = $derived.by(() => {
-    if (turning !== undefined) return [...turning.told, ...dawn.table.filter(isLinked)].map(({ n }) => n);
+    if (turning !== undefined) return [...turning.told, ...dawn.table.filter(hasLinkCell)].map(({ n }) => n);
     if (dawn.sorties.length > 0)
       return rows.flatMap(({ n, blow, cells }) => (blow || cells.some((one) => one.blow) ? n : []));
     const isNamed = battle === null || (battle.won && dawn.carry === null);

@@ -3,7 +3,7 @@
   import { gameTimesOf, type GoalResult } from '../../../../shared/learning/lessons/goals.ts';
   import type { GameTimes } from '../../../../shared/learning/lessons/part.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
-  import { scoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
+  import { delayScoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Debrief from '../../../learning/course/Debrief.svelte';
   import { roleIn } from '../../../game/model/room-view.ts';
@@ -59,7 +59,7 @@
       (chosenAt ?? clock.end) >= delay &&
       (clock.stopped(delay) ?? 0) > budget,
   );
-  const score = $derived(delay === null || !index ? null : scoreOf(index, delay));
+  const score = $derived(delay === null || !index ? null : delayScoreOf(index, delay));
 
   function headlineOf(goals: readonly GoalResult[], acted: boolean): Headline {
     if (role === null) return told.headline;

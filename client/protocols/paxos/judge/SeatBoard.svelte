@@ -4,7 +4,7 @@
   import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
   import { newView, viewEvent } from '../../../../shared/protocols/paxos/play/view.ts';
   import type { PlayerLog } from '../../../../shared/protocols/paxos/replay/retry.ts';
-  import { seenTable } from '../../../../shared/protocols/paxos/table/seen.ts';
+  import { playerTable } from '../../../../shared/protocols/paxos/table/seen.ts';
   import FogBoard from '../../../ui/board/FogBoard.svelte';
   import Notebook from '../../../ui/board/Notebook.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
@@ -24,7 +24,7 @@
 <div>
   <FogBoard {seat} far={generals} grand>
     {#snippet table(room, slack)}<RoundTable
-        table={seenTable(view, 'letters')}
+        table={playerTable(view, 'letters')}
         {generals}
         you={seat}
         {room}

@@ -4,13 +4,13 @@
   import { acceptorsOf } from '../../../../shared/engine/game/seats.ts';
   import { scoreOf } from '../../../../shared/engine/room/battle-set.ts';
   import { accountOf } from '../../../../shared/protocols/paxos/account/account.ts';
-  import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
-  import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
+  import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
+  import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
   import { creditsIn } from '../../../../shared/protocols/paxos/account/feats.ts';
   import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
   import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
   import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
-  import { countIn } from '../../../../shared/protocols/paxos/table/table.ts';
+  import { countCells } from '../../../../shared/protocols/paxos/table/table.ts';
   import type { BattleSetView } from '../../../../shared/wire/room-view.ts';
   import CreditList from '../../../game/dawn/CreditList.svelte';
   import ResultHeader from '../../../game/dawn/ResultHeader.svelte';
@@ -34,8 +34,8 @@
     const read = reply.ok ? readRecord(reply.text) : null;
     if (read?.ok !== true) return null;
     const [index, verdict] = [sessionIndexOf(read.record), judgeRecord(read.record)];
-    const [game, account] = [gameOf(index, verdict), accountOf(verdict, index)];
-    const table = dawnOf(game, account).table.filter((row) => countIn(row, 'accepted') > 0);
+    const [game, account] = [analyseGame(index, verdict), accountOf(verdict, index)];
+    const table = dawnSummaryOf(game, account).table.filter((row) => countCells(row, 'accepted') > 0);
     return { trick, game, account, table, generals: acceptorsOf(index.header.armies) };
   }
 

@@ -1,12 +1,12 @@
 /** Puts a battle's dawn into words. Each call reads the current language, so callers redraw. */
 import { armyOf } from '../../../../shared/engine/game/seats.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { Dawn, Informed } from '../../../../shared/protocols/paxos/account/dawn.ts';
+import type { DawnSummary, ArmyOrderSource } from '../../../../shared/protocols/paxos/account/dawn.ts';
 import type { Feat } from '../../../../shared/protocols/paxos/account/feats.ts';
-import type { OwnMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
-import type { Sortie } from '../../../../shared/protocols/paxos/account/strike.ts';
-import type { Part, WhatIf } from '../../../../shared/protocols/paxos/account/what-if.ts';
-import { isLinked } from '../../../../shared/protocols/paxos/table/table.ts';
+import type { KeyMove } from '../../../../shared/protocols/paxos/account/own-move.ts';
+import type { CommanderMove } from '../../../../shared/protocols/paxos/account/strike.ts';
+import type { PlayerDebrief, AlternativeGame } from '../../../../shared/protocols/paxos/account/what-if.ts';
+import { hasLinkCell } from '../../../../shared/protocols/paxos/table/table.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Reader, Story } from '../../../replay/viewer/story.ts';
 import { wavesOf, type Battle } from '../../../ui/board/battle.ts';
@@ -30,12 +30,12 @@ export const tellingFor = (account: Account, reader: Reader): Telling =>
   tellingOf(account, { ...reader, isAddressed: true });
 
 /** A later battle of a set leaves out what the first has said already. */
-const isSequel = ({ strike }: Dawn): boolean => strike !== null && strike.blow !== 'late';
+const isSequel = ({ strike }: DawnSummary): boolean => strike !== null && strike.blow !== 'late';
 
 /** What the line says during the reveal. `hasGuesses`: the generals' secret guesses are on the board. */
 export function sceneWords(
   scene: Scene,
-  dawn: Dawn,
+  dawn: DawnSummary,
   battle: Battle | null,
   hasGuesses: boolean,
   telling: Telling,
@@ -47,7 +47,7 @@ export function sceneWords(
   return hasGuesses ? m.reveal_guesses() : m.reveal_question();
 }
 
-function rowWords({ table, voters }: Dawn, place: number, { all }: Telling): string {
+function rowWords({ table, voters }: DawnSummary, place: number, { all }: Telling): string {
   const { n = 0, value: proposed, verdict, provers } = table[place] ?? {};
   const value = proposed ?? '';
   if (verdict === undefined) return m.reveal_short({ who: all(voters[place] ?? []), n });
@@ -77,7 +77,7 @@ function chargeWords(
 const TOLD_MISTAKES = 3;
 
 /** Where the red army struck, what was chosen and who knew, the moves that mattered, and who told each army. */
-export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
+export function beatsOf(dawn: DawnSummary, telling: Telling): readonly Beat[] {
   const { account, rained } = telling;
   const rain = account.blame.flatMap(({ world, by }) => (world ? rained(by) : []));
   const mistakes = dawn.culprits.length + rain.length > 0 ? dawn.culprits : account.mistakes;
@@ -99,14 +99,14 @@ export function beatsOf(dawn: Dawn, telling: Telling): readonly Beat[] {
   return beats.filter(({ words }) => words !== '');
 }
 
-function strikeWords({ strike }: Dawn, { who }: Telling): string {
+function strikeWords({ strike }: DawnSummary, { who }: Telling): string {
   if (strike === null) return '';
   const { blow, n, officer, general, seq } = strike;
   const about = { n, officer: who(officer, seq), general: general === null ? '' : who(general, seq) };
   return blow === 'raid' && general !== null ? m.strike_raid_both(about) : messageFor(`strike_${blow}`, about);
 }
 
-function sortieWords(sortie: Sortie, { who, captor: red }: Telling): string {
+function sortieWords(sortie: CommanderMove, { who, captor: red }: Telling): string {
   const { seq } = sortie;
   if (sortie.move === 'raid') return m.sortie_raid({ red, who: who(sortie.seat, seq) });
   const { letter, move } = sortie;
@@ -118,7 +118,7 @@ function sortieWords(sortie: Sortie, { who, captor: red }: Telling): string {
 const MOST_ROUNDS = 10;
 
 /** Sums up all the moves of a friend who played the red army in one sentence. */
-function sortiesWords({ sorties, table }: Dawn, { account, who, captor: red }: Telling): string {
+function sortiesWords({ sorties, table }: DawnSummary, { account, who, captor: red }: Telling): string {
   if (!account.won && table.length > MOST_ROUNDS) return m.sorties_impatient({ count: table.length });
   const raided = new Set(sorties.flatMap((one) => (one.move === 'raid' ? who(one.seat, one.seq) : [])));
   const deeds = (['capture', 'hold', 'copy'] as const).flatMap((move) => {
@@ -131,7 +131,7 @@ function sortiesWords({ sorties, table }: Dawn, { account, who, captor: red }: T
   return (account.won ? m.sorties_in_vain : m.sorties_won)({ red, deeds: all });
 }
 
-function choiceWords({ table, voters }: Dawn, { account, all }: Telling): string {
+function choiceWords({ table, voters }: DawnSummary, { account, all }: Telling): string {
   const [first] = account.chosen;
   const row = table.find(({ n, value }) => n === first?.n && value === first.value);
   if (first === undefined || row === undefined) return m.chosen_none();
@@ -142,13 +142,13 @@ function choiceWords({ table, voters }: Dawn, { account, all }: Telling): string
 }
 
 /** What the outlined cells of a broken agreement mean. It names nobody, because that general may have played correctly. */
-function overlapWords({ table }: Dawn, { account }: Telling): string {
-  const value = table.find(isLinked)?.value;
+function overlapWords({ table }: DawnSummary, { account }: Telling): string {
+  const value = table.find(hasLinkCell)?.value;
   return account.outcome === 'broken' && value ? m.dawn_overlap({ value }) : '';
 }
 
 /** How the rounds came to one time. Empty if no other round had a part in it. */
-function savingWords(dawn: Dawn, { account: { chosen }, who }: Telling): string {
+function savingWords(dawn: DawnSummary, { account: { chosen }, who }: Telling): string {
   const { carry, overtaken } = dawn;
   if (carry === null)
     return overtaken && chosen[0] ? m.dawn_overtaken({ pair: pairSign(overtaken), ...chosen[0] }) : '';
@@ -159,8 +159,8 @@ function savingWords(dawn: Dawn, { account: { chosen }, who }: Telling): string 
   return (fate === 'chosen' ? carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });
 }
 
-function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
-  const told = new Map<string, { teller: string; value: string; armies: Dawn['armies'] }>();
+function ordersWords({ armies }: DawnSummary, { who, cast }: Telling): string {
+  const told = new Map<string, { teller: string; value: string; armies: DawnSummary['armies'] }>();
   for (const army of armies) {
     const { source, value } = army;
     if (source === null || typeof source === 'string' || value === null) continue;
@@ -174,7 +174,7 @@ function ordersWords({ armies }: Dawn, { who, cast }: Telling): string {
 }
 
 /** The note under an army's order, which says how the army knew. It is red after a mistake, so then it names nobody else. */
-export function sourceWords({ army, source, hasErred }: Informed, { account, who }: Telling): string {
+export function sourceWords({ army, source, hasErred }: ArmyOrderSource, { account, who }: Telling): string {
   if (source === 'guess') return m.army_guessed();
   if (hasErred) return m.army_hasty();
   if (source === null) return '';
@@ -184,7 +184,7 @@ export function sourceWords({ army, source, hasErred }: Informed, { account, who
 }
 
 /** The one takeaway that stays on screen after dawn's reveal. */
-export function restingWords(dawn: Dawn, part: Part, story: Story, telling: Telling): string {
+export function restingWords(dawn: DawnSummary, part: PlayerDebrief, story: Story, telling: Telling): string {
   const { culprits, carry, unaware } = dawn;
   const { account, who } = telling;
   const [culprit] = [...culprits.filter((one) => one === part.mistake), ...culprits];
@@ -210,7 +210,7 @@ export function restingWords(dawn: Dawn, part: Part, story: Story, telling: Tell
 }
 
 /** What the reader did, and the question about its tempting alternative. */
-function moveWords({ kind, n, value, instead = '' }: OwnMove): readonly [done: string, question: string] {
+function moveWords({ kind, n, value, instead = '' }: KeyMove): readonly [done: string, question: string] {
   const [done, question] = (
     {
       refused: [m.own_refused, m.what_if_accepted],
@@ -227,12 +227,12 @@ function moveWords({ kind, n, value, instead = '' }: OwnMove): readonly [done: s
   return [done(about), question(about)];
 }
 
-export function questionWords(whatIf: WhatIf): string {
+export function questionWords(whatIf: AlternativeGame): string {
   if (whatIf.type === 'tempted') return moveWords(whatIf.move)[1];
   return whatIf.type === 'corrected' ? m.what_if_corrected() : m.what_if_unlucky();
 }
 
-export function answerWords(whatIf: WhatIf): string {
+export function answerWords(whatIf: AlternativeGame): string {
   if (whatIf.type !== 'corrected') return m.what_if_alone(whatIf);
   const { rule, severity } = whatIf.mistake;
   return severity === 'belief' ? m.what_if_waited() : sentences([ruleWords(rule, 'right'), m.what_if_held()]);

@@ -1,7 +1,7 @@
 /** One moment of a game of Paxos, in words. Each call reads the current language, so callers redraw. */
 import { quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-import type { Stall } from '../../../../shared/protocols/paxos/account/cause.ts';
+import type { StallReason } from '../../../../shared/protocols/paxos/account/cause.ts';
 import type { Mistake } from '../../../../shared/protocols/paxos/account/mistakes.ts';
 import type { Point } from '../../../../shared/protocols/paxos/account/points.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
@@ -111,7 +111,7 @@ export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'se
 
 const isStorm = ({ fort }: Account): boolean => fort?.night === 'storm';
 
-function stallWords(stall: Stall, { account, who, all, hitch, raided }: Telling): string {
+function stallWords(stall: StallReason, { account, who, all, hitch, raided }: Telling): string {
   const { seq } = stall;
   switch (stall.type) {
     case 'unasked':

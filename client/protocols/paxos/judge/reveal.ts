@@ -1,5 +1,5 @@
 /** The timeline of a battle's reveal. It depends on the game alone, so every page shows the same scene at the same moment. */
-import { countIn, isLinked, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
+import { countCells, hasLinkCell, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
 import { wavesOf, type Battle } from '../../../ui/board/battle.ts';
 
 /**
@@ -29,9 +29,9 @@ export function revealOf(table: Table, battle: Battle | null): Reveal {
   const isNews = (row: Row): boolean =>
     row.verdict !== undefined && table.find((one) => one.verdict !== undefined && one.value === row.value) === row;
   const weight = (row: Row): number =>
-    4 * Number(isNews(row)) + 2 * Number(isLinked(row)) + Number(row.verdict === undefined);
+    4 * Number(isNews(row)) + 2 * Number(hasLinkCell(row)) + Number(row.verdict === undefined);
   const told = table
-    .filter((row) => countIn(row, 'accepted') > 0)
+    .filter((row) => countCells(row, 'accepted') > 0)
     .sort((a, b) => weight(b) - weight(a))
     .slice(0, MOST_TOLD);
   const rows = table.map((row, i): [Scene, number] => [
@@ -44,7 +44,7 @@ export function revealOf(table: Table, battle: Battle | null): Reveal {
     [{ type: 'charge', wave, charging: false }, CLASH + (wave === waves - 1 ? LAST_LOOK : 0)],
   ]);
   const timed: [Scene, number][] = [[{ type: 'fog' }, FOG], ...rows];
-  if (table.some(isLinked)) timed.push([{ type: 'link' }, LINK]);
+  if (table.some(hasLinkCell)) timed.push([{ type: 'link' }, LINK]);
   timed.push(...charges.flat());
   if (battle !== null && waves === 0) timed.push([{ type: 'charge', wave: 0, charging: false }, CLASH + LAST_LOOK]);
   const pace = Math.min(1, LONGEST / timed.reduce((sum, [, ms]) => sum + ms, 0));

@@ -1,7 +1,7 @@
 /** Puts the account of a game of Paxos into words. Each call reads the current language, so callers redraw. */
 import { acceptorOf, proposerOf, quorumOf, type Acceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Violation } from '../../../../shared/engine/game/verdict.ts';
-import type { Account, Army } from '../../../../shared/protocols/paxos/account/account.ts';
+import type { Account, ArmyAttack } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Insight } from '../../../../shared/protocols/paxos/account/insight.ts';
 import { seatingAt } from '../../../../shared/engine/replay/account.ts';
 import type { Battle } from '../../../ui/board/battle.ts';
@@ -186,7 +186,7 @@ function whatIfWords(blamed: Violation, telling: Telling): readonly string[] {
   }
 }
 
-export function armiesWords(armies: readonly Army[]): string {
+export function armiesWords(armies: readonly ArmyAttack[]): string {
   const [army = 0, ...more] = armies.map((one) => one.army);
   return more.length === 0 ? m.seat_army({ army }) : m.seat_armies({ armies: listed([army, ...more].map(String)) });
 }

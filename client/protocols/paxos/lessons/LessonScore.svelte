@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { Score } from '../../../../shared/protocols/paxos/lessons/score.ts';
+  import type { DelayScore } from '../../../../shared/protocols/paxos/lessons/score.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
 
   /** Shows how many messengers the red army stopped to keep everyone undecided, and why that worked. */
   interface Props {
     /** Null if the red army failed. */
-    score: Score | null;
+    score: DelayScore | null;
     /** The required delay, in milliseconds. */
     delay: number;
     /** The most messengers that the goal allows the red army to stop. Null if there is no limit. */
@@ -19,7 +19,7 @@
   const seconds = $derived(Math.round(delay / 1000));
   const isBest = $derived(score !== null && score.stopped === best);
 
-  function whyWords({ lack: { of, most, quorum } }: Score): string {
+  function whyWords({ lack: { of, most, quorum } }: DelayScore): string {
     return of === 'promises'
       ? m.lesson_score_why_promises({ quorum, most })
       : m.lesson_score_why_votes({ quorum, most });

@@ -2,7 +2,7 @@
 import { isProposer } from '../../../../shared/engine/game/seats.ts';
 import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
-import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { decisionAt } from '../../../../shared/learning/lessons/decisions.ts';
 import { actIn, classDecisions, missionDecisions } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
@@ -49,7 +49,7 @@ export class LessonContext {
 
   /** What the scene asks for now. */
   asked(view: PlayerView): PlayerCommand | null {
-    return this.isDirected(view) ? moveAsked(view) : null;
+    return this.isDirected(view) ? promptedMove(view) : null;
   }
 }
 

@@ -6,12 +6,12 @@ import { firstKnownAt } from '../../../../shared/protocols/paxos/knowledge.ts';
 import { actIn } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
 import { isRequest, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { firstOwnNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
-import { dutifully } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { roundInHand } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import { correctAnswerTo } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { highestPromisedRound } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { adviceForOfficer } from '../../../../shared/protocols/paxos/play/help.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
-import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { RuleId } from '../../../../shared/protocols/paxos/rules.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
@@ -99,7 +99,7 @@ export function isOrderDue(isLed: boolean, view: PlayerView, { move }: NextStep)
 
 function answering(here: LessonContext, view: PlayerView, letter: Request, cast: Cast): NextStep {
   const asked = here.asked(view);
-  const move = asked?.type === 'answer' && asked.re === letter.id ? asked : dutifully(view, letter);
+  const move = asked?.type === 'answer' && asked.re === letter.id ? asked : correctAnswerTo(view, letter);
   const words = (letter.kind === 'prepare' ? m.desk_asks : m.desk_proposes)({ who: cast.label(letter.from) });
   return helped(view, ask(words, move), helpWords(`answer-${letter.kind}`));
 }
@@ -130,7 +130,7 @@ function prepareHelp({ seat, header, sent }: PlayerView, isOpen: boolean): reado
 
 /** Says why the scene asks again after a move that broke no rule but wasn't enough. Empty otherwise. */
 export function againWords(view: PlayerView): string {
-  const move = view.cue?.again === true ? moveAsked(view) : null;
+  const move = view.cue?.again === true ? promptedMove(view) : null;
   const last = view.sent.findLast(isRequest);
   if (last === undefined || (move?.type !== 'prepare' && move?.type !== 'accept')) return '';
   const { n } = last;
@@ -143,7 +143,7 @@ export function againWords(view: PlayerView): string {
   }
   if (replies.some(({ kind }) => kind === 'reject')) return m.lesson_again_rejected({ n });
   if (last.kind === 'accept') return m.lesson_again_silence();
-  return roundInHand(view) === n ? m.lesson_again_used({ n }) : m.lesson_again_few({ n });
+  return highestPromisedRound(view) === n ? m.lesson_again_used({ n }) : m.lesson_again_few({ n });
 }
 
 function sceneWaitWords(view: PlayerView): string {

@@ -1,7 +1,7 @@
 /** What a page needs to play the march. */
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { countNewLetters } from '../../../../shared/engine/game/view.ts';
-import { envelopesIn, type MarchView } from '../../../../shared/protocols/paxos/march/view.ts';
+import { pendingEnvelopes, type MarchView } from '../../../../shared/protocols/paxos/march/view.ts';
 import { protocol } from '../../../../shared/compat/march/protocol.ts';
 import { defineTable } from '../../../protocol.ts';
 import howToPlay from './HowToPlay.svelte';
@@ -10,7 +10,7 @@ import words from './words.ts';
 
 function lettersWaiting(night: MarchView): number {
   const { seat, pages } = night;
-  if (isAcceptor(seat)) return envelopesIn(night).length;
+  if (isAcceptor(seat)) return pendingEnvelopes(night).length;
   const begun = pages.filter(({ ballot, order }) => ballot !== null && order === null);
   return begun.reduce((sum, { view }) => sum + countNewLetters(view), 0);
 }

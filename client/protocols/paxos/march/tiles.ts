@@ -1,8 +1,8 @@
 /** How a fort is drawn on the road. */
 import { armyOf } from '../../../../shared/engine/game/seats.ts';
-import { ownerOf, type Table } from '../../../../shared/protocols/paxos/march/header.ts';
+import { fortOwner, type MarchSetup } from '../../../../shared/protocols/paxos/march/header.ts';
 import { runOf, type FortStatus, type MarchReferee } from '../../../../shared/protocols/paxos/march/referee.ts';
-import { gapIn, type MarchView, type Page } from '../../../../shared/protocols/paxos/march/view.ts';
+import { firstOpenFort, type MarchView, type FortView } from '../../../../shared/protocols/paxos/march/view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { IconName } from '../../../ui/parts/drawings.ts';
 import { fortName } from '../words/forts.ts';
@@ -35,10 +35,10 @@ export function withStars(tiles: readonly Tile[], goals: readonly number[], run:
 }
 
 /** How many forts the army has passed, as far as this player has heard. */
-export const runIn = (view: MarchView): number => (gapIn(view)?.fort ?? view.pages.length + 1) - 1;
+export const runIn = (view: MarchView): number => (firstOpenFort(view)?.fort ?? view.pages.length + 1) - 1;
 
 /** A fort whose order a player has heard of. `who` names the officer who gave it. */
-export function fallenTile(name: string, { by, value }: NonNullable<Page['order']>, who: string): Tile {
+export function fallenTile(name: string, { by, value }: NonNullable<FortView['order']>, who: string): Tile {
   return { name, note: value, label: m.march_tile_fallen({ who, value }), look: 'fallen', army: armyOf(by) };
 }
 
@@ -62,12 +62,12 @@ export const attackersIn = ({ forts }: MarchReferee): readonly number[] =>
 
 /** The road for those who may see everything. A ruin flies its taker's banner, and any other fort has its owner's crest. */
 export function watchedTiles(
-  table: Table,
+  table: MarchSetup,
   statuses: readonly FortStatus[],
   attackers: readonly number[],
 ): readonly Tile[] {
   const tiles = statuses.map((status, i): Tile => {
-    const owner = ownerOf(table, i + 1);
+    const owner = fortOwner(table, i + 1);
     const army = status === 'taken' ? attackers[i] : owner === null ? 0 : armyOf(owner);
     return { ...tileOf(fortName(table.march, i + 1), status, army), icon: status === 'split' ? 'warn' : undefined };
   });

@@ -1,11 +1,11 @@
 /** What a page needs to show a finished night of the march. */
-import { accountOf } from '../../../../shared/protocols/paxos/march/account.ts';
+import { nightAccountOf } from '../../../../shared/protocols/paxos/march/account.ts';
 import { protocol } from '../../../../shared/protocols/paxos/march/protocol.ts';
 import { defineViewer } from '../../../protocol.ts';
 import { storyOf } from './dawn/story.ts';
 import road from './replay/road.ts';
 import words from './words.ts';
 
-export const replay = { account: accountOf, story: storyOf };
+export const replay = { account: nightAccountOf, story: storyOf };
 
 export default defineViewer(protocol, { words, road, replay });

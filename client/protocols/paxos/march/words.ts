@@ -1,12 +1,12 @@
 /** The march's short texts. Each call reads the current language, so callers redraw. */
 import type { Letter } from '../../../../shared/engine/game/message-log.ts';
-import type { Say, SignalLetter } from '../../../../shared/protocols/paxos/march/events.ts';
+import type { SignalKind, SignalLetter } from '../../../../shared/protocols/paxos/march/events.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { defineWords } from '../../../ui/words/protocol-words.ts';
 import paxos from '../words/words.ts';
 import { cast } from './cast.ts';
 
-export const sayWords = (say: Say): string =>
+export const sayWords = (say: SignalKind): string =>
   ({ mine: m.march_say_mine, help: m.march_say_help, take: m.march_say_take, unproven: m.march_say_unproven })[say]();
 
 const signalIn = (letter: Letter): string | null =>

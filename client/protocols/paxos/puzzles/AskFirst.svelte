@@ -2,7 +2,7 @@
   import { acceptorOf, type Seat } from '../../../../shared/engine/game/seats.ts';
   import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
   import { officerIn, opening, type Move } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import { PUZZLES, round } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+  import { PUZZLES, roundMoves } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { RepairProps } from '../../../learning/puzzles/kit.ts';
   import type { Scene } from '../../../learning/puzzles/scene.ts';
@@ -17,7 +17,7 @@
   const questions = $derived.by(() => {
     // The same generals accept each time as in the attack that the student has just seen.
     const end = positionsOf(PUZZLE, attack as readonly Move[]).at(-1) ?? opening(PUZZLE);
-    const roundOf = (officer: number): readonly Move[] => round(officer, ...officerIn(end, officer).acceptedBy);
+    const roundOf = (officer: number): readonly Move[] => roundMoves(officer, ...officerIn(end, officer).acceptedBy);
     const chosen = sceneOf(PUZZLE, positionsOf(PUZZLE, roundOf(1)));
     const overruled = sceneOf(PUZZLE, positionsOf(PUZZLE, [...roundOf(1), ...roundOf(2)]));
     const general = Math.min(...officerIn(end, 1).acceptedBy);

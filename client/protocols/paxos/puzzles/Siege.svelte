@@ -1,10 +1,10 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { startOf, type Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
+  import { startPosition, type Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
   import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
   import { movesNamed } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
   import type { Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-  import { SIEGE } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+  import { SIEGE_CHALLENGE } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
   import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
@@ -17,7 +17,7 @@
   /** Names the finished plan, and lets the student attack it: in vain as the red army, and then by breaking a rule. */
   let { kit: puzzleKit }: { kit: Kit<Types> } = $props();
 
-  const CHEAT: Challenge = { ...SIEGE, plan: { ...SIEGE.plan, pick: 'own' } };
+  const CHEAT: Challenge = { ...SIEGE_CHALLENGE, plan: { ...SIEGE_CHALLENGE.plan, pick: 'own' } };
 
   /** General 3 never saw a prepare for #2, and refuses #1 all the same. */
   const showsRaise = ({ last }: Position): boolean =>
@@ -26,7 +26,7 @@
     ...puzzleKit,
     remark: (_, position) => (showsRaise(position) ? m.siege_raise() : null),
   }));
-  const fair = new Attempt(kit, SIEGE);
+  const fair = new Attempt(kit, SIEGE_CHALLENGE);
   const cheat = new Attempt(kit, CHEAT);
 
   let stage = $state<'reveal' | 'fair' | 'cheat'>('reveal');
@@ -37,8 +37,8 @@
     read: () => ({ stage, fair: fair.moveIds, cheat: cheat.moveIds }),
     restore(place) {
       stage = place.stage;
-      fair.moves = movesNamed(SIEGE, place.fair, startOf(SIEGE));
-      cheat.moves = movesNamed(CHEAT, place.cheat, startOf(CHEAT));
+      fair.moves = movesNamed(SIEGE_CHALLENGE, place.fair, startPosition(SIEGE_CHALLENGE));
+      cheat.moves = movesNamed(CHEAT, place.cheat, startPosition(CHEAT));
     },
     isAtEnd: () => hasHeld,
   });
@@ -48,7 +48,7 @@
 </script>
 
 {#if stage === 'reveal'}
-  <Screen heading={m.siege_heading()} isFitted board={{ scene: kit.sceneOf(SIEGE, fair.positions) }}>
+  <Screen heading={m.siege_heading()} isFitted board={{ scene: kit.sceneOf(SIEGE_CHALLENGE, fair.positions) }}>
     <ol class="large stack-1">
       {#each [m.siege_ask, m.siege_propose, m.siege_choose] as rule (rule)}<li>{rule()}</li>{/each}
     </ol>
@@ -69,8 +69,8 @@
 {:else if hasHeld}
   <Screen
     heading={m.puzzle_paxos_earned()}
-    board={{ scene: kit.sceneOf(SIEGE, fair.positions) }}
-    code={{ plan: kit.planOf(SIEGE), active: ['pick'] }}
+    board={{ scene: kit.sceneOf(SIEGE_CHALLENGE, fair.positions) }}
+    code={{ plan: kit.planOf(SIEGE_CHALLENGE), active: ['pick'] }}
   >
     <p>{m.puzzle_paxos_takeaway()}</p>
     {#snippet actions()}

@@ -3,7 +3,7 @@ import { acceptorOf, armiesOf, armyOf, isAcceptor, proposerOf } from '../../../.
 import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { misleadingVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
 import { hasPromises, type Plan } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-import { legalMove, moveId, nextNumber, timesOut } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
+import { legalMove, moveId, nextOfficerNumber, canTimeOut } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
 import {
   generalIn,
   officerIn,
@@ -100,9 +100,9 @@ function officerCamp(game: Game, officer: number): Camp {
   const who = seatLabel(proposerOf(officer));
   const [wish, n] = [
     m.puzzle_wants({ value: officerIn(game.position, officer).wish }),
-    nextNumber(game, game.position, officer),
+    nextOfficerNumber(game, game.position, officer),
   ];
-  const isTimeout = timesOut(game.position, officer);
+  const isTimeout = canTimeOut(game.position, officer);
   const starts = offered(
     game,
     { kind: 'start', officer },

@@ -2,8 +2,12 @@
 import type { ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
 import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { acceptorOf, proposerOf } from '../../../../shared/engine/game/seats.ts';
-import { obstaclesIn, type Hint, type Obstacle } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
-import type { Challenge, Goal } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
+import {
+  obstaclesIn,
+  type PuzzleHint,
+  type OfficerObstacle,
+} from '../../../../shared/protocols/paxos/puzzles/advice.ts';
+import type { Challenge, RedArmyGoal } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
 import { hasNumbers, hasPromises, type Plan } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import {
   generalIn,
@@ -104,7 +108,7 @@ function reactionWords(before: Position, after: Position, officer: number): stri
   return (hasReport ? m.puzzle_turn_own_anyway : m.puzzle_turn_own)({ officer, value });
 }
 
-export function goalWords(goal: Goal, position?: Position): string {
+export function goalWords(goal: RedArmyGoal, position?: Position): string {
   switch (goal.kind) {
     case 'split':
       return m.puzzle_goal_split();
@@ -125,7 +129,7 @@ export function powerWords({ goal, cast: { powers = {} } }: Challenge): string {
   return goal.kind === 'split' ? m.puzzle_power_split() : '';
 }
 
-export function obstacleWords(plan: Plan, obstacle: Obstacle): string {
+export function obstacleWords(plan: Plan, obstacle: OfficerObstacle): string {
   if (obstacle.kind !== 'refused')
     return (obstacle.kind === 'adopted' ? m.puzzle_adopted : m.puzzle_will_adopt)(obstacle);
   const { officer, n, value, generals } = obstacle;
@@ -162,7 +166,7 @@ function tooEarlyWords({ plan }: Setup, { last }: Position): string {
   return m.puzzle_loss_heard({ officer, general, report: reportLabel(plan, last.reply.accepted) });
 }
 
-export function hintWords(plan: Plan, hint: Hint): string {
+export function hintWords(plan: Plan, hint: PuzzleHint): string {
   switch (hint.kind) {
     case 'choices': {
       const choices = hint.choices.map((choice) =>

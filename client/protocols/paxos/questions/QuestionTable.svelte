@@ -2,7 +2,7 @@
   import type { WholeTable } from '../../../../shared/class/model/discussion.ts';
   import { acceptorsOf } from '../../../../shared/engine/game/seats.ts';
   import type { PosedQuestion } from '../../../../shared/protocols/paxos/questions/question.ts';
-  import { askedTable } from '../../../../shared/protocols/paxos/table/asked.ts';
+  import { questionTable } from '../../../../shared/protocols/paxos/table/asked.ts';
   import type { Table } from '../../../../shared/protocols/paxos/table/table.ts';
   import RoundTable from '../boards/RoundTable.svelte';
 
@@ -18,7 +18,7 @@
   {#if whole}
     <RoundTable table={whole as Table} {generals} headed pointed={n} room={440} slack={10_000} />
   {:else}
-    <RoundTable table={askedTable(question)} {generals} headed you={position.seat} />
+    <RoundTable table={questionTable(question)} {generals} headed you={position.seat} />
   {/if}
 </div>
 

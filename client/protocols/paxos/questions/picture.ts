@@ -1,6 +1,6 @@
 /** Puts the positions and options of Paxos's questions on the board. */
 import type { PlayerSnapshot, MoveSource } from '../../../../shared/class/model/evidence.ts';
-import { fits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
+import { replyFits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { isRequest, type Letter, type Reply } from '../../../../shared/protocols/paxos/letters.ts';
@@ -69,7 +69,7 @@ export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, he
 /** The letter that a move sends, with only the fields that its card needs. */
 function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | null {
   if (move.type === 'answer')
-    return answered && move.reply && fits(move.reply, answered) ? toReply(move.reply, answered, '') : null;
+    return answered && move.reply && replyFits(move.reply, answered) ? toReply(move.reply, answered, '') : null;
   return 'to' in move ? ({ ...move, kind: move.type } as unknown as Letter) : null;
 }
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { valueAt } from '../../../../shared/engine/replay/value-timeline.ts';
-  import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+  import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
   import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import GaugeCard from '../boards/GaugeCard.svelte';
   import Pseudocode from '../Pseudocode.svelte';
@@ -10,5 +10,5 @@
   let { index, seq }: { index: SessionIndex; seq: number } = $props();
 </script>
 
-<Pseudocode plan={PAXOS} {...linesAt(index, seq)} />
+<Pseudocode plan={PAXOS_PLAN} {...linesAt(index, seq)} />
 <GaugeCard reading={valueAt(index.gauge, seq)} chosen={valueAt(index.chosen, seq)} />

@@ -2,11 +2,11 @@
   import { letterSentBy } from '../../../../shared/engine/game/events.ts';
   import { acceptorsOf } from '../../../../shared/engine/game/seats.ts';
   import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
-  import { gameOf } from '../../../../shared/protocols/paxos/account/ballots.ts';
+  import { analyseGame } from '../../../../shared/protocols/paxos/account/ballots.ts';
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
-  import { wholeTable } from '../../../../shared/protocols/paxos/table/whole.ts';
+  import { wholeGameTable } from '../../../../shared/protocols/paxos/table/whole.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { TableProps } from '../../../replay/viewer/replay-panels.ts';
   import { castHere } from '../../../ui/parts/cast.ts';
@@ -22,7 +22,7 @@
   const ROUNDS = 16;
 
   const cast = castHere();
-  const game = $derived(gameOf(index, verdict));
+  const game = $derived(analyseGame(index, verdict));
   const pointed = $derived.by(() => {
     const [event] = events;
     const id = event && 'letter' in event && typeof event.letter === 'string' ? event.letter : '';
@@ -33,7 +33,7 @@
     const begun = game.ballots.filter((ballot) => ballot.seq <= seq);
     const decisive = account.points.flatMap((point) => (point.type === 'chosen' ? point.pair : []));
     const numbers = [...begun.slice(-ROUNDS), ...decisive].map(({ n }) => n);
-    return wholeTable(game, account.mistakes, seq, new Set([...numbers, pointed ?? 0]));
+    return wholeGameTable(game, account.mistakes, seq, new Set([...numbers, pointed ?? 0]));
   });
 
   function momentOf({ n }: Row, { general, state }: Cell): number {

@@ -1,4 +1,4 @@
-import { gameOf, votesFor } from '../../../../shared/protocols/paxos/account/ballots.ts';
+import { analyseGame, votesFor } from '../../../../shared/protocols/paxos/account/ballots.ts';
 import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -18,7 +18,7 @@ export function contrast(
 ): readonly string[] | null {
   const [[now], [before]] = [verdict.chosen, played.chosen];
   if (!now || !before || verdict.violations.some(({ severity }) => severity === 'unsafe')) return null;
-  const game = gameOf(index, verdict);
+  const game = analyseGame(index, verdict);
   const voters = votesFor(game, before).map(({ by }) => label(by));
   const pair = pairSign(before);
   if (voters.length >= game.quorum) return [m.contrast_same({ pair, who: listed(voters) })];

@@ -1,6 +1,6 @@
 /** What a player does by sending a letter, for the list of moves. */
 import { samePair, type Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { isPage } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import { isLongLetterPage } from '../../../../shared/protocols/paxos/march/fort-game.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { pairSign } from '../words/letters.ts';
 
@@ -13,7 +13,7 @@ export function moveWords(letter: Letter, parties: Parties, earlier: () => reado
   if (letter.kind === 'accepted' && earlier().some((one) => one.kind === 'accepted' && samePair(one, letter)))
     return m.move_accepted_again({ who: parties.who, pair: pairSign(letter) });
   const move = sendingWords(letter, parties);
-  return isPage(letter) ? m.fort_long_page({ move }) : move;
+  return isLongLetterPage(letter) ? m.fort_long_page({ move }) : move;
 }
 
 /** Asks what would have happened if a player had sent this letter. */

@@ -14,7 +14,7 @@ import { standingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
 import { planStops } from './plan-stops.ts';
 import { phasesOf, stopsOf } from './stop-words.ts';
-import { fortIn } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import { readFortNote } from '../../../../shared/protocols/paxos/march/fort-game.ts';
 import { noteName } from '../words/forts.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
 import { moveQuestion, moveWords } from './move-words.ts';
@@ -31,7 +31,7 @@ export default {
   account: accountOf,
   story: storyOf,
   fortName(header: object) {
-    const fort = fortIn(header);
+    const fort = readFortNote(header);
     return fort && noteName(fort);
   },
   learned: ({ header, seat, events }: PlayerLog) => events.reduce(viewEvent, newView(header, seat)).knowledge.known,

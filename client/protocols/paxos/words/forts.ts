@@ -2,7 +2,11 @@
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import { fortOfLetter, isVanguards } from '../../../../shared/protocols/paxos/march/events.ts';
-import { isToVanguard, isYesterdays, type FortNote } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import {
+  isReplyToVanguard,
+  isVanguardEvent,
+  type FortNote,
+} from '../../../../shared/protocols/paxos/march/fort-game.ts';
 import type { MarchRules } from '../../../../shared/protocols/paxos/march/header.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -42,10 +46,10 @@ export function fortEventWords(event: GameEvent, { label }: Cast, find: Find): s
   const about = {
     letter: letterLabel(letter),
     from: (isOld ? vanguards : label)(letter.from),
-    to: (isYesterdays(event) || isToVanguard(letter) ? vanguards : label)(letter.to),
+    to: (isVanguardEvent(event) || isReplyToVanguard(letter) ? vanguards : label)(letter.to),
   };
   if (event.type === 'captured' && event.byRed && fortOfLetter(letter.id)) return m.fort_ambushed(about);
-  if (!isOld && !isToVanguard(letter)) return null;
+  if (!isOld && !isReplyToVanguard(letter)) return null;
   switch (event.type) {
     case 'sent':
       return m.watch_sent({ ...about, who: about.from });

@@ -1,8 +1,8 @@
 /** Lists an officer's own ballot numbers. Each call reads the current language, so callers redraw. */
-import { firstOwnNumbers, type Officers } from '../../../../shared/protocols/paxos/own-numbers.ts';
+import { firstOwnNumbers, type OfficerLineup } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 
-export function ownNumbersWords(officer: Seat, among: Officers): string {
+export function ownNumbersWords(officer: Seat, among: OfficerLineup): string {
   return m.own_numbers({ numbers: firstOwnNumbers(officer, among).join(m.list_comma()) });
 }

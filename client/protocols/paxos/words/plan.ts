@@ -3,7 +3,7 @@ import {
   hasNumbers,
   hasPhaseOne,
   hasPromises,
-  isSpelledOut,
+  isFullDesign,
   type LineId,
   type Plan,
 } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
@@ -77,7 +77,7 @@ const phaseTerm = (phase: 1 | 2, half: 'a' | 'b'): string =>
 
 /** `isChosenOpen` omits the condition that acceptances must share a number, for a student who has yet to discover it. */
 export function planLines(plan: Plan, isChosenOpen = false): readonly PlanLine[] {
-  if (isSpelledOut(plan)) return designLines(plan);
+  if (isFullDesign(plan)) return designLines(plan);
   const [numbered, asks, promises] = [hasNumbers(plan), hasPhaseOne(plan), hasPromises(plan)];
   const line = (id: LineId, role: PlanRole, text: string | false | undefined, term: string | false): PlanLine[] =>
     typeof text === 'string' ? [{ id, role, text, term: term === false ? '' : term }] : [];

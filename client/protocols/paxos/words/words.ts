@@ -1,7 +1,7 @@
 /** Paxos's short texts, for lists, diagrams and labels. */
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import { isVanguards } from '../../../../shared/protocols/paxos/march/events.ts';
-import { isToVanguard, vanguardEnd } from '../../../../shared/protocols/paxos/march/fort-game.ts';
+import { isReplyToVanguard, lastVanguardSeq } from '../../../../shared/protocols/paxos/march/fort-game.ts';
 import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
@@ -24,6 +24,6 @@ export default defineWords({
   kind: (letter) => kindWords((letter as Letter).kind),
   notebook: (notebook) => notebookWords(notebook as Notebook),
   retell: (event, named, find) => fortEventWords(event as GameEvent, named, (id) => find(id) as Letter | null),
-  vanguard: { end: vanguardEnd, wrote: ({ id }) => isVanguards(id), isAddressee: isToVanguard },
+  vanguard: { end: lastVanguardSeq, wrote: ({ id }) => isVanguards(id), isAddressee: isReplyToVanguard },
   move: (event, named) => moveWords(event as GameEvent, named),
 });

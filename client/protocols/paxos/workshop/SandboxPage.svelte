@@ -1,13 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { SANDBOX_CHOICES, type Line } from '../../../../shared/protocols/paxos/puzzles/design.ts';
+  import { SANDBOX_CHOICES, type DesignLine } from '../../../../shared/protocols/paxos/puzzles/design.ts';
   import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
   import {
     challengeOf,
-    GENERALS,
-    OFFICERS,
-    queryOf,
-    readQuery,
+    GENERAL_COUNTS,
+    OFFICER_COUNTS,
+    sandboxQuery,
+    readSandboxQuery,
     type Sandbox,
   } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
   import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
@@ -30,7 +30,7 @@
   import { faultWords } from '../../../learning/workshop/kit.ts';
   import { kit } from './kit.ts';
 
-  const linked = readQuery(searchOf);
+  const linked = readSandboxQuery(searchOf);
   let sandbox = $state.raw(linked.sandbox);
   let attempt = $state.raw(new Attempt(kit.board, challengeOf(linked.sandbox), linked.moves));
   let stage = $state<'rules' | 'attack'>(linked.moves.length > 0 && linked.isWhole ? 'attack' : 'rules');
@@ -39,7 +39,7 @@
   let field = $state<HTMLInputElement>();
   const copying = new Copying();
 
-  const query = $derived(queryOf(sandbox, attempt.moves));
+  const query = $derived(sandboxQuery(sandbox, attempt.moves));
   const link = $derived(`${siteAddress()}/sandbox?${String(new URLSearchParams(query))}`);
 
   $effect(() => {
@@ -56,7 +56,7 @@
   }
 
   function rewrite(line: string, choice: string): void {
-    if (sandbox.design[line as Line] !== choice) change({ design: { ...sandbox.design, [line]: choice } });
+    if (sandbox.design[line as DesignLine] !== choice) change({ design: { ...sandbox.design, [line]: choice } });
   }
 
   function share(): void {
@@ -105,13 +105,13 @@
       <div class="wrap-2-4">
         <Choice
           legend={m.sandbox_generals()}
-          options={GENERALS.map((n) => [n, String(n)])}
+          options={GENERAL_COUNTS.map((n) => [n, String(n)])}
           value={sandbox.generals}
           onchange={(generals: number) => change({ generals })}
         />
         <Choice
           legend={m.sandbox_officers()}
-          options={OFFICERS.map((n) => [n, String(n)])}
+          options={OFFICER_COUNTS.map((n) => [n, String(n)])}
           value={sandbox.officers}
           onchange={(officers: number) => change({ officers })}
         />

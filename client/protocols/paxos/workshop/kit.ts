@@ -1,15 +1,20 @@
-import { decisiveIn, LINE_IDS, TEXTBOOK, type Design } from '../../../../shared/protocols/paxos/puzzles/design.ts';
+import {
+  exploitPositionIndex,
+  LINE_IDS,
+  TEXTBOOK,
+  type Design,
+} from '../../../../shared/protocols/paxos/puzzles/design.ts';
 import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts';
-import { DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
+import { WORKSHOP_DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
 import { keepsLocks, readDesign, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { linesIn, nearestAnswer, type Task, type WorkshopKit } from '../../../learning/workshop/kit.ts';
 import { blankWork, type Work } from '../../../learning/workshop/stored-work.ts';
 import board from '../puzzles/kit.ts';
 
-export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
+export const TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, Task>> = {
   workshop: {
-    ...DEMANDS.workshop,
+    ...WORKSHOP_DEMANDS.workshop,
     answers: [{}, { accept: 'exactly' }, { accept: 'exactly', raise: 'no' }],
     par: 5,
     goal: m.workshop_task_down,
@@ -19,7 +24,7 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
     notes: (design) => [writeDesign(workshop, design) === '' ? m.workshop_textbook() : m.workshop_variant()],
   },
   'one-acceptance': {
-    ...DEMANDS['one-acceptance'],
+    ...WORKSHOP_DEMANDS['one-acceptance'],
     answers: [{ ask: '3' }],
     par: 2,
     goal: m.workshop_task,
@@ -27,7 +32,7 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
     notes: () => [m.workshop_one_acceptance_takeaway()],
   },
   'never-raise': {
-    ...DEMANDS['never-raise'],
+    ...WORKSHOP_DEMANDS['never-raise'],
     answers: [{ accept: 'exactly' }],
     par: 2,
     goal: m.workshop_task_down,
@@ -35,7 +40,7 @@ export const TASKS: Readonly<Record<keyof typeof DEMANDS, Task>> = {
     notes: () => [m.workshop_never_raise_takeaway()],
   },
   'trust-first': {
-    ...DEMANDS['trust-first'],
+    ...WORKSHOP_DEMANDS['trust-first'],
     answers: [{ quorum: '3' }, { ask: '3' }],
     par: 2,
     goal: m.workshop_task,
@@ -70,7 +75,7 @@ export const kit: WorkshopKit<Types, Design> = {
   board,
   lineIds: LINE_IDS,
   reasonOf: (line, choice, goal) => (goal === 'split' ? SPLITS : OUTAGES)[line]?.[choice]?.(),
-  decisiveIn,
+  decisiveIn: exploitPositionIndex,
   words: {
     searched: ({ cast: { generals, officers, powers = {} } }) =>
       m.workshop_searched({ generals, ballots: officers + (powers.timeout ?? 0) + (powers.restart ?? 0) }),

@@ -4,19 +4,19 @@ import { armyOf, quorumOf, seatsOf, type Seat } from '../../../engine/game/seats
 import { partiesIn, type Account as AnyAccount, type Move } from '../../../engine/replay/account.ts';
 import type { Violation } from '../finding.ts';
 import { starsOf } from '../judge/judge.ts';
-import { asPlayed, repair } from '../judge/repair.ts';
+import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import { agreementHolds } from '../referee.ts';
-import type { ChosenPair, Since, Verdict } from '../judge/verdict.ts';
+import type { ChosenPair, ValueSince, Verdict } from '../judge/verdict.ts';
 import type { Pair } from '../letters.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
 import type { RuleId } from '../rules.ts';
-import { gameOf, type Game } from './ballots.ts';
-import { taintedIn, unawareArmies, whatIf, type WhatIf } from './cause.ts';
-import { deedsIn, type Deed } from './credits.ts';
+import { analyseGame, type Game } from './ballots.ts';
+import { taintedProposals, unawareArmies, repairBlamedMove, type BlameRepair } from './cause.ts';
+import { contributionsIn, type PaxosContribution } from './credits.ts';
 import { insightOf, type Insight } from './insight.ts';
-import { faultsOf, type Mistake } from './mistakes.ts';
-import { momentsIn, sceneIn, type Point } from './points.ts';
+import { mistakeDetailsOf, type Mistake } from './mistakes.ts';
+import { keyMomentsIn, sceneMomentsIn, type Point } from './points.ts';
 import type { GameHeader } from '../play/header.ts';
 import type { FortNote } from '../march/fort-game.ts';
 
@@ -40,7 +40,7 @@ export type Ending =
   | ('broken' | 'undecided' | 'guessed')
   | ('chosen' | 'proved' | 'astray' | 'unknown' | 'unheard' | 'unused' | 'most' | 'unproven' | 'together');
 
-export interface Army {
+export interface ArmyAttack {
   readonly army: number;
   /** The time at which the army attacked. Null if it stayed in camp. */
   readonly value: string | null;
@@ -57,10 +57,10 @@ export interface Account extends AnyAccount<RuleId> {
   readonly fort: FortNote | null;
   readonly chosen: readonly ChosenPair[];
   /** Who had proof, the first one first. */
-  readonly known: readonly (Since & Move)[];
+  readonly known: readonly (ValueSince & Move)[];
   /** Who received an announcement, which is not proof. */
-  readonly told: readonly (Since & Move)[];
-  readonly armies: readonly Army[];
+  readonly told: readonly (ValueSince & Move)[];
+  readonly armies: readonly ArmyAttack[];
   /** The time at which a majority of the armies attacked. */
   readonly attacked: string | null;
   /** Armies attacked at different times. */
@@ -76,11 +76,11 @@ export interface Account extends AnyAccount<RuleId> {
   /** The proposals that rest on an unsafe move, each with that move. */
   readonly tainted: readonly { readonly pair: Pair; readonly mistake: Violation }[];
   /** What correcting the one blamed move would have changed. */
-  readonly whatIf: WhatIf | null;
+  readonly whatIf: BlameRepair | null;
   /** Unless agreement broke, why the armies fell short, or how they succeeded. */
   readonly cause: readonly Point[];
   readonly points: readonly Point[];
-  readonly deeds: readonly Deed[];
+  readonly deeds: readonly PaxosContribution[];
   readonly insights: Readonly<Record<Seat, Insight | null>>;
   /** The move that sent the last letter. */
   readonly lastLetter: Move | null;
@@ -89,14 +89,14 @@ export interface Account extends AnyAccount<RuleId> {
 /** `index` is null for a reader who may not have the record. The account then has only what the verdict shows. */
 export function accountOf(verdict: Verdict, index: SessionIndex | null): Account {
   const { outcome, chosen, knows, told, blame, battle } = verdict;
-  const game = index && gameOf(index, verdict);
+  const game = index && analyseGame(index, verdict);
   const ending = endingOf(verdict, game);
   const isParted = new Set(battle.armies.flatMap(({ value }) => value ?? [])).size > 1;
   const isScene = index?.header['story'] !== undefined;
   // Campaigns and classes count a majority's attack as a win. A battle isn't won if its armies attack at different times.
   const stars = { ...starsOf(verdict), ...(isParted && index?.header['battle'] === true && { agreed: false }) };
   const won = stars.agreed || ending === 'chosen';
-  const faults = faultsOf(verdict, game);
+  const faults = mistakeDetailsOf(verdict, game);
   const unaware = unawareArmies(verdict);
   const [blamed, ...others] = blame;
   const orders = index?.events.filter((event) => event.type === 'ordered') ?? [];
@@ -118,11 +118,11 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     attacked: battle.value,
     ...faults,
     alsoBlamed: index === null ? [] : alsoBlamed(index, blame, faults.mistakes),
-    tainted: game === null || stars.clean ? [] : taintedIn(game),
-    whatIf: game && blamed && blamed.world !== true && others.length === 0 ? whatIf(game, blamed) : null,
-    ...(game ? momentsIn(game, faults.mistakes, { won, isFought: ending !== 'chosen' }) : { cause: [], points: [] }),
-    ...(game && isScene && chosen.length > 0 && sceneIn(game, faults.mistakes)),
-    deeds: game && won ? deedsIn(game) : [],
+    tainted: game === null || stars.clean ? [] : taintedProposals(game),
+    whatIf: game && blamed && blamed.world !== true && others.length === 0 ? repairBlamedMove(game, blamed) : null,
+    ...(game ? keyMomentsIn(game, faults.mistakes, { won, isFought: ending !== 'chosen' }) : { cause: [], points: [] }),
+    ...(game && isScene && chosen.length > 0 && sceneMomentsIn(game, faults.mistakes)),
+    deeds: game && won ? contributionsIn(game) : [],
     insights: Object.fromEntries(seatsOf(battle.armies.length).map((seat) => [seat, insightOf(index, verdict, seat)])),
     lastLetter: last ? { seat: last.letter.from, seq: last.sent } : null,
     ...partiesIn(index, game?.trails ?? []),
@@ -161,8 +161,8 @@ function alsoBlamed(
     .slice(0, MOST_SUSPECTS);
   if (suspects.length === 0) return [];
   const protocol = (events as readonly RecordEvent[]).filter(isProtocolEvent);
-  const played = asPlayed(header, protocol);
-  return suspects.filter(({ seq }) => agreementHolds(repair(header, protocol, played, new Set([seq])).referee));
+  const played = findingsAsPlayed(header, protocol);
+  return suspects.filter(({ seq }) => agreementHolds(repairGame(header, protocol, played, new Set([seq])).referee));
 }
 
 function endingOf(verdict: Verdict, game: Game | null): Ending {
@@ -192,7 +192,7 @@ function endsBeforeBattle({ index: { header, events }, verdict, trails, fort }: 
   return inOrder(verdict.knows).length > 0 && trails.every(({ letter }) => letter.kind !== 'announce');
 }
 
-function inOrder(seats: Verdict['knows']): readonly (Since & Move)[] {
+function inOrder(seats: Verdict['knows']): readonly (ValueSince & Move)[] {
   return Object.entries(seats)
     .flatMap(([seat, since]) => (since === null ? [] : [{ ...since, seat: seat as Seat }]))
     .sort((a, b) => a.seq - b.seq || armyOf(a.seat) - armyOf(b.seat));

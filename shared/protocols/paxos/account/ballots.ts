@@ -6,7 +6,7 @@ import type { Verdict } from '../judge/verdict.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
-import { fortIn, vanguardEnd, type FortNote } from '../march/fort-game.ts';
+import { readFortNote, lastVanguardSeq, type FortNote } from '../march/fort-game.ts';
 
 export interface Ballot {
   readonly officer: Proposer;
@@ -40,7 +40,7 @@ export interface Game {
   readonly tonight: readonly Ballot[];
 }
 
-export function gameOf(index: SessionIndex, verdict: Verdict): Game {
+export function analyseGame(index: SessionIndex, verdict: Verdict): Game {
   const trails = trailsOf<Letter>(index);
   const groups = new Map<string, Trail<Letter>[]>();
   for (const trail of trails) {
@@ -50,7 +50,7 @@ export function gameOf(index: SessionIndex, verdict: Verdict): Game {
     if (isRequest(letter) && !groups.has(key)) groups.set(key, []);
     groups.get(key)?.push(trail);
   }
-  const vanguard = vanguardEnd(index.events);
+  const vanguard = lastVanguardSeq(index.events);
   const ballots = [...groups.values()].flatMap((group) => ballotOf(index, group, vanguard));
   const tonight = ballots.filter(({ seq, proposal }) => (proposal?.seq ?? seq) > vanguard);
   return {
@@ -62,7 +62,7 @@ export function gameOf(index: SessionIndex, verdict: Verdict): Game {
       vote && event.type === 'answered' ? { ...vote, seat: event.by, seq: event.seq } : [],
     ),
     ballots,
-    fort: fortIn(index.header),
+    fort: readFortNote(index.header),
     vanguard,
     tonight,
   };
@@ -85,14 +85,14 @@ function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[], va
     .sort((a, b) => (b.letter.accepted?.n ?? 0) - (a.letter.accepted?.n ?? 0));
   const relied = report === null ? held : [report, ...held.filter((one) => one !== report)];
   // The header's wishes belong to tonight's officers, so they don't apply to the vanguard's ballots.
-  const wish = first.sent > vanguard ? wishOf(header, officer) : null;
+  const wish = first.sent > vanguard ? wantedTimeOf(header, officer) : null;
   const gaveUp = report !== null && wish !== proposal?.value ? wish : null;
   const promises = relied.slice(0, quorumOf(header.armies));
   return [{ officer, n, seq: first.sent, trails, promises, proposal, report, gaveUp }];
 }
 
 /** The time that an officer wanted. A record from another program has none. */
-export function wishOf(header: object, officer: Proposer): string | null {
+export function wantedTimeOf(header: object, officer: Proposer): string | null {
   const wish: unknown = (header as Partial<GameHeader>).wishes?.[officer];
   return typeof wish === 'string' ? wish : null;
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../engine/replay/letter-trails.ts';
 import type { ProtocolEvent } from '../events.ts';
 import type { Violation } from '../finding.ts';
-import { asPlayed, repair } from '../judge/repair.ts';
+import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { isProtocolEvent } from '../play/record.ts';
@@ -27,16 +27,16 @@ type Instead =
   | { readonly type: 'wait' }
   | { readonly type: 'keep-rule' };
 
-export interface WhatIf {
+export interface BlameRepair {
   readonly instead: Instead;
   /** Another officer who would then have proposed a different time. */
   readonly effect: { readonly officer: Proposer; readonly value: string; readonly seq: number } | null;
 }
 
 /** Replays the game with the blamed move repaired, as the judge did to find it. */
-export function whatIf({ index: { header, events } }: Game, blamed: Violation): WhatIf {
+export function repairBlamedMove({ index: { header, events } }: Game, blamed: Violation): BlameRepair {
   const played = (events as readonly RecordEvent[]).filter(isProtocolEvent);
-  const repaired = repair(header, played, asPlayed(header, played), new Set([blamed.seq])).events;
+  const repaired = repairGame(header, played, findingsAsPlayed(header, played), new Set([blamed.seq])).events;
   const now = new Map(repaired.map((event) => [event.seq, event]));
   const [effect = null] = played.flatMap((was) => {
     const [before, after] = [proposalIn(was), proposalIn(now.get(was.seq))];
@@ -69,7 +69,7 @@ function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: Pro
 }
 
 /** The last unsafe move that a pair's round relied on. If there is none, the unsafe move behind the time that the round adopted. */
-export function lastSlipBehind(game: Game, pair: Pair): Violation | undefined {
+export function lastUnsafeBehind(game: Game, pair: Pair): Violation | undefined {
   const ballot = ballotFor(game, pair);
   if (ballot === undefined) return undefined;
   const { promises, proposal } = ballot;
@@ -77,11 +77,14 @@ export function lastSlipBehind(game: Game, pair: Pair): Violation | undefined {
   const slip = game.verdict.violations.findLast(
     ({ seq, severity, world }) => severity === 'unsafe' && world !== true && moves.includes(seq),
   );
-  return slip ?? taintedIn(game).find((one) => samePair(one.pair, pair))?.mistake;
+  return slip ?? taintedProposals(game).find((one) => samePair(one.pair, pair))?.mistake;
 }
 
 /** The proposals that rest on an unsafe move: the proposal itself, a promise that it relied on, or an earlier such proposal. */
-export function taintedIn({ ballots, verdict }: Game): readonly { readonly pair: Pair; readonly mistake: Violation }[] {
+export function taintedProposals({
+  ballots,
+  verdict,
+}: Game): readonly { readonly pair: Pair; readonly mistake: Violation }[] {
   const unsafe = verdict.violations.filter(({ severity, world }) => severity === 'unsafe' && world !== true);
   const bySeq = new Map(unsafe.map((one) => [one.seq, one]));
   const tainted: { readonly pair: Pair; readonly mistake: Violation }[] = [];
@@ -100,7 +103,7 @@ export function taintedIn({ ballots, verdict }: Game): readonly { readonly pair:
 
 const MISREPORTS: readonly RuleId[] = ['G4', 'G5', 'G6'];
 
-export type Stall =
+export type StallReason =
   | Hitch<Letter>
   | ({ readonly seq: number } & (
       | { readonly type: 'unasked' }
@@ -131,7 +134,7 @@ export interface Outbid {
 }
 
 /** The rounds that chose nothing, and that a general rejected because of another officer's higher number. */
-export function outbidIn({ ballots, tonight, verdict }: Game): readonly Outbid[] {
+export function outbidRoundsIn({ ballots, tonight, verdict }: Game): readonly Outbid[] {
   return tonight
     .filter(({ n }) => !verdict.chosen.some((pair) => pair.n === n))
     .flatMap((ballot) =>
@@ -146,10 +149,10 @@ export function outbidIn({ ballots, tonight, verdict }: Game): readonly Outbid[]
 }
 
 /** Why no time was chosen. Only the highest number could still have succeeded, so its fate is what counts. */
-export function whyUndecided(game: Game): readonly Stall[] {
+export function whyUndecided(game: Game): readonly StallReason[] {
   const [highest] = game.tonight.toSorted((a, b) => b.n - a.n);
   if (highest === undefined) return [{ type: 'unasked', seq: 0 }];
-  const outbid = outbidIn(game).filter(({ rival }) => game.tonight.includes(rival));
+  const outbid = outbidRoundsIn(game).filter(({ rival }) => game.tonight.includes(rival));
   const officers = [...new Set(outbid.flatMap(({ ballot, rival }) => [ballot.officer, rival.officer]))];
   const duel = { type: 'duel', seq: outbid.at(-1)?.seq ?? 0, officers, rounds: outbid.length } as const;
   // At a fort, the highest number is often a late rescue attempt, so first explain why the fort's first officer stalled.
@@ -158,7 +161,7 @@ export function whyUndecided(game: Game): readonly Stall[] {
   return [...(outbid.length > 1 ? [duel] : earlier), ...stallsOf(game, highest)].slice(0, 2);
 }
 
-function stallsOf(game: Game, ballot: Ballot): readonly Stall[] {
+function stallsOf(game: Game, ballot: Ballot): readonly StallReason[] {
   const { officer, n, proposal, promises, trails } = ballot;
   if (proposal === null && promises.length >= game.quorum) {
     const seq = Math.max(...promises.map(({ arrived = 0 }) => arrived));
@@ -205,9 +208,13 @@ function lossesBetween({ tonight }: Game, officer: Seat, general?: Seat): readon
 }
 
 /** Blames the officer for the omission, unless a raid or the deadline explains it. */
-function excused(game: Game, since: number, omission: Stall & { readonly officer: Proposer }): readonly Stall[] {
+function excused(
+  game: Game,
+  since: number,
+  omission: StallReason & { readonly officer: Proposer },
+): readonly StallReason[] {
   const { officer, seq } = omission;
-  const raid = raidOn(game, officer, since);
+  const raid = raidStallOf(game, officer, since);
   if (raid !== undefined) return [raid];
   const hasActed = game.index.events.some((one) => one.type === 'claimed' && one.by === officer && one.seq > seq);
   if (hasActed || !isLastMinute(game, seq)) return [omission];
@@ -215,8 +222,8 @@ function excused(game: Game, since: number, omission: Stall & { readonly officer
 }
 
 /** Why these requests brought no reply. A general is blamed only if the request was worth answering, and there was time. */
-function hitchesIn(game: Game, requests: readonly Trail<Letter>[]): readonly Stall[] {
-  const hurried: Stall[] = [];
+function hitchesIn(game: Game, requests: readonly Trail<Letter>[]): readonly StallReason[] {
+  const hurried: StallReason[] = [];
   const isMoot = game.fort !== null && game.verdict.battle.outcome !== 'stalemate';
   const hitches = requests.flatMap((request): readonly (Hitch<Letter> | null)[] => {
     const hitch = exchangeFailure(game.trails, request);
@@ -245,13 +252,13 @@ function lastRequests({ trails }: Ballot, kind: 'prepare' | 'accept'): Ballot['t
   return [...new Map(inOrder.map((trail) => [trail.letter.to, trail])).values()];
 }
 
-export function raidOn({ index }: Game, officer: Proposer, since: number): Stall | undefined {
+export function raidStallOf({ index }: Game, officer: Proposer, since: number): StallReason | undefined {
   const raid = index.events.find((event) => event.type === 'crashed' && event.seat === officer && event.seq > since);
   return raid && { type: 'cut-off', seq: raid.seq, officer };
 }
 
 /** Why some armies never heard of the chosen time. */
-export function whyUnheard(game: Game): readonly Stall[] {
+export function whyUnheard(game: Game): readonly StallReason[] {
   const { verdict, trails } = game;
   const [chosen] = verdict.chosen;
   const unaware = unawareArmies(verdict);

@@ -4,7 +4,7 @@ import type { Move } from '../../../engine/replay/account.ts';
 import type { Pair } from '../letters.ts';
 import { ballotFor, firstProof, votesFor, type Ballot, type Game } from './ballots.ts';
 
-export type Deed = Move &
+export type PaxosContribution = Move &
   (
     | { readonly type: 'promised' | 'accepted' | 'vouched' | 'proved' | 'announced' }
     | { readonly type: 'proposed' | 'reported' | 'adopted'; readonly value: string }
@@ -12,7 +12,7 @@ export type Deed = Move &
   );
 
 /** In the order of the protocol's steps, each deed once. */
-export function deedsIn(game: Game): readonly Deed[] {
+export function contributionsIn(game: Game): readonly PaxosContribution[] {
   const [first] = game.verdict.chosen;
   if (first === undefined) return [];
   const proof = firstProof(game);
@@ -20,24 +20,24 @@ export function deedsIn(game: Game): readonly Deed[] {
   const pairs = proof === null || proof.pair.n === first.n ? [first] : [first, proof.pair];
   const rounds = pairs.flatMap((pair) => deedsOfRound(game, pair)).filter(({ seq }) => seq > game.vanguard);
   const isVoter = (seat: Seat) => rounds.some((deed) => deed.seat === seat && deed.type === 'accepted');
-  const deeds: readonly Deed[] = [
+  const deeds: readonly PaxosContribution[] = [
     ...rounds,
     ...game.trails
       .filter(({ sent }) => sent > game.vanguard)
       .filter(({ letter, sent }) => proof?.letters.includes(letter) && !isVoter(letter.from) && isFair(game, sent))
-      .map(({ letter, sent }): Deed => ({ seat: letter.from, seq: sent, type: 'vouched' })),
+      .map(({ letter, sent }): PaxosContribution => ({ seat: letter.from, seq: sent, type: 'vouched' })),
     ...(proof === null ? [] : [{ seat: proof.officer, seq: proof.seq, type: 'proved' } as const]),
     ...announcements(game, first.value),
   ];
   return deeds.filter((deed, i) => deeds.findIndex(({ seat, type }) => seat === deed.seat && type === deed.type) === i);
 }
 
-function deedsOfRound(game: Game, pair: Pair): readonly Deed[] {
+function deedsOfRound(game: Game, pair: Pair): readonly PaxosContribution[] {
   const ballot = ballotFor(game, pair);
   const { value } = pair;
   // A later round's votes decide nothing. They are credited if they are part of the proof.
   const deciding = pair.n === game.verdict.chosen[0]?.n ? votesFor(game, pair) : [];
-  const votes = deciding.flatMap(({ by, seq }): Deed[] =>
+  const votes = deciding.flatMap(({ by, seq }): PaxosContribution[] =>
     isFair(game, seq) ? [{ seat: by, seq, type: 'accepted' }] : [],
   );
   if (ballot === undefined) return votes;
@@ -47,7 +47,7 @@ function deedsOfRound(game: Game, pair: Pair): readonly Deed[] {
     ...(origin === undefined ? [] : proposalIn(game, origin)),
     ...promises
       .filter(({ sent }) => isFair(game, sent))
-      .map((one): Deed => ({
+      .map((one): PaxosContribution => ({
         seat: one.letter.from,
         seq: one.sent,
         ...(one === report ? { type: 'reported', value } : { type: 'promised' }),
@@ -57,7 +57,7 @@ function deedsOfRound(game: Game, pair: Pair): readonly Deed[] {
   ];
 }
 
-function proposalIn(game: Game, { officer: seat, proposal, report, gaveUp }: Ballot): readonly Deed[] {
+function proposalIn(game: Game, { officer: seat, proposal, report, gaveUp }: Ballot): readonly PaxosContribution[] {
   if (proposal === null || !isFair(game, proposal.seq)) return [];
   const { value, seq } = proposal;
   if (gaveUp !== null) return [{ seat, seq, type: 'gave-up', wish: gaveUp, value }];
@@ -66,14 +66,14 @@ function proposalIn(game: Game, { officer: seat, proposal, report, gaveUp }: Bal
 }
 
 /** The announcements from which the armies that attacked at the time first heard of it. */
-function announcements(game: Game, value: string): readonly Deed[] {
+function announcements(game: Game, value: string): readonly PaxosContribution[] {
   const { knows, told, battle } = game.verdict;
   const learned = (seat: Seat) =>
     [knows[seat], told[seat]].flatMap((since) => (since?.value === value ? [since.seq] : []));
   const seats = seatsOf(battle.armies.length);
   return battle.armies
     .filter((one) => one.value === value)
-    .flatMap(({ army }): Deed[] => {
+    .flatMap(({ army }): PaxosContribution[] => {
       const first = Math.min(...seats.filter((seat) => armyOf(seat) === army).flatMap(learned));
       const news = game.trails.find(({ letter, arrived }) => letter.kind === 'announce' && arrived === first);
       // Check the sender's knowledge directly, because only the first letter of an unproven announcement is recorded as a

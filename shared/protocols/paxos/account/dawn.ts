@@ -9,16 +9,16 @@ import { samePair, type Letter, type Pair } from '../letters.ts';
 import type { PlayerHeader } from '../play/header.ts';
 import type { PlayerEvent } from '../play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
-import { isInDoubt } from '../table/seen.ts';
-import { covers, type Round, type Table } from '../table/table.ts';
-import { votersOf, wholeTable } from '../table/whole.ts';
-import type { Account, Army } from './account.ts';
+import { mayHaveBeenChosen } from '../table/seen.ts';
+import { coversRound, type Round, type Table } from '../table/table.ts';
+import { votersOf, wholeGameTable } from '../table/whole.ts';
+import type { Account, ArmyAttack } from './account.ts';
 import type { Game } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
-import { hitOf, sortiesIn, strikeIn, withHits, type Sortie, type Strike } from './strike.ts';
+import { tableHitOf, commanderMovesIn, trickStrikeIn, withHits, type CommanderMove, type Strike } from './strike.ts';
 
 /** A general's report that carried the chosen time from one round into a later one. */
-export interface Carry {
+export interface CarriedReport {
   readonly general: Move;
   readonly officer: Move;
   readonly from: Pair;
@@ -33,14 +33,14 @@ export interface Carry {
   readonly fate: 'chosen' | 'doubtful' | 'failed';
 }
 
-export interface Informed extends Army {
+export interface ArmyOrderSource extends ArmyAttack {
   /** The basis of the army's order: its officer's own proof, another army's announcement, or a guess. Null if it stayed in camp. */
   readonly source: 'proof' | Move | 'guess' | null;
   /** One of its players claimed, announced or ordered a time without proof. */
   readonly hasErred: boolean;
 }
 
-export interface Dawn {
+export interface DawnSummary {
   readonly table: Table;
   /** For each of its rows, who accepted the proposal. */
   readonly voters: readonly (readonly Move[])[];
@@ -51,32 +51,32 @@ export interface Dawn {
   /** The story's script told its player to make these mistakes. */
   readonly isScripted: boolean;
   readonly strike: Strike | null;
-  readonly sorties: readonly Sortie[];
-  readonly carry: Carry | null;
+  readonly sorties: readonly CommanderMove[];
+  readonly carry: CarriedReport | null;
   /** A lower-numbered proposal of another time, which some generals accepted, but too few. */
   readonly overtaken: Pair | null;
   /** A general who held another time after the choice, without having been told. */
   readonly unaware: (Move & { readonly pair: Pair }) | null;
-  readonly armies: readonly Informed[];
+  readonly armies: readonly ArmyOrderSource[];
 }
 
 /** `reader` only decides which of the red army's actions is shown, if its trick had several. */
-export function dawnOf(game: Game, account: Account, reader: Seat | null = null): Dawn {
+export function dawnSummaryOf(game: Game, account: Account, reader: Seat | null = null): DawnSummary {
   const { outcome, mistakes } = account;
-  const [strike, sorties] = [strikeIn(game, reader), sortiesIn(game)];
-  const hits = strike ? [strike] : sorties.flatMap((one) => hitOf(game, one) ?? []);
+  const [strike, sorties] = [trickStrikeIn(game, reader), commanderMovesIn(game)];
+  const hits = strike ? [strike] : sorties.flatMap((one) => tableHitOf(game, one) ?? []);
   const marked = (table: Table): Table => withHits(table, hits, strike !== null);
   const [first] = account.chosen;
   const agreed = outcome === 'consensus' ? first : undefined;
   const culprits = outcome === 'broken' ? breakersIn(account) : misleadersIn(game, account);
-  const whole = wholeTable(game, mistakes);
+  const whole = wholeGameTable(game, mistakes);
   // If there are culprits, omit the red army's marks, which would make an innocent move look like a wrong one.
   const plain = culprits.length > 0 ? withGuesses(whole, culprits) : marked(whole);
   const carry = agreed ? carryIn(game, account, agreed) : null;
   return {
     table: outcome === 'broken' ? withOverlap(plain) : carry === null ? plain : withCarry(plain, carry),
     voters: whole.map((row) => votersOf(game, row)),
-    struck: marked(wholeTable(game, [])),
+    struck: marked(wholeGameTable(game, [])),
     culprits,
     // The only scene in which this rule can be broken also tells the player to break it.
     isScripted:
@@ -123,7 +123,7 @@ function misleadersIn(game: Game, { mistakes, armies, chosen, attacked }: Accoun
  * Picks the report to show. Prefers a round whose officer gave up their own time, then one that preserved a chosen time,
  * then one that was chosen, and then one between people.
  */
-function carryIn(game: Game, account: Account, agreed: Pair): Carry | null {
+function carryIn(game: Game, account: Account, agreed: Pair): CarriedReport | null {
   const { chosen, violations } = game.verdict;
   const isFair = (seq: number): boolean => !violations.some((one) => one.seq === seq && one.severity === 'unsafe');
   const carries = game.ballots.flatMap(({ officer, n, proposal, report, gaveUp }) => {
@@ -140,7 +140,7 @@ function carryIn(game: Game, account: Account, agreed: Pair): Carry | null {
   const [best] = carries.toSorted((a, b) => b.weight - a.weight);
   if (best === undefined) return null;
   const { general, officer, from, into, wasChosen } = best;
-  const fate = wasChosen ? 'chosen' : isInDoubt(viewBefore(game, officer), from) ? 'doubtful' : 'failed';
+  const fate = wasChosen ? 'chosen' : mayHaveBeenChosen(viewBefore(game, officer), from) ? 'doubtful' : 'failed';
   return { general, officer, from, into, fate };
 }
 
@@ -152,7 +152,7 @@ function viewBefore({ index }: Game, { seat, seq }: Move): PlayerView {
 
 function linked(table: Table, rounds: readonly Round[], generals: readonly Seat[]): Table {
   return table.map((row) =>
-    rounds.some((round) => covers(row, round))
+    rounds.some((round) => coversRound(row, round))
       ? { ...row, cells: row.cells.map((cell) => ({ ...cell, isLink: generals.includes(cell.general) })) }
       : row,
   );
@@ -168,7 +168,7 @@ function withGuesses(table: Table, culprits: readonly Mistake[]): Table {
   });
 }
 
-function withCarry(table: Table, { general, from, into }: Carry): Table {
+function withCarry(table: Table, { general, from, into }: CarriedReport): Table {
   const rounds = [from.n, into].map((n) => ({ n, value: from.value, officer: null }));
   return linked(table, rounds, [general.seat]);
 }
@@ -196,7 +196,7 @@ function overtakenIn(table: Table, agreed: Pair): Pair | null {
   return lost?.value ? { n: lost.n, value: lost.value } : null;
 }
 
-function unawareIn({ index, verdict }: Game, agreed: Pair & { readonly seq: number }): Dawn['unaware'] {
+function unawareIn({ index, verdict }: Game, agreed: Pair & { readonly seq: number }): DawnSummary['unaware'] {
   const stale = acceptorsOf(index.header.armies).flatMap((seat) => {
     const votes = index.seen.flatMap(({ event, vote }) =>
       vote !== null && event.type === 'answered' && event.by === seat ? [{ seat, seq: event.seq, pair: vote }] : [],
@@ -211,7 +211,7 @@ function unawareIn({ index, verdict }: Game, agreed: Pair & { readonly seq: numb
   return stale[0] ?? null;
 }
 
-function sourceOf(game: Game, { army, value }: Army): Informed['source'] {
+function sourceOf(game: Game, { army, value }: ArmyAttack): ArmyOrderSource['source'] {
   if (value === null) return null;
   const [order, mind] = [orderedAt(game, army), game.index.minds.get(proposerOf(army))];
   if (mind !== undefined && valueAt(mind, order).known.includes(value)) return 'proof';

@@ -2,7 +2,7 @@
 import { seatingAt, type Move } from '../../../engine/replay/account.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';
 import type { Account } from './account.ts';
-import { wishOf, type Game } from './ballots.ts';
+import { wantedTimeOf, type Game } from './ballots.ts';
 
 /**
  * The most creditable first.
@@ -24,11 +24,11 @@ export const FEATS = [
 ] as const;
 
 /** The teaching moments: the feats through which each role learns its rules. */
-export const MOMENTS = {
+export const TEACHING_FEATS = {
   officer: ['weighed', 'adopted', 'won'],
   general: ['refused', 'reported', 'replaced'],
 } as const satisfies Record<string, readonly Feat['type'][]>;
-export type Moment = (typeof MOMENTS)[keyof typeof MOMENTS][number];
+export type TeachingFeat = (typeof TEACHING_FEATS)[keyof typeof TEACHING_FEATS][number];
 
 export interface Feat extends Move {
   readonly type: (typeof FEATS)[number];
@@ -51,7 +51,7 @@ function officersFeats({ ballots, index, verdict }: Game): readonly Feat[] {
     const done = [
       ['weighed', promises.some(isOverruled)],
       ['adopted', gaveUp !== null],
-      ['won', proposal.value === wishOf(index.header, seat) && proposal.value === verdict.chosen[0]?.value],
+      ['won', proposal.value === wantedTimeOf(index.header, seat) && proposal.value === verdict.chosen[0]?.value],
     ] as const;
     return [asked, ...done.flatMap(([type, isDone]) => (isDone ? { type, seat, n, ...proposal } : []))];
   });

@@ -5,19 +5,19 @@
 import { acceptorOf, acceptorsOf, armiesOf, armyOf, proposerOf, proposersOf } from '../../../engine/game/seats.ts';
 import type { Acceptor, Proposer, Seat } from '../../../engine/game/seats.ts';
 import { hasVoted } from '../acceptor-state.ts';
-import { dutifulAnswer, toReply } from '../answer.ts';
+import { textbookAnswer, toReply } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import { review } from '../judge/review.ts';
-import { firstKnownAt, beliefIn } from '../knowledge.ts';
+import { firstKnownAt, believedTime } from '../knowledge.ts';
 import type { Letter, Pair, Request } from '../letters.ts';
 import { ownNumbers } from '../own-numbers.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { advance, generalIn, knowledgeOf, type Referee } from '../referee.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { SETTINGS } from '../settings.ts';
-import { gameOf, wishOf } from './ballots.ts';
-import { plansAfter, type Step } from './near-miss.ts';
+import { analyseGame, wantedTimeOf } from './ballots.ts';
+import { nearMissPlans, type NearMissEvent } from './near-miss.ts';
 
 export interface LoneAttack {
   /** This army is the only one to attack at `value`. */
@@ -53,9 +53,12 @@ export function loneAttackAfter(
   const letter = act?.type === 'sent' ? act.letter : act?.type === 'answered' ? (act.reply ?? undefined) : undefined;
   const news = letter?.kind === 'announce' ? letter : undefined;
   const start = { header, events: begin().events };
-  const game = gameOf(sessionIndexOf(start), judgeRecord(start));
-  const times = [...proposersOf(header.armies).flatMap((one) => wishOf(header, one) ?? []), ...SETTINGS.wishes.default];
-  const { plans } = plansAfter(game, { seq: from + wrong.length - 1, letter }, times, news?.value);
+  const game = analyseGame(sessionIndexOf(start), judgeRecord(start));
+  const times = [
+    ...proposersOf(header.armies).flatMap((one) => wantedTimeOf(header, one) ?? []),
+    ...SETTINGS.wishes.default,
+  ];
+  const { plans } = nearMissPlans(game, { seq: from + wrong.length - 1, letter }, times, news?.value);
   for (const steps of plans.slice(0, MOST_PLANS)) {
     const line = begin();
     for (const step of steps) playStep(line, step);
@@ -76,7 +79,7 @@ export function loneAttackAfter(
  * Completes a corrected game, in which an army may have lost its order. If any army gave one, an officer with proof
  * informs the rest.
  */
-export function withAllTold(record: SessionRecord): SessionRecord {
+export function withAllInformed(record: SessionRecord): SessionRecord {
   const { header } = record;
   const events = record.events.filter(({ type }) => type !== 'ended');
   const line = { events, referee: review(header, events.filter(isProtocolEvent)).referee };
@@ -115,7 +118,7 @@ function deliver(line: Line, { id }: Letter): void {
   if (line.referee.messages.undelivered.has(id)) play(line, { type: 'delivered', letter: id });
 }
 
-const beliefOf = ({ referee }: Line, seat: Seat): string | null => beliefIn(knowledgeOf(referee, seat));
+const beliefOf = ({ referee }: Line, seat: Seat): string | null => believedTime(knowledgeOf(referee, seat));
 
 /** The last such letter that has arrived or still can, and has no answer yet. */
 function findLetter({ events, referee }: Line, isWanted: (letter: Letter) => boolean): Letter | undefined {
@@ -145,7 +148,7 @@ function replyTo(line: Line, from: Proposer, to: Acceptor, n: number, value?: st
   const request = (find(fresh.kind, from, to) as Request | undefined) ?? fresh;
   if (request === fresh) play(line, { type: 'sent', letter: fresh });
   deliver(line, request);
-  const answer = dutifulAnswer(generalIn(line.referee, to).acceptor, request);
+  const answer = textbookAnswer(generalIn(line.referee, to).acceptor, request);
   const reply = answer.reply && toReply(answer.reply, request, nextId(line));
   play(line, { type: 'answered', by: to, re: request.id, notebook: answer.notebook, reply });
   return reply;
@@ -158,7 +161,7 @@ function collect(line: Line, officer: Proposer, generals: readonly Acceptor[], n
   }
 }
 
-function playStep(line: Line, { type, proposal: { officer, n, value }, generals }: Step): void {
+function playStep(line: Line, { type, proposal: { officer, n, value }, generals }: NearMissEvent): void {
   if (type === 'promised') collect(line, officer, generals, n);
   else for (const general of generals) replyTo(line, officer, general, n, value);
 }

@@ -59,7 +59,7 @@ export interface Mistake extends AnyMistake<RuleId> {
 /** Breaking one of these rules corrupts a general's notebook, and so makes the later answers wrong too. */
 const SPOIL_NOTEBOOK: readonly RuleId[] = ['G2', 'G3', 'G7', 'G8', 'G9', 'G10'];
 
-export function faultsOf(
+export function mistakeDetailsOf(
   { violations, blame, battle }: Verdict,
   game: Game | null,
 ): SortedViolations<RuleId> & { readonly mistakes: readonly Mistake[] } {

@@ -16,7 +16,7 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { generalIn } from '../referee.ts';
 import { highestReported } from '../safe-values.ts';
 import { subsets } from '../tally.ts';
-import { votesFor, wishOf, type Game } from './ballots.ts';
+import { votesFor, wantedTimeOf, type Game } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
 
 interface Proposal extends Pair {
@@ -26,7 +26,7 @@ interface Proposal extends Pair {
   readonly stragglers?: readonly Request[];
 }
 
-export type Step = { readonly proposal: Proposal; readonly generals: readonly Acceptor[] } &
+export type NearMissEvent = { readonly proposal: Proposal; readonly generals: readonly Acceptor[] } &
   /** `reported`: the values with the highest number. `outdated`: those whose promises leave out their latest vote. */
   (
     | { readonly type: 'promised'; readonly reported: readonly string[]; readonly outdated: readonly Acceptor[] }
@@ -38,7 +38,7 @@ export interface NearMiss {
   readonly mistake: Mistake;
   /** What was already chosen after the mistake. */
   readonly chosen: Proposal | null;
-  readonly steps: readonly Step[];
+  readonly steps: readonly NearMissEvent[];
   /** The real game up to the mistake, and then the steps. */
   readonly record: SessionRecord;
 }
@@ -58,7 +58,7 @@ interface Position {
   readonly rounds: readonly Round[];
   readonly proposals: readonly Proposal[];
   readonly chosen: readonly string[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly NearMissEvent[];
 }
 
 interface Search {
@@ -80,7 +80,7 @@ export function nearMissAfter(game: Game, mistake: Mistake, times: readonly stri
   const { header } = game.index;
   const { seq } = mistake;
   const past = eventsUpTo(game, seq);
-  const { start, chosen, plans } = plansAfter(game, mistake, times);
+  const { start, chosen, plans } = nearMissPlans(game, mistake, times);
   for (const steps of plans.slice(0, MOST_VERDICTS)) {
     const added = actsOf(start, steps).map((act, i) => ({ ...act, seq: seq + i + 1, at: past.at(-1)?.at ?? 0 }));
     const record = { header, events: [...past, ...added] };
@@ -98,12 +98,16 @@ const eventsUpTo = ({ index }: Game, seq: number): SessionRecord['events'] =>
  * Plans that get a second value chosen, shortest first and not yet judged. A value that an army has `believed` counts as
  * the first.
  */
-export function plansAfter(
+export function nearMissPlans(
   game: Game,
   mistake: Pick<Mistake, 'seq' | 'letter'>,
   times: readonly string[],
   believed?: string,
-): { readonly start: Position; readonly chosen: Proposal | null; readonly plans: readonly (readonly Step[])[] } {
+): {
+  readonly start: Position;
+  readonly chosen: Proposal | null;
+  readonly plans: readonly (readonly NearMissEvent[])[];
+} {
   const { header } = game.index;
   const { seq } = mistake;
   const { referee } = review(header, eventsUpTo(game, seq).filter(isProtocolEvent));
@@ -113,7 +117,7 @@ export function plansAfter(
     quorum: game.quorum,
     majorities: subsets(generals, game.quorum),
     owed: (general) => generalIn(referee, general).acceptor.promised,
-    wishes: (officer) => [...times.filter((time) => time === wishOf(header, officer)), ...times],
+    wishes: (officer) => [...times.filter((time) => time === wantedTimeOf(header, officer)), ...times],
     phasesLeft: MOST_PHASES,
   };
   const start: Position = {
@@ -262,7 +266,7 @@ function splits(search: Search, position: Position): readonly Position[] {
   return [];
 }
 
-function actsOf(start: Position, steps: readonly Step[]): readonly ProtocolAct[] {
+function actsOf(start: Position, steps: readonly NearMissEvent[]): readonly ProtocolAct[] {
   const acts: ProtocolAct[] = [];
   const notebooks = { ...start.notebooks };
   const nextId = (): string => `near-miss-${acts.length}`;

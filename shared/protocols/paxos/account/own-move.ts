@@ -7,10 +7,10 @@ import type { Answered, ProtocolAct, ProtocolEvent } from '../events.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { voteIn, type AcceptLetter, type Letter, type Pair } from '../letters.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
-import { advance, findings, newReferee, officerIn, type Referee } from '../referee.ts';
+import { advance, findingsOnAct, newReferee, officerIn, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
-import { wishOf } from './ballots.ts';
+import { wantedTimeOf } from './ballots.ts';
 import { loneAttackAfter, type LoneAttack } from './lone-attack.ts';
 
 /**
@@ -41,7 +41,7 @@ const RULES: Readonly<Record<Kind, readonly RuleId[]>> = {
 };
 
 /** The warnings that a player has had, and the moves that they have been shown before. */
-export interface Experience {
+export interface CoachingHistory {
   /** The rules about which the referee warned them in this game. */
   readonly slips: readonly string[];
   /** The kinds of move that earlier games' endings have shown them, the latest last. */
@@ -58,7 +58,7 @@ interface Choice {
   readonly wrong: readonly ProtocolAct[];
 }
 
-export interface OwnMove extends Omit<Choice, 'wrong'> {
+export interface KeyMove extends Omit<Choice, 'wrong'> {
   /** The real move. For a player who waited, it is their next one. */
   readonly seq: number;
   /** Null unless the judge confirms that the wrong move could have left an army alone. */
@@ -79,13 +79,13 @@ const [MOST_EVENTS, MOST_MISTAKES, MOST_OF_A_KIND, MOST_SEARCHES] = [1500, 3, 3,
  * Prefers the rule on which the player slipped, and then the one that has gone longest without being shown. `isOwn` says
  * whether the player had the seat at an event. Null if none of their correct moves had a tempting alternative.
  */
-export function ownMoveIn(
+export function keyMoveIn(
   record: SessionRecord,
   verdict: Verdict,
   seat: Seat,
   isOwn: (seq: number) => boolean,
-  { slips, shown }: Experience = { slips: [], shown: [] },
-): OwnMove | null {
+  { slips, shown }: CoachingHistory = { slips: [], shown: [] },
+): KeyMove | null {
   const faults = new Set(verdict.violations.filter(isMistake).map(({ seq }) => seq));
   const choices = choicesIn(record, seat)
     .filter(({ seq, from }) => isOwn(from) && isOwn(seq) && !faults.has(seq))
@@ -98,7 +98,7 @@ export function ownMoveIn(
   const slipped = ranked.filter(({ kind }) => hasSlipped(kind));
   const wanted = slipped.length > 0 ? slipped : ranked;
   const isFirst = !KINDS.some((kind) => shown.includes(kind));
-  const told = ({ kind, n, value, instead, seq }: Placed, sideLine: LoneAttack | null): OwnMove => ({
+  const told = ({ kind, n, value, instead, seq }: Placed, sideLine: LoneAttack | null): KeyMove => ({
     ...{ kind, n, value, seq, sideLine, hasSlipped: hasSlipped(kind), isFirst },
     ...(instead !== undefined && { instead }),
   });
@@ -110,7 +110,7 @@ export function ownMoveIn(
 }
 
 /** What a mistake that was really made could have led to. */
-export function riskOf(record: SessionRecord, verdict: Verdict, seat: Seat, seq: number): LoneAttack | null {
+export function loneAttackRisk(record: SessionRecord, verdict: Verdict, seat: Seat, seq: number): LoneAttack | null {
   const wrong = record.events.filter(isProtocolEvent).filter((event) => event.seq === seq);
   return branch(record, verdict, seat, seq, wrong);
 }
@@ -125,7 +125,7 @@ function timesSeen({ header, events }: SessionRecord, seat: Seat): readonly stri
     )
     .filter(({ id, from, to }) => from === seat || (to === seat && arrived.has(id)))
     .map((letter) => ('value' in letter ? letter.value : voteIn(letter)?.value));
-  return [...new Set([isProposer(seat) ? wishOf(header, seat) : null, ...times].flatMap((time) => time ?? []))];
+  return [...new Set([isProposer(seat) ? wantedTimeOf(header, seat) : null, ...times].flatMap((time) => time ?? []))];
 }
 
 function branch(
@@ -150,11 +150,11 @@ type Placed = Choice & { readonly seq: number; readonly from: number };
 
 function choicesIn({ header, events }: SessionRecord, seat: Seat): readonly Placed[] {
   const referee = newReferee(header);
-  const wish = isProposer(seat) ? wishOf(header, seat) : null;
+  const wish = isProposer(seat) ? wantedTimeOf(header, seat) : null;
   const choices: Placed[] = [];
   let waits: (Omit<Placed, 'seq'> & { readonly since: number })[] = [];
   const isWrong = ({ wrong }: Choice): boolean =>
-    wrong.slice(0, 1).some((act) => findings(referee, act).some(({ severity }) => severity !== 'odd'));
+    wrong.slice(0, 1).some((act) => findingsOnAct(referee, act).some(({ severity }) => severity !== 'odd'));
   for (const event of events.filter(isProtocolEvent)) {
     const { seq, at } = event;
     const isLong = ({ since }: { readonly since: number }): boolean => at - since >= LEAST_WAIT_MS;

@@ -6,9 +6,17 @@ import type { Violation } from '../finding.ts';
 import type { ChosenPair } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { ballotFor, firstProof, nthProof, votesFor, type Ballot, type Game, type Proof } from './ballots.ts';
-import { falseNews, lastSlipBehind, outbidIn, whyUndecided, whyUnheard, type Outbid, type Stall } from './cause.ts';
+import {
+  falseNews,
+  lastUnsafeBehind,
+  outbidRoundsIn,
+  whyUndecided,
+  whyUnheard,
+  type Outbid,
+  type StallReason,
+} from './cause.ts';
 import type { Mistake } from './mistakes.ts';
-import { isToVanguard } from '../march/fort-game.ts';
+import { isReplyToVanguard } from '../march/fort-game.ts';
 
 /** `letters` are those that the moment is about. */
 export type Point = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
@@ -29,7 +37,7 @@ export type Point = { readonly seq: number; readonly letters: readonly Letter[];
   | { readonly type: 'mistake'; readonly mistake: Mistake }
   /** `forgot`: the first wrong answer from a notebook that the rain erased. */
   | { readonly type: 'rain' | 'forgot' | 'raid'; readonly seat: Seat }
-  | { readonly type: 'stall'; readonly stall: Stall }
+  | { readonly type: 'stall'; readonly stall: StallReason }
   /** `arrived` is for a game of announcements. */
   | { readonly type: 'copied' | 'arrived'; readonly trail: Trail<Letter> }
 );
@@ -39,7 +47,7 @@ interface Moments {
   readonly points: readonly Point[];
 }
 
-export function momentsIn(
+export function keyMomentsIn(
   game: Game,
   mistakes: readonly Mistake[],
   { won, isFought }: { readonly won: boolean; readonly isFought: boolean },
@@ -63,12 +71,12 @@ export function momentsIn(
   const proposals = choices.flatMap((pair) => proposal(ballotFor(game, pair)));
   const raids = raidsThatCount(game).map((raid): Point => ({ type: 'raid', letters: [], ...raid }));
   const catches = lastRedCapture(game.trails).map(stalled);
-  const outbid = outbidIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
+  const outbid = outbidRoundsIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
   // A game with competing officers gets more turning points.
   const wanted = new Set(ballots.map(({ officer }) => officer)).size > 1 ? MOST_TURNING_POINTS : undefined;
   const setUp = [...rainIn(game), ...mistakes.slice(0, MOST_TURNING_POINTS).flatMap((one) => firstValue(game, one))];
   if (verdict.outcome === 'broken') {
-    const behind = choices.slice(1).flatMap((pair) => lastSlipBehind(game, pair) ?? []);
+    const behind = choices.slice(1).flatMap((pair) => lastUnsafeBehind(game, pair) ?? []);
     const decisive = [...chosen, ...[...verdict.blame, ...behind].flatMap(pointOf), ...raids];
     const others = [
       ...setUp,
@@ -130,7 +138,7 @@ export function momentsIn(
 const MOST_SCENE_POINTS = 40;
 
 /** A scene of the story is told in full, and ends with the proof that was found last. */
-export function sceneIn(game: Game, mistakes: readonly Mistake[]): Moments {
+export function sceneMomentsIn(game: Game, mistakes: readonly Mistake[]): Moments {
   const { ballots, verdict } = game;
   const proofs = verdict.battle.armies.flatMap((_, nth) => proved(game, nthProof(game, nth)));
   const choices = verdict.chosen.map((pair) => choice(game, pair));
@@ -140,7 +148,7 @@ export function sceneIn(game: Game, mistakes: readonly Mistake[]): Moments {
     ),
     ...mistakes.map(erred),
     ...lostLetters(game, () => true),
-    ...outbidIn(game).map(outbidden),
+    ...outbidRoundsIn(game).map(outbidden),
     ...minority(game),
     ...choices,
     ...proofs,
@@ -157,7 +165,7 @@ function raidsThatCount({ index, fort, trails, vanguard }: Game): readonly Move[
   const attack = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;
   const costly = new Set(
     trails.flatMap(({ letter, sent, raided }) =>
-      sent > vanguard && !isToVanguard(letter) && sent < attack ? (raided ?? []) : [],
+      sent > vanguard && !isReplyToVanguard(letter) && sent < attack ? (raided ?? []) : [],
     ),
   );
   return raidsIn({ events: index.events.filter(({ seq }) => seq < attack && costly.has(seq)) });
@@ -179,7 +187,7 @@ function settlement(game: Game): readonly Point[] {
     (one) => one && one.proposal?.value === first?.value && hasYielded(one),
   );
   if (carried !== undefined) return proposal(carried);
-  return outbidIn(game)
+  return outbidRoundsIn(game)
     .filter(({ rival }) => rival === deciding)
     .slice(0, 1)
     .map(outbidden);
@@ -261,7 +269,7 @@ function erred(mistake: Mistake): Point {
   return { type: 'mistake', seq: mistake.seq, letters: mistake.letter ? [mistake.letter] : [], mistake };
 }
 
-function stalled(stall: Stall): Extract<Point, { type: 'stall' }> {
+function stalled(stall: StallReason): Extract<Point, { type: 'stall' }> {
   const letters = 'letter' in stall && stall.type !== 'raided' ? [stall.letter] : [];
   return { type: 'stall', seq: stall.seq, letters, stall };
 }
@@ -270,7 +278,7 @@ function stalled(stall: Stall): Extract<Point, { type: 'stall' }> {
 function lostLetters({ trails }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
   return trails
     .flatMap((trail) => (isWanted(trail.letter.kind) ? (deliveryFailure(trail) ?? []) : []))
-    .filter(({ type, letter }) => type === 'captured' && !isToVanguard(letter))
+    .filter(({ type, letter }) => type === 'captured' && !isReplyToVanguard(letter))
     .map(stalled);
 }
 

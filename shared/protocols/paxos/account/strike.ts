@@ -4,11 +4,11 @@ import { isProposer, type Acceptor, type Proposer, type Seat } from '../../../en
 import type { Trail } from '../../../engine/replay/letter-trails.ts';
 import { isRequest, type Letter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
-import type { Blow, Table, TrickBlow } from '../table/table.ts';
+import type { RedArmyAction, Table, TrickAction } from '../table/table.ts';
 import type { Game } from './ballots.ts';
 
 export interface Strike {
-  readonly blow: TrickBlow;
+  readonly blow: TrickAction;
   /** The round that it hit, and the general whose letter or camp that was. A raid may hit the officer alone. */
   readonly n: number;
   readonly officer: Proposer;
@@ -17,9 +17,9 @@ export interface Strike {
 }
 
 /** Null outside a set, and if the battle ended before the trick. If the trick hit several times, prefers a hit on the reader. */
-export function strikeIn(game: Game, reader: Seat | null): Strike | null {
+export function trickStrikeIn(game: Game, reader: Seat | null): Strike | null {
   const { trails, index } = game;
-  const hits = (blow: TrickBlow, kind: Letter['kind'], isHit: (trail: Trail<Letter>) => boolean): readonly Strike[] =>
+  const hits = (blow: TrickAction, kind: Letter['kind'], isHit: (trail: Trail<Letter>) => boolean): readonly Strike[] =>
     trails.flatMap((trail) => {
       const { letter, sent: seq } = trail;
       if (letter.kind === 'announce' || letter.kind !== kind || !isHit(trail)) return [];
@@ -65,13 +65,13 @@ function raidIn({ index, ballots }: Game, reader: Seat | null): Strike | null {
 }
 
 /** One move by a friend who commands the red army. */
-export type Sortie = { readonly seq: number } & (
+export type CommanderMove = { readonly seq: number } & (
   | { readonly move: 'raid'; readonly seat: Seat }
   | { readonly move: 'capture' | 'hold' | 'copy'; readonly letter: Letter }
 );
 
-export function sortiesIn({ index, trails }: Game): readonly Sortie[] {
-  return index.events.flatMap((event): Sortie | [] => {
+export function commanderMovesIn({ index, trails }: Game): readonly CommanderMove[] {
+  return index.events.flatMap((event): CommanderMove | [] => {
     const [move, { seq }] = [redMoveIn(event), event];
     if (move === null) return [];
     if (move === 'raid') return event.type === 'crashed' ? { move, seq, seat: event.seat } : [];
@@ -81,10 +81,10 @@ export function sortiesIn({ index, trails }: Game): readonly Sortie[] {
 }
 
 /** The cell of the table of rounds that a red army's action hit. Without a general, it is the whole row. */
-export type Hit = Pick<Strike, 'n' | 'officer' | 'general'> & { readonly blow: Blow };
+export type TableHit = Pick<Strike, 'n' | 'officer' | 'general'> & { readonly blow: RedArmyAction };
 
 /** A raid hits the latest round, or its officer's. Null for an announcement, and for a raid before any round. */
-export function hitOf({ ballots }: Game, sortie: Sortie): Hit | null {
+export function tableHitOf({ ballots }: Game, sortie: CommanderMove): TableHit | null {
   if (sortie.move === 'raid') {
     const { seat, seq } = sortie;
     const general = isProposer(seat) ? null : seat;
@@ -98,7 +98,7 @@ export function hitOf({ ballots }: Game, sortie: Sortie): Hit | null {
 }
 
 /** Marks hits on the table, the last one for each cell. `isTrick`: a trick's hit on a general also marks the whole round. */
-export function withHits(table: Table, hits: readonly Hit[], isTrick: boolean): Table {
+export function withHits(table: Table, hits: readonly TableHit[], isTrick: boolean): Table {
   return table.map((row) => {
     const own = hits.filter(({ n, officer }) => n === row.n && officer === row.officer);
     if (own.length === 0) return row;

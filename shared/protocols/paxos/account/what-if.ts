@@ -6,37 +6,42 @@ import { repairedGame } from '../replay/repaired-game.ts';
 import type { Account } from './account.ts';
 import type { Game } from './ballots.ts';
 import { isSameGuess } from './dawn.ts';
-import { withAllTold, type LoneAttack } from './lone-attack.ts';
+import { withAllInformed, type LoneAttack } from './lone-attack.ts';
 import type { Mistake } from './mistakes.ts';
-import { ownMoveIn, riskOf, type Experience, type OwnMove } from './own-move.ts';
+import { keyMoveIn, loneAttackRisk, type CoachingHistory, type KeyMove } from './own-move.ts';
 
 /**
  *  corrected  the mistakes that lost the battle are put right
  *  unlucky    a mistake that did no harm meets other timing
  *  tempted    a right move is replaced by the tempting wrong one
  */
-export type WhatIf = { readonly record: SessionRecord } & (
+export type AlternativeGame = { readonly record: SessionRecord } & (
   | { readonly type: 'corrected'; readonly mistake: Mistake }
   | ({ readonly type: 'unlucky' } & LoneAttack)
-  | ({ readonly type: 'tempted'; readonly move: OwnMove } & LoneAttack)
+  | ({ readonly type: 'tempted'; readonly move: KeyMove } & LoneAttack)
 );
 
-export interface Part {
+export interface PlayerDebrief {
   /** The player's most serious mistake. */
   readonly mistake: Mistake | null;
   /** A right move of theirs, in a game that went well. */
-  readonly move: OwnMove | null;
-  readonly whatIf: WhatIf | null;
+  readonly move: KeyMove | null;
+  readonly whatIf: AlternativeGame | null;
 }
 
-export interface Reader {
+export interface DebriefReader {
   readonly seat: Seat | null;
   /** Whether the player had the seat at an event. */
   readonly isOwn: (seq: number) => boolean;
-  readonly experience: Experience;
+  readonly experience: CoachingHistory;
 }
 
-export function partIn(game: Game, account: Account, culprits: readonly Mistake[], reader: Reader): Part {
+export function playerDebriefOf(
+  game: Game,
+  account: Account,
+  culprits: readonly Mistake[],
+  reader: DebriefReader,
+): PlayerDebrief {
   const { seat, isOwn, experience } = reader;
   const [record, { verdict }] = [game.index as SessionRecord, game];
   const mistake = [...culprits, ...account.mistakes].find(({ by, seq }) => by === seat && isOwn(seq)) ?? null;
@@ -45,10 +50,10 @@ export function partIn(game: Game, account: Account, culprits: readonly Mistake[
   if (mistake !== null) {
     // A claim without proof can do harm only once it is announced.
     const { seq } = mistake.sequels.find(({ rule }) => rule === 'O8') ?? mistake;
-    const risk = account.won ? riskOf(record, verdict, seat, seq) : null;
+    const risk = account.won ? loneAttackRisk(record, verdict, seat, seq) : null;
     return { mistake, move: null, whatIf: risk && { type: 'unlucky', ...risk } };
   }
-  const move = account.won ? ownMoveIn(record, verdict, seat, isOwn, experience) : null;
+  const move = account.won ? keyMoveIn(record, verdict, seat, isOwn, experience) : null;
   return { mistake, move, whatIf: move?.sideLine ? { type: 'tempted', move, ...move.sideLine } : null };
 }
 
@@ -58,12 +63,12 @@ function corrected(
   { mistakes }: Account,
   culprits: readonly Mistake[],
   own: Mistake | null,
-): WhatIf | null {
+): AlternativeGame | null {
   const mistake = culprits.find((one) => one === own) ?? culprits[0];
   if (mistake === undefined) return null;
   const guesses = mistakes.filter((one) => culprits.some((culprit) => isSameGuess(one, culprit)));
   const moves = [...culprits, ...guesses, ...guesses.flatMap(({ sequels }) => sequels)];
-  const record = withAllTold(repairedGame(played, new Set(moves.map(({ seq }) => seq))));
+  const record = withAllInformed(repairedGame(played, new Set(moves.map(({ seq }) => seq))));
   const { outcome, chosen, battle } = judgeRecord(record);
   const holds =
     outcome !== 'broken' && battle.armies.every(({ value }) => value === null || value === chosen[0]?.value);

@@ -6,27 +6,27 @@ import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
 import { evolve, newGame } from '../play/game.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
-import { battleOf } from '../judge/battle.ts';
+import { battleOutcomeOf } from '../judge/battle.ts';
 import type { Verdict } from '../judge/verdict.ts';
-import { findings, generalIn, officerIn, type Referee } from '../referee.ts';
-import { causeOf, severityOf, type RuleId } from '../rules.ts';
+import { findingsOnAct, generalIn, officerIn, type Referee } from '../referee.ts';
+import { ruleCauseOf, severityOf, type RuleId } from '../rules.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
-import { questionBefore, type Move, type Turn as Moved } from '../questions/from-game.ts';
+import { questionBeforeMove, type QuestionedMove, type QuestionedTurn } from '../questions/from-game.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { accountOf } from '../account/account.ts';
-import { gameOf } from '../account/ballots.ts';
-import { dawnOf } from '../account/dawn.ts';
+import { analyseGame } from '../account/ballots.ts';
+import { dawnSummaryOf } from '../account/dawn.ts';
 import type { Table } from '../table/table.ts';
 import type { DiscussionSource, MoveInGame, AgreementFailure } from '../../../class/part.ts';
 
-export const discussing: DiscussionSource<Move, GameEvent, GameHeader, Verdict> = {
+export const paxosDiscussion: DiscussionSource<QuestionedMove, GameEvent, GameHeader, Verdict> = {
   turnsIn,
   upsetIn,
   pointsIn: (record, verdict) => accountOf(verdict, sessionIndexOf(record as SessionRecord)).points,
   tableIn: (record, verdict) => tableIn(record as SessionRecord, verdict),
   isMistake: (rule) => isToDiscuss({ rule: rule as RuleId, severity: severityOf(rule as RuleId) }),
-  questionBefore: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed),
-  questionLike: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed, true),
+  questionBefore: (header, before, turn, seed) => questionBeforeMove(header, before, turn as QuestionedTurn, seed),
+  questionLike: (header, before, turn, seed) => questionBeforeMove(header, before, turn as QuestionedTurn, seed, true),
   fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],
 };
 
@@ -35,13 +35,13 @@ const MAX_ROUNDS = 30;
 
 function tableIn(record: SessionRecord, verdict: Verdict): Table | undefined {
   const index = sessionIndexOf(record);
-  const { table } = dawnOf(gameOf(index, verdict), accountOf(verdict, index));
+  const { table } = dawnSummaryOf(analyseGame(index, verdict), accountOf(verdict, index));
   return table.length > MAX_ROUNDS ? undefined : table;
 }
 
-function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly MoveInGame<Move>[] {
+function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly MoveInGame<QuestionedMove>[] {
   const state = newGame(header);
-  const bySeq = new Map<number, MoveInGame<Move>>();
+  const bySeq = new Map<number, MoveInGame<QuestionedMove>>();
   const broadcasts = new Set<string>();
   for (const event of events) {
     const turn = turnOf(state.referee, event);
@@ -54,7 +54,7 @@ function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Mov
     evolve(state, event);
   }
 
-  const { armies } = battleOf(state.referee);
+  const { armies } = battleOutcomeOf(state.referee);
   for (const { army, value, justified } of armies) {
     const seq = state.referee.orders.get(army)?.seq ?? 0;
     const order = bySeq.get(seq);
@@ -95,13 +95,13 @@ function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verd
 
 /** A mistake that the player couldn't have known of makes no fair question. */
 function isToDiscuss(finding: Pick<Finding, 'rule' | 'severity'>): boolean {
-  return isMistake(finding) && causeOf(finding.rule) !== 'hidden';
+  return isMistake(finding) && ruleCauseOf(finding.rule) !== 'hidden';
 }
 
-function turnOf(referee: Referee, event: GameEvent): Moved | null {
+function turnOf(referee: Referee, event: GameEvent): QuestionedTurn | null {
   if (!isProtocolEvent(event) || isRain(event)) return null;
-  const by = (seat: Seat, move: Move): Moved => {
-    const mistake = findings(referee, event).find((one) => one.root && isToDiscuss(one));
+  const by = (seat: Seat, move: QuestionedMove): QuestionedTurn => {
+    const mistake = findingsOnAct(referee, event).find((one) => one.root && isToDiscuss(one));
     return { seat, move, rule: mistake?.rule ?? null };
   };
   if (event.type === 'answered') return by(event.by, { type: 'answer', re: event.re });

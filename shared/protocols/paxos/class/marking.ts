@@ -5,16 +5,16 @@ import type { GameHeader } from '../play/header.ts';
 import { hintsOn } from '../play/help.ts';
 import type { SessionRecord } from '../../../engine/game/record.ts';
 import type { PlayerView } from '../play/view.ts';
-import { actIn, classDecisions, missionDecisions, isSound } from '../lessons/decisions.ts';
+import { actIn, classDecisions, missionDecisions, isCorrectMove } from '../lessons/decisions.ts';
 import { decisionAt, startOfPlay } from '../../../learning/lessons/decisions.ts';
-import { dutifulAnswer } from '../answer.ts';
+import { textbookAnswer } from '../answer.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
-import { causeOf, type RuleId } from '../rules.ts';
+import { ruleCauseOf, type RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
 import { isProposer, type Seat } from '../../../engine/game/seats.ts';
 import type { Decisions, MoveMarker, TestedConcept } from '../../../class/part.ts';
 
-export const marking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
+export const paxosMarking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
   moveIn,
   progressOf: ({ sent, claims }) => sent.length + claims.length,
   faultOf,
@@ -23,7 +23,7 @@ export const marking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeade
   bearsOn: (letter, move) => bearsOn(letter as Letter, move),
   isPrompted,
   isStaged: ({ stage }, seat, rule) => stage?.[seat]?.breaks === rule,
-  isUnknowable: (rule) => causeOf(rule as RuleId) === 'hidden',
+  isUnknowable: (rule) => ruleCauseOf(rule as RuleId) === 'hidden',
   hadTask,
 };
 
@@ -53,7 +53,7 @@ function testOf(view: PlayerView, command: PlayerCommand): TestedConcept | null 
 }
 
 function answerTest({ acceptor }: PlayerView, request: Request): TestedConcept {
-  const rejects = dutifulAnswer(acceptor, request).reply?.kind === 'reject';
+  const rejects = textbookAnswer(acceptor, request).reply?.kind === 'reject';
   if (request.kind === 'accept') {
     const replaces = acceptor.accepted !== null && acceptor.accepted.value !== request.value;
     return { concept: 'accepting', routine: !rejects && !replaces && request.n === acceptor.promised };
@@ -123,7 +123,7 @@ const ALSO_WRONG: ReadonlySet<RuleId> = new Set(['X1', 'D3']);
 
 function faultOf(view: PlayerView, command: PlayerCommand): RuleId | null {
   if (view.header.letters === 'announcements') return null;
-  return hintsOn(view, command).find((hint) => !isSound([hint]) || ALSO_WRONG.has(hint.rule))?.rule ?? null;
+  return hintsOn(view, command).find((hint) => !isCorrectMove([hint]) || ALSO_WRONG.has(hint.rule))?.rule ?? null;
 }
 
 function moveIn(event: GameEvent, { seat, sent }: PlayerView): PlayerCommand | null {

@@ -7,8 +7,8 @@ import type { PlayerCommand } from '../play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../play/help.ts';
 import type { PlayerView } from '../play/view.ts';
 import { TIMES } from '../questions/question.ts';
-import { discussing } from './discussing.ts';
-import { marking } from './marking.ts';
+import { paxosDiscussion } from './discussing.ts';
+import { paxosMarking } from './marking.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
 
 const playing: StudentSimulator<PlayerView, PlayerCommand> = {
@@ -47,7 +47,7 @@ const columns: MoveCsvColumns<GameEvent> = {
   },
 };
 
-export const teaching = { columns, marking, discussing, playing };
+export const teaching = { columns, marking: paxosMarking, discussing: paxosDiscussion, playing };
 
 function variantsOf(view: PlayerView, move: PlayerCommand): readonly PlayerCommand[] {
   if (move.type === 'accept') return TIMES.slice(2, 5).map((value) => ({ ...move, value }));

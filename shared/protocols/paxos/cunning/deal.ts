@@ -6,9 +6,9 @@ import type { Dice } from '../../../engine/game/dice.ts';
 import { acceptorsOf, isProposer, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import { drawSet, nextTrick, setSoFar, type Trick } from '../../../engine/room/battle-set.ts';
 import type { BattleSetup } from '../../../engine/room/hosting.ts';
-import { MOMENTS, type Moment } from '../account/feats.ts';
-import type { Ambush, GameHeader } from '../play/header.ts';
-import { areUsual, SETTINGS, type OwnSettings } from '../settings.ts';
+import { TEACHING_FEATS, type TeachingFeat } from '../account/feats.ts';
+import type { RedArmyPlot, GameHeader } from '../play/header.ts';
+import { areDefaultWishes, SETTINGS, type PaxosSettings } from '../settings.ts';
 
 /** How an opening differs from the basic one, `later-report`. */
 export interface Twists {
@@ -29,7 +29,7 @@ export interface Twists {
   readonly latePrepare?: true;
 }
 
-export const OPENINGS: Readonly<Record<Ambush['opening'], Twists>> = {
+export const OPENINGS: Readonly<Record<RedArmyPlot['opening'], Twists>> = {
   'later-report': {},
   'earlier-report': { lonePart: 'follower', rightReportFirst: true, lateAfterVote: true },
   'own-time': { lonePart: 'winner', latePrepare: true },
@@ -37,27 +37,27 @@ export const OPENINGS: Readonly<Record<Ambush['opening'], Twists>> = {
   'stale-promise': { stalePromise: true },
 };
 
-const OPENING_OF: Readonly<Record<Trick, Ambush['opening']>> = {
+const OPENING_OF: Readonly<Record<Trick, RedArmyPlot['opening']>> = {
   delay: 'later-report',
   copy: 'copied-promise',
   capture: 'own-time',
   raid: 'earlier-report',
 };
 
-type Dealt = Pick<GameHeader, 'valley' | 'ambush'> & Partial<Pick<OwnSettings, 'wishes'>>;
+type Dealt = Pick<GameHeader, 'valley' | 'ambush'> & Partial<Pick<PaxosSettings, 'wishes'>>;
 /** `wishes` is left out if the usual ones will do. */
-type Plot = Ambush & Partial<Pick<OwnSettings, 'wishes'>>;
+type Plot = RedArmyPlot & Partial<Pick<PaxosSettings, 'wishes'>>;
 
 const USUAL_WISHES: readonly string[] = SETTINGS.wishes.default;
 
 /** Null if the cunning red army doesn't play: a person or a script controls the network, or there aren't 3 to 5 armies. */
-export function dealAmbush(table: BattleSetup, dice: Dice): Dealt | null {
+export function generatePlot(table: BattleSetup, dice: Dice): Dealt | null {
   const { settings, red, sets } = table;
   const { armies, valley } = settings;
   if (!settings.cunning || red || valley.script.length > 0 || armies < 3 || armies > 5) return null;
   const { wishes, ...ambush } = sets === null ? singlePlot(table, dice) : plotInSet(table, sets, dice);
   // Vary the attack times, so that nobody can win by remembering the last verdict. Times that the host has set are kept.
-  const isUsual = areUsual((settings as typeof settings & OwnSettings).wishes);
+  const isUsual = areDefaultWishes((settings as typeof settings & PaxosSettings).wishes);
   return { valley: { ...valley, ownCampAtOnce: false }, ...(isUsual && wishes && { wishes }), ambush };
 }
 
@@ -69,7 +69,7 @@ function divide(
   { settings: { armies }, people }: BattleSetup,
   few: readonly Seat[],
   dice: Dice,
-): Pick<Ambush, 'few' | 'many'> {
+): Pick<RedArmyPlot, 'few' | 'many'> {
   const rank = (seat: Seat): number => (few.includes(seat) ? -1 : Number(people.includes(seat)));
   const generals = dice.shuffled(acceptorsOf(armies)).sort((a, b) => rank(a) - rank(b));
   return { few: generals.slice(0, -quorumOf(armies)), many: generals.slice(-quorumOf(armies)) };
@@ -77,12 +77,12 @@ function divide(
 
 function singlePlot(table: BattleSetup, dice: Dice): Plot {
   const { settings, isVaried, previous } = table;
-  const [first, ...others] = Object.keys(OPENINGS) as [Ambush['opening'], ...Ambush['opening'][]];
+  const [first, ...others] = Object.keys(OPENINGS) as [RedArmyPlot['opening'], ...RedArmyPlot['opening'][]];
   const officers = proposersOf(settings.armies);
   if (!isVaried) return { opening: first, ...divide(table, [], dice), officers };
   const last = (previous as GameHeader | null)?.ambush?.opening;
   // The first battle without a coach must feel new, and still give the officer two reports to compare.
-  const isFit = (one: Ambush['opening']): boolean =>
+  const isFit = (one: RedArmyPlot['opening']): boolean =>
     last === first ? OPENINGS[one].lonePart === 'follower' : one !== last;
   return {
     opening: dice.pick(others.filter(isFit)),
@@ -110,7 +110,7 @@ function plotInSet(table: BattleSetup, sets: NonNullable<BattleSetup['sets']>, d
   const trick = nextTrick(sets, [...members.keys()].some(isProposer), isLossless, set);
   const isTeaching = set !== undefined && set.number <= LAST_TEACHING_SET;
   /** Whether this seat has a person who hasn't had this teaching moment. False outside the teaching sets after the first. */
-  const lacks = (seat: Seat, moment: Moment): boolean =>
+  const lacks = (seat: Seat, moment: TeachingFeat): boolean =>
     isTeaching && members.has(seat) && turns[moment]?.includes(members.get(seat) ?? '') !== true;
 
   /** The people in these seats, beginning with the one who has gone longest without the part. */
@@ -149,7 +149,7 @@ function plotInSet(table: BattleSetup, sets: NonNullable<BattleSetup['sets']>, d
   const [winning = '', ...losing] = set ? dice.shuffled(times) : before.length % 3 === 0 ? times : times.toReversed();
   // A comeback has fewer teaching moments, so it is skipped while anyone still lacks one.
   const isNeeded = people.some((seat) =>
-    MOMENTS[isProposer(seat) ? 'officer' : 'general'].some((one) => lacks(seat, one)),
+    TEACHING_FEATS[isProposer(seat) ? 'officer' : 'general'].some((one) => lacks(seat, one)),
   );
   const comeback = set !== undefined && !isNeeded && dice.below(2) === 0;
   return {

@@ -1,16 +1,16 @@
 /** How the red army's battles end: it exploits a mistake, or it gives up and lets one round finish. */
 import { armiesOf, armyOf, proposerOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
 import { isRequest, type Letter } from '../letters.ts';
-import type { Field, Plan } from './field.ts';
+import type { Situation, RedArmyIntent } from './field.ts';
 import { contradictsProposal, type Round } from './rounds.ts';
 
 /** A plan that exploits a mistake. Null unless two different times can win, which never happens after correct play. */
-export function exploit(field: Field): Plan | null {
+export function exploitMistake(field: Situation): RedArmyIntent | null {
   return partArmies(field) ?? chooseTwice(field);
 }
 
 /** Finds two armies that can be convinced of different times, and keeps the other time from each. */
-function partArmies(field: Field): Plan | null {
+function partArmies(field: Situation): RedArmyIntent | null {
   const { survey, state } = field;
   const beliefs = armiesOf(state.header.armies).flatMap((army) => {
     const stance = field.stanceOf(army);
@@ -19,7 +19,7 @@ function partArmies(field: Field): Plan | null {
   });
   const pair = findPair(beliefs, (a, b) => a.army !== b.army && a.value !== b.value);
   if (pair === null) return null;
-  const rest = finish(field);
+  const rest = letRoundFinish(field);
   // The other armies follow the time that was chosen first, so that the misled army is the one to march alone.
   const rightful = pair.find(({ value }) => value === state.referee.chosen[0]?.value)?.value;
   return {
@@ -35,7 +35,7 @@ function partArmies(field: Field): Plan | null {
 }
 
 /** Finds two proposals of different times that can both be chosen, and lets their letters through, the lower one first. */
-function chooseTwice(field: Field): Plan | null {
+function chooseTwice(field: Situation): RedArmyIntent | null {
   const { survey } = field;
   const proposals = survey.rounds.filter((round) => round.value !== null && survey.canBeChosen(round));
   const pair = findPair(proposals, (a, b) => a.value !== b.value);
@@ -62,7 +62,7 @@ function findPair<T>(items: readonly T[], differ: (a: T, b: T) => boolean): read
 }
 
 /** The round of these officers that is nearest to giving its officer a proof. */
-function leaderAmong(field: Field, officers: readonly Proposer[]): Round | undefined {
+function leaderAmong(field: Situation, officers: readonly Proposer[]): Round | undefined {
   const { survey } = field;
   const needsIdle = !survey.isQuorum((general) => !field.isIdle(general));
   const helps = (round: Round, general: Acceptor): boolean =>
@@ -76,11 +76,11 @@ function leaderAmong(field: Field, officers: readonly Proposer[]): Round | undef
   return rounds.findLast(({ value }) => value !== null) ?? rounds[0];
 }
 
-const disturbs = (field: Field, round: Round | undefined, letter: Letter): boolean =>
+const disturbs = (field: Situation, round: Round | undefined, letter: Letter): boolean =>
   isRequest(letter) && field.survey.roundOf(letter) !== round && field.holdsUntilLate(letter);
 
 /** Protects one round from interference, so that competing officers finish. A bot doesn't get to announce ahead of a person. */
-export function finish(field: Field): Plan {
+export function letRoundFinish(field: Situation): RedArmyIntent {
   const { survey, state, activeOfficers } = field;
   const isAboutToAnnounce = (officer: Proposer): boolean => {
     const army = armyOf(officer);

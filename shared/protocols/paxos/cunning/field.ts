@@ -5,11 +5,11 @@ import { firstKnownAt } from '../knowledge.ts';
 import type { Letter } from '../letters.ts';
 import { numberAbove } from '../own-numbers.ts';
 import { knowledgeOf, officerIn } from '../referee.ts';
-import { PATIENT, slownessOf, type CunningState } from './memory.ts';
-import type { Round, Survey } from './rounds.ts';
+import { HASTY_RETRY_MS, slownessOf, type CunningState } from './memory.ts';
+import type { Round, LetterSurvey } from './rounds.ts';
 
 /** What the red army wants at one moment: which letters to hold, and which bot should start a round. */
-export interface Plan {
+export interface RedArmyIntent {
   readonly holds: (letter: Letter) => boolean;
   /** The bot that should begin a round. */
   readonly cue?: Proposer | undefined;
@@ -25,15 +25,15 @@ const DUEL = 150_000;
 /** How long hasty officers yield to a patient one who neither moves nor gets a letter. */
 const TURN = 60_000;
 
-export class Field {
+export class Situation {
   readonly state: CunningState;
-  readonly survey: Survey;
+  readonly survey: LetterSurvey;
   readonly slowness: number;
   /** The earliest future moment that `hasCome` was asked about, which is when the plan must be computed again. */
   alarm = Infinity;
   readonly #now: number;
 
-  constructor(state: CunningState, survey: Survey, now: number) {
+  constructor(state: CunningState, survey: LetterSurvey, now: number) {
     this.state = state;
     this.survey = survey;
     this.slowness = slownessOf(state.memory);
@@ -72,9 +72,9 @@ export class Field {
     return Math.max(movedAt.get(seat) ?? 0, heardAt.get(seat) ?? 0);
   }
 
-  /** Whether the officer has abandoned a round too quickly within the last `PATIENT` milliseconds. */
+  /** Whether the officer has abandoned a round too quickly within the last `HASTY_RETRY_MS` milliseconds. */
   isHasty(officer: Proposer): boolean {
-    return !this.hasCome((this.state.memory.hastyAt.get(officer) ?? -Infinity) + PATIENT);
+    return !this.hasCome((this.state.memory.hastyAt.get(officer) ?? -Infinity) + HASTY_RETRY_MS);
   }
 
   /** Since when the seat has had a move to make. Null if it has none. */

@@ -7,11 +7,11 @@ import { armyOf, isProposer, type Seat } from '../../../engine/game/seats.ts';
 import { messengerKey } from '../../../engine/game/state.ts';
 import type { Letter, PrepareLetter } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
-import type { Ambush } from '../play/header.ts';
+import type { RedArmyPlot } from '../play/header.ts';
 import type { GameState } from '../play/state.ts';
 import { knowledgeOf } from '../referee.ts';
 
-export interface Memory {
+export interface RedArmyMemory {
   /** The seats that no bot plays at the moment. */
   readonly people: Set<Seat>;
   /** The due times of the messengers that the red army may still hold. It leaves alone any that has been diverted before. */
@@ -45,13 +45,13 @@ export interface Memory {
 }
 
 export interface CunningState extends GameState {
-  readonly header: GameState['header'] & { readonly ambush: Ambush };
-  readonly memory: Memory;
+  readonly header: GameState['header'] & { readonly ambush: RedArmyPlot };
+  readonly memory: RedArmyMemory;
 }
 
 export const isCunning = (state: object): state is CunningState => 'memory' in state;
 
-export function newMemory(): Memory {
+export function newMemory(): RedArmyMemory {
   const post = { walking: new Map(), held: new Set<string>(), letters: new Map(), shelved: new Set<string>() };
   const times = { arrivedAt: new Map(), movedAt: new Map(), heardAt: new Map(), hastyAt: new Map(), thinking: [] };
   return {
@@ -72,13 +72,13 @@ export function newMemory(): Memory {
  */
 const MOST = { letters: 120, shelved: 1000 };
 
-export const isSwamped = ({ memory, header }: CunningState): boolean =>
+export const isMemoryFull = ({ memory, header }: CunningState): boolean =>
   memory.letters.size > MOST.letters * header.armies || memory.shelved.size > MOST.shelved * header.armies;
 
 /** How long the red army's raids keep a seat down. A host's raids last longer. */
-export const DOWN = { officer: 10_000, general: 5000 };
+export const RAID_DOWN_MS = { officer: 10_000, general: 5000 };
 
-export function remember(state: CunningState, event: GameEvent): void {
+export function updateRedMemory(state: CunningState, event: GameEvent): void {
   const { memory, referee } = state;
   const { people, walking, held, shelved, arrivedAt, movedAt, heardAt } = memory;
   const { at } = event;
@@ -115,7 +115,7 @@ export function remember(state: CunningState, event: GameEvent): void {
     case 'crashed':
       memory.raided.set(event.seat, memory.asking.get(event.seat)?.n ?? 0);
       memory.asking.delete(event.seat);
-      if ((event.due ?? Infinity) > at + DOWN.officer) memory.isDisturbed = true;
+      if ((event.due ?? Infinity) > at + RAID_DOWN_MS.officer) memory.isDisturbed = true;
       return;
     case 'recovered':
       heardAt.set(event.seat, at);
@@ -138,7 +138,7 @@ export function remember(state: CunningState, event: GameEvent): void {
   }
 }
 
-function noteMove(memory: Memory, { at, seq }: GameEvent, seat: Seat, promptedAt = at): void {
+function noteMove(memory: RedArmyMemory, { at, seq }: GameEvent, seat: Seat, promptedAt = at): void {
   const took = at - Math.max(promptedAt, memory.movedAt.get(seat) ?? 0);
   memory.movedAt.set(seat, at);
   if (!memory.people.has(seat)) return;
@@ -147,7 +147,7 @@ function noteMove(memory: Memory, { at, seq }: GameEvent, seat: Seat, promptedAt
 }
 
 /** Abandoning a round sooner than this, without a refusal, counts as hasty. The interface never advises that. */
-export const PATIENT = 30_000;
+export const HASTY_RETRY_MS = 30_000;
 /**
  * A round that starts this soon after the last one prunes no old letters, so that a flood still makes the red army stop
  * playing.
@@ -162,8 +162,8 @@ function noteRound(state: CunningState, { from, n }: PrepareLetter, at: number):
   if (last !== undefined && n <= last.n) return;
   asking.set(from, { n, since: at, isRefused: false });
   if (last === undefined) return;
-  if (!last.isRefused && at - last.since < PATIENT) hastyAt.set(from, at);
-  if (at - last.since >= FLOOD && !isSwamped(state)) forgetOldRounds(state, from);
+  if (!last.isRefused && at - last.since < HASTY_RETRY_MS) hastyAt.set(from, at);
+  if (at - last.since >= FLOOD && !isMemoryFull(state)) forgetOldRounds(state, from);
 }
 
 /** Forgets up to two rounds' worth of old prepares, so that the analysis stays cheap however long officers duel. */
@@ -185,13 +185,13 @@ const USUAL_THINKING = 6000;
 const SLOWEST = 2.5;
 
 /** The factor by which the red army's timeouts are extended for slow players. */
-export function slownessOf({ thinking }: Memory): number {
+export function slownessOf({ thinking }: RedArmyMemory): number {
   const median = thinking.toSorted((a, b) => a - b)[Math.floor(thinking.length / 2)] ?? 0;
   return Math.min(SLOWEST, Math.max(1, median / USUAL_THINKING));
 }
 
 /** Whether bots have learnt the time while every person stayed idle, which suggests that the people's network is down. */
-export function isDeserted(state: GameState): boolean {
+export function arePeopleCutOff(state: GameState): boolean {
   if (!isCunning(state)) return false;
   const people = [...state.memory.people];
   if (!people.some(isProposer) || people.some((seat) => state.referee.orders.has(armyOf(seat)))) return false;

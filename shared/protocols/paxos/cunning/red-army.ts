@@ -10,12 +10,12 @@ import { acceptorsOf, armiesOf, isProposer, type Proposer } from '../../../engin
 import { hasEnded, messengerKey } from '../../../engine/game/state.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
 import type { GameEvent } from '../play/events.ts';
-import { exploit, finish } from './endgame.ts';
-import { Field, type Plan } from './field.ts';
-import { isCunning, isDeserted, isSwamped, newMemory, remember, type CunningState } from './memory.ts';
-import { Survey } from './rounds.ts';
-import { trap } from './trap.ts';
-import { strike, withCopy } from './tricks.ts';
+import { exploitMistake, letRoundFinish } from './endgame.ts';
+import { Situation, type RedArmyIntent } from './field.ts';
+import { isCunning, arePeopleCutOff, isMemoryFull, newMemory, updateRedMemory, type CunningState } from './memory.ts';
+import { LetterSurvey } from './rounds.ts';
+import { trapPlan } from './trap.ts';
+import { dueStrike, withCopy } from './tricks.ts';
 
 /**
  * How long after the first letter the red army stops setting traps, which is extended for slow players. `LAST_STAND`
@@ -39,7 +39,7 @@ export function withCunning(protocol: Protocol): Protocol {
       Object.assign(protocol.extendState(state), state.header['ambush'] !== undefined && { memory: newMemory() }),
     evolve(state, event) {
       protocol.evolve(state, event);
-      if (isCunning(state)) remember(state, event as GameEvent);
+      if (isCunning(state)) updateRedMemory(state, event as GameEvent);
     },
     dispatch: (state, letter, drawn, acts, at) =>
       protocol.dispatch(state, letter, isCunning(state) ? withCopy(state, letter as Letter, drawn) : drawn, acts, at),
@@ -48,7 +48,7 @@ export function withCunning(protocol: Protocol): Protocol {
       if (!isCunning(state)) return own;
       const move = moveIn(state);
       // An automatic order doesn't show that anyone is there, so it must not end a battle that everyone has left.
-      return own === null || isDeserted(state) || (move !== null && move.at <= own.at) ? move : own;
+      return own === null || arePeopleCutOff(state) || (move !== null && move.at <= own.at) ? move : own;
     },
   };
 }
@@ -56,7 +56,7 @@ export function withCunning(protocol: Protocol): Protocol {
 /** Results cached for one state, because between two events the host asks several times, and each bot once a second. */
 interface Findings {
   readonly seq: number;
-  survey?: Survey;
+  survey?: LetterSurvey;
   move?: TimedEvents | null;
   cue?: { readonly from: number; readonly until: number; readonly bot: Proposer | undefined };
 }
@@ -69,8 +69,8 @@ function findingsFor(state: CunningState): Findings {
   return findings;
 }
 
-const fieldAt = (state: CunningState, now: number): Field =>
-  new Field(state, (findingsFor(state).survey ??= new Survey(state)), now);
+const fieldAt = (state: CunningState, now: number): Situation =>
+  new Situation(state, (findingsFor(state).survey ??= new LetterSurvey(state)), now);
 
 function moveIn(state: CunningState): TimedEvents | null {
   const findings = findingsFor(state);
@@ -81,14 +81,15 @@ function moveIn(state: CunningState): TimedEvents | null {
 /** Whether the red army has stopped playing. Its plans don't allow for a host's raids or for last orders. */
 function hasLeft(state: CunningState): boolean {
   const { memory, decidedAt, ends } = state;
-  return decidedAt !== undefined || ends !== null || memory.isDisturbed === true || isSwamped(state);
+  return decidedAt !== undefined || ends !== null || memory.isDisturbed === true || isMemoryFull(state);
 }
 
-const retiresAt = ({ state, slowness }: Field): number => (state.memory.beganAt ?? Infinity) + RETIREMENT * slowness;
+const retiresAt = ({ state, slowness }: Situation): number =>
+  (state.memory.beganAt ?? Infinity) + RETIREMENT * slowness;
 
-function planFor(field: Field): Plan {
+function planFor(field: Situation): RedArmyIntent {
   if (field.hasCome(retiresAt(field) + LAST_STAND)) {
-    const { cue, holds } = finish(field);
+    const { cue, holds } = letRoundFinish(field);
     return { cue, holds: (letter) => isRequest(letter) && holds(letter) };
   }
   const { header, referee } = field.state;
@@ -96,11 +97,11 @@ function planFor(field: Field): Plan {
     armiesOf(header.armies).some((army) => referee.officers[army - 1]?.knowledge.known.size !== 0) ||
     acceptorsOf(header.armies).some((general) => field.isIdle(general)) ||
     field.hasCome(retiresAt(field));
-  return exploit(field) ?? (isFoiled ? null : trap(field)) ?? finish(field);
+  return exploitMistake(field) ?? (isFoiled ? null : trapPlan(field)) ?? letRoundFinish(field);
 }
 
 /** The bot that should begin a round now, if any. Null once the red army has stopped playing. */
-export function cueAt(state: CunningState, now: number): Proposer | undefined | null {
+export function botToCue(state: CunningState, now: number): Proposer | undefined | null {
   if (hasLeft(state)) return null;
   const findings = findingsFor(state);
   const { cue } = findings;
@@ -126,21 +127,21 @@ function nextMove(state: CunningState): TimedEvents | null {
   for (let now = state.at; now < Infinity;) {
     const field = fieldAt(state, now);
     const step = now >= arrival ? intercept : arrival === Infinity && isLull(field) ? endLull : release;
-    const move = (now === state.at ? strike(field, heldIn(state), now) : null) ?? step(field, now);
+    const move = (now === state.at ? dueStrike(field, heldIn(state), now) : null) ?? step(field, now);
     if (move !== null || now >= arrival) return move;
     now = Math.min(field.alarm, arrival);
   }
   return null;
 }
 
-function isLull(field: Field): boolean {
+function isLull(field: Situation): boolean {
   const { memory, at, header } = field.state;
   const isThinking = [...memory.people].some((seat) => field.dueSince(seat) !== null && !field.isIdle(seat));
   return !isThinking && field.hasCome(at + Math.max(LULL, 2 * (header.pace?.[1] ?? 0)));
 }
 
 /** Releases held letters after a lull. Requests of abandoned rounds go last, because they would only swamp the generals. */
-function endLull(field: Field, now: number): TimedEvents | null {
+function endLull(field: Situation, now: number): TimedEvents | null {
   const { state, survey } = field;
   const idsOf = (test: (letter: Letter) => boolean): ReadonlySet<string> =>
     new Set(survey.underWay.filter(test).map(({ id }) => id));
@@ -161,7 +162,7 @@ function endLull(field: Field, now: number): TimedEvents | null {
   return diverting(now, useful, now) ?? diverting(now, free, now + state.header.valley.walk[1]);
 }
 
-function holder(field: Field): (messenger: Messenger) => boolean {
+function holder(field: Situation): (messenger: Messenger) => boolean {
   const plan = planFor(field);
   const { survey, state } = field;
   return (messenger) => {
@@ -184,7 +185,7 @@ function diverting(at: number, messengers: readonly Messenger[], due: number | n
 }
 
 /** Letters arrive one at a time, because two that are harmless apart may make a proof together. */
-function intercept(field: Field, now: number): TimedEvents | null {
+function intercept(field: Situation, now: number): TimedEvents | null {
   const { messengers, memory } = field.state;
   const arriving = [...messengers.values()].filter((one) => (memory.walking.get(messengerKey(one)) ?? Infinity) <= now);
   if (arriving.length === 0) return null;
@@ -194,7 +195,7 @@ function intercept(field: Field, now: number): TimedEvents | null {
   return diverting(now, stopped, null);
 }
 
-function release(field: Field, now: number): TimedEvents | null {
+function release(field: Situation, now: number): TimedEvents | null {
   const held = heldIn(field.state);
   if (held.length === 0) return null;
   const isHeld = holder(field);

@@ -3,7 +3,7 @@ import { acceptorsOf, armyOf, proposerOf, type Acceptor, type Proposer } from '.
 import { hasVoted, hasVotedOther } from '../acceptor-state.ts';
 import { isRequest, voteIn, type Letter, type PromiseLetter, type Reply, type Request } from '../letters.ts';
 import { generalIn, officerIn } from '../referee.ts';
-import { addTo, type Tally } from '../tally.ts';
+import { addToTally, type AcceptorTally } from '../tally.ts';
 import type { CunningState } from './memory.ts';
 
 /**
@@ -29,7 +29,7 @@ export interface Round {
 export const contradictsProposal = (round: Round | undefined, { accepted }: PromiseLetter): boolean =>
   accepted !== null && (round?.value ?? accepted.value) !== accepted.value;
 
-export class Survey {
+export class LetterSurvey {
   /** Lowest number first. */
   readonly rounds: Round[] = [];
   /** The letters in transit, including those that the red army holds. */
@@ -149,10 +149,10 @@ export class Survey {
     const { referee } = this.#state;
     const officer = proposerOf(army);
     const { evidence, known } = officerIn(referee, officer).knowledge;
-    const tally: Tally = new Map([...evidence].map(([n, values]) => [n, new Map(values)]));
+    const tally: AcceptorTally = new Map([...evidence].map(([n, values]) => [n, new Map(values)]));
     return letters.flatMap((letter) => {
       const vote = letter.to === officer ? voteIn(letter) : null;
-      const isProof = vote !== null && addTo(tally, vote, armyOf(letter.from), referee.quorum);
+      const isProof = vote !== null && addToTally(tally, vote, armyOf(letter.from), referee.quorum);
       return isProof && !known.has(vote.value) ? [vote.value] : [];
     });
   }

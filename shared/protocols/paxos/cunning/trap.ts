@@ -14,7 +14,7 @@
 import type { Acceptor, Proposer } from '../../../engine/game/seats.ts';
 import type { AcceptLetter, Letter, PrepareLetter, PromiseLetter } from '../letters.ts';
 import { OPENINGS, type Twists } from './deal.ts';
-import type { Field, Plan } from './field.ts';
+import type { Situation, RedArmyIntent } from './field.ts';
 import { contradictsProposal, type Round } from './rounds.ts';
 
 interface Parts {
@@ -34,16 +34,16 @@ const OTHERS_TURNS = 45_000;
 /** A little longer than a desk advises an outbid officer to wait. */
 const RETRY = 18_000;
 
-const twistsOf = ({ state }: Field): Twists => OPENINGS[state.header.ambush.opening];
+const twistsOf = ({ state }: Situation): Twists => OPENINGS[state.header.ambush.opening];
 
 /** The plan for the current state: which letters to hold, and which bot to cue. Null once everyone has had their turn. */
-export function trap(field: Field): Plan | null {
+export function trapPlan(field: Situation): RedArmyIntent | null {
   const { won } = field;
   const parts = won === undefined ? castOpening(field) : castFollower(field, won);
   return parts && { cue: parts.cue, holds: (letter) => holds(field, parts, letter) };
 }
 
-function decoysIn(field: Field): readonly Round[] {
+function decoysIn(field: Situation): readonly Round[] {
   const { survey, state } = field;
   return survey.rounds.filter(
     (round) => field.canPropose(round) && state.header.ambush.few.every((general) => survey.canVote(round, general)),
@@ -51,7 +51,7 @@ function decoysIn(field: Field): readonly Round[] {
 }
 
 /** The people among these officers, or the bots. If there are none of that sort, any will do. */
-function preferring(field: Field, people: boolean, officers: readonly Proposer[]): readonly Proposer[] {
+function preferring(field: Situation, people: boolean, officers: readonly Proposer[]): readonly Proposer[] {
   const preferred = officers.filter((officer) => field.isPerson(officer) === people);
   return preferred.length > 0 ? preferred : officers;
 }
@@ -60,7 +60,7 @@ function preferring(field: Field, people: boolean, officers: readonly Proposer[]
  * Assigns the roles until a round has won. Several people are made each other's rivals, so that all are busy from the
  * start. A lone person's role depends on the opening.
  */
-function castOpening(field: Field): Parts | null {
+function castOpening(field: Situation): Parts | null {
   const { survey, state, activeOfficers } = field;
   const { few, many } = state.header.ambush;
   const isLone = activeOfficers.filter((officer) => field.isPerson(officer)).length === 1;
@@ -87,7 +87,7 @@ function castOpening(field: Field): Parts | null {
 }
 
 /** Picks the follower. Every person who is an officer gets a turn. If none follows, a bot's round makes the generals report. */
-function castFollower(field: Field, winner: Round): Parts | null {
+function castFollower(field: Situation, winner: Round): Parts | null {
   const { survey, state, activeOfficers } = field;
   const decoy = decoysIn(field).find(({ n }) => n < winner.n);
   const later = survey.rounds.filter(({ n }) => n > winner.n);
@@ -113,7 +113,7 @@ function castFollower(field: Field, winner: Round): Parts | null {
 }
 
 /** Whether the winner's own officer gets a turn as follower. They have to send a new prepare soon after they are outbid. */
-function followsToo(field: Field, winner: Round): boolean {
+function followsToo(field: Situation, winner: Round): boolean {
   const { header, memory } = field.state;
   const { officer } = winner;
   // In a set's copy and capture battles, the one other person who adopts the winner's time gets to finish instead.
@@ -129,7 +129,7 @@ function followsToo(field: Field, winner: Round): boolean {
 }
 
 /** The lowest round after the winner that can still receive reports of both times. */
-function nextFollower(field: Field, winner: Round, officers: readonly Proposer[]): Round | undefined {
+function nextFollower(field: Situation, winner: Round, officers: readonly Proposer[]): Round | undefined {
   const { survey, state } = field;
   return survey.rounds.find(
     (round) =>
@@ -146,14 +146,14 @@ const reportsWinner = ({ accepted }: PromiseLetter, winner: Round): boolean =>
   accepted !== null && accepted.n >= winner.n && accepted.value === winner.value;
 
 /** Whether a quorum has promised without reporting the chosen time. That takes a general's mistake. */
-function isMisled({ survey }: Field, { promises }: Round, winner: Round): boolean {
+function isMisled({ survey }: Situation, { promises }: Round, winner: Round): boolean {
   return survey.isQuorum((general) => {
     const promise = promises.get(general);
     return promise !== undefined && !reportsWinner(promise, winner);
   });
 }
 
-function holds(field: Field, parts: Parts, letter: Letter): boolean {
+function holds(field: Situation, parts: Parts, letter: Letter): boolean {
   switch (letter.kind) {
     case 'prepare':
       return holdsPrepare(field, parts, letter);
@@ -172,19 +172,19 @@ function holds(field: Field, parts: Parts, letter: Letter): boolean {
   }
 }
 
-const isRaidAhead = ({ state, won }: Field): boolean => state.header.ambush.trick === 'raid' && won === undefined;
+const isRaidAhead = ({ state, won }: Situation): boolean => state.header.ambush.trick === 'raid' && won === undefined;
 
 /**
  * Whether this general is kept free to cast the vote that a raided officer's proposal lacks, in case a follower proposes
  * another time.
  */
-function isInReserve({ state }: Field, general: Acceptor): boolean {
+function isInReserve({ state }: Situation, general: Acceptor): boolean {
   const { trick, many, comeback } = state.header.ambush;
   return trick === 'raid' && !comeback && general === many[0];
 }
 
 /** Whether to hold a prepare. Lower prepares arrive first, and a higher one waits until the general has voted. */
-function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: PrepareLetter): boolean {
+function holdsPrepare(field: Situation, { decoy, winner, follower }: Parts, letter: PrepareLetter): boolean {
   const { survey, state } = field;
   const { few, many, trick } = state.header.ambush;
   const { to, n } = letter;
@@ -203,7 +203,7 @@ function holdsPrepare(field: Field, { decoy, winner, follower }: Parts, letter: 
 }
 
 /** Whether to hold an accept. The decoy's proposal reaches the few in time, and the winner's reaches its own voters. */
-function holdsAccept(field: Field, { decoy, winner }: Parts, letter: AcceptLetter): boolean {
+function holdsAccept(field: Situation, { decoy, winner }: Parts, letter: AcceptLetter): boolean {
   const { survey, state } = field;
   const { few, many } = state.header.ambush;
   const { to } = letter;
@@ -219,7 +219,7 @@ function holdsAccept(field: Field, { decoy, winner }: Parts, letter: AcceptLette
   return !isReady || field.holdsUntilLate(letter);
 }
 
-function holdsPromise(field: Field, { decoy, winner, follower }: Parts, letter: PromiseLetter): boolean {
+function holdsPromise(field: Situation, { decoy, winner, follower }: Parts, letter: PromiseLetter): boolean {
   const { survey, state } = field;
   const round = survey.roundOf(letter);
   if (round === undefined) return false;
@@ -230,7 +230,7 @@ function holdsPromise(field: Field, { decoy, winner, follower }: Parts, letter: 
   return isStale === true && (follower?.officer !== letter.to || firstPromiseAt(field, follower) === Infinity);
 }
 
-function firstPromiseAt({ state }: Field, { promises }: Round): number {
+function firstPromiseAt({ state }: Situation, { promises }: Round): number {
   return Math.min(...[...promises.values()].map(({ id }) => state.memory.arrivedAt.get(id) ?? Infinity));
 }
 
@@ -238,7 +238,7 @@ function firstPromiseAt({ state }: Field, { promises }: Round): number {
  * Whether to hold a promise to the follower. Reports of the wrong time arrive first. Reports of the chosen time arrive
  * only if there is no quorum of promises without them.
  */
-function holdsReport(field: Field, follower: Round, winner: Round, letter: PromiseLetter): boolean {
+function holdsReport(field: Situation, follower: Round, winner: Round, letter: PromiseLetter): boolean {
   const { survey, state, slowness } = field;
   const { few, many } = state.header.ambush;
   const isRight = reportsWinner(letter, winner);
@@ -265,7 +265,7 @@ function holdsReport(field: Field, follower: Round, winner: Round, letter: Promi
 }
 
 /** Whether to leave a person one promise short for now. Someone who has given up a round over that would only do so again. */
-function isTempted(field: Field, round: Round, after: Round): boolean {
+function isTempted(field: Situation, round: Round, after: Round): boolean {
   const { survey, state, slowness } = field;
   const isGivenUp = ({ officer, n, promises }: Round): boolean =>
     officer === round.officer &&

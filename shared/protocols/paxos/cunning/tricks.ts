@@ -5,8 +5,8 @@ import { isProposer } from '../../../engine/game/seats.ts';
 import type { Letter } from '../letters.ts';
 import { knowledgeOf } from '../referee.ts';
 import { OPENINGS } from './deal.ts';
-import type { Field } from './field.ts';
-import { DOWN, type CunningState } from './memory.ts';
+import type { Situation } from './field.ts';
+import { RAID_DOWN_MS, type CunningState } from './memory.ts';
 
 /**
  * Adds a duplicate messenger where the opening calls for one. A duplicated promise makes too few promises look like a
@@ -24,7 +24,7 @@ export function withCopy({ header }: CunningState, letter: Letter, drawn: readon
 }
 
 /** The capture or the raid that is due now, if any. `held` are the messengers that the red army holds. */
-export function strike(field: Field, held: readonly Messenger[], at: number): TimedEvents | null {
+export function dueStrike(field: Situation, held: readonly Messenger[], at: number): TimedEvents | null {
   const { header, isLossless } = field.state;
   const trick = isLossless ? undefined : header.ambush.trick;
   const events = trick === 'capture' ? captures(field, held) : trick === 'raid' ? raids(field, at) : [];
@@ -36,7 +36,7 @@ export function strike(field: Field, held: readonly Messenger[], at: number): Ti
  * Acceptances are captured only once another round has adopted the time. Until then, they are needed to split the armies
  * after a mistake.
  */
-function captures({ state, survey, won }: Field, held: readonly Messenger[]): TimedEvents['events'] {
+function captures({ state, survey, won }: Situation, held: readonly Messenger[]): TimedEvents['events'] {
   if (won === undefined) return [];
   const later = survey.rounds.filter(({ n, value }) => n > won.n && value !== null);
   const isAdopted = later.length > 0 && later.every(({ value }) => value === won.value);
@@ -52,7 +52,7 @@ function captures({ state, survey, won }: Field, held: readonly Messenger[]): Ti
  * notebook. The plans can't handle unanswered requests or evidence being lost in a raid, so a seat that has either is
  * spared.
  */
-function raids(field: Field, at: number): TimedEvents['events'] {
+function raids(field: Situation, at: number): TimedEvents['events'] {
   const { state, survey, won, voters } = field;
   if (won === undefined || state.memory.raided.size > 0 || survey.isChosen(won)) return [];
   const { evidence, told } = knowledgeOf(state.referee, won.officer);
@@ -61,6 +61,6 @@ function raids(field: Field, at: number): TimedEvents['events'] {
   return [won.officer, ...generals].map((seat) => ({
     type: 'crashed',
     seat,
-    due: at + (isProposer(seat) ? DOWN.officer : DOWN.general),
+    due: at + (isProposer(seat) ? RAID_DOWN_MS.officer : RAID_DOWN_MS.general),
   }));
 }

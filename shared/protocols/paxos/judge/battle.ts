@@ -3,10 +3,10 @@ import type { Violation } from '../finding.ts';
 import type { Referee } from '../referee.ts';
 import { severityOf } from '../rules.ts';
 import { armiesOf } from '../../../engine/game/seats.ts';
-import type { ArmyBattle, Battle } from './verdict.ts';
+import type { ArmyOutcome, BattleOutcome } from './verdict.ts';
 
-export function battleOf({ settings, orders, chosen, quorum }: Referee): Battle {
-  const armies = armiesOf(settings.armies).map((army): ArmyBattle => {
+export function battleOutcomeOf({ settings, orders, chosen, quorum }: Referee): BattleOutcome {
+  const armies = armiesOf(settings.armies).map((army): ArmyOutcome => {
     const order = orders.get(army);
     return { army, value: order?.value ?? null, justified: order?.justified ?? true };
   });
@@ -20,7 +20,7 @@ export function battleOf({ settings, orders, chosen, quorum }: Referee): Battle 
   return { outcome: 'victory', value, earned, armies };
 }
 
-function hourOfVictory(armies: readonly ArmyBattle[], quorum: number): string | null {
+function hourOfVictory(armies: readonly ArmyOutcome[], quorum: number): string | null {
   for (const { value } of armies) {
     if (value !== null && armies.filter((army) => army.value === value).length >= quorum) return value;
   }

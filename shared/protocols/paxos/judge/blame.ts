@@ -6,7 +6,7 @@ import type { ProtocolEvent } from '../events.ts';
 import type { Violation } from '../finding.ts';
 import { agreementHolds } from '../referee.ts';
 import type { RuleSettings } from '../settings.ts';
-import { asPlayed, repair } from './repair.ts';
+import { findingsAsPlayed, repairGame } from './repair.ts';
 import { smallestSubset } from '../../../engine/judge/smallest-subset.ts';
 
 /** The budget of events for all replays together, which takes a second or two. A class's games need far fewer. */
@@ -17,9 +17,9 @@ export function blameFor(
   events: readonly ProtocolEvent[],
   violations: readonly Violation[],
 ): readonly Violation[] {
-  const played = asPlayed(settings, events);
+  const played = findingsAsPlayed(settings, events);
   const agrees = (set: readonly Violation[]): boolean =>
-    agreementHolds(repair(settings, events, played, new Set(set.map(({ seq }) => seq))).referee);
+    agreementHolds(repairGame(settings, events, played, new Set(set.map(({ seq }) => seq))).referee);
 
   const unsafe = violations.filter(({ severity }) => severity === 'unsafe');
   const roots = firstOfEachAct(unsafe.filter(({ root }) => root));

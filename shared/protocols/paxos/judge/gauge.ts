@@ -11,7 +11,7 @@ import type { Allowed } from '../safe-values.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
 import { binarySearch } from '../../../engine/diagram/binary-search.ts';
 
-export interface Gauge {
+export interface ChoosableTracker {
   /** Numbers of the rounds in which something more may be chosen, ascending. */
   readonly live: number[];
   /** What may be chosen in each of them. */
@@ -25,12 +25,12 @@ export interface Gauge {
   reading: readonly string[];
 }
 
-export function newGauge(): Gauge {
+export function newChoosableTracker(): ChoosableTracker {
   return { live: [], shares: new Map(), counts: new Map(), openCount: 0, seen: [], reading: ['open'] };
 }
 
 /** Updates the gauge for an event that the referee has just applied. */
-export function turnGauge(gauge: Gauge, referee: Referee, event: ProtocolEvent): void {
+export function updateChoosable(gauge: ChoosableTracker, referee: Referee, event: ProtocolEvent): void {
   const touched = numberTouched(referee, event);
   if (touched === null) return;
   const acceptors = referee.generals.map(({ acceptor }) => acceptor);
@@ -47,7 +47,11 @@ function numberTouched({ messages }: Referee, event: ProtocolEvent): number | nu
 }
 
 /** Open rounds whose values may have changed: those below a new promise, and after a vote all without a proposal. */
-function shaken({ live, seen }: Gauge, { proposed }: Referee, acceptors: readonly AcceptorState[]): readonly number[] {
+function shaken(
+  { live, seen }: ChoosableTracker,
+  { proposed }: Referee,
+  acceptors: readonly AcceptorState[],
+): readonly number[] {
   const found: number[] = [];
   acceptors.forEach(({ promised, accepted }, i) => {
     const before = seen[i] ?? { promised: 0, accepted: null };
@@ -60,7 +64,7 @@ function shaken({ live, seen }: Gauge, { proposed }: Referee, acceptors: readonl
 }
 
 /** Recomputes what may be chosen in round `n`, and updates the counts. */
-function weigh(gauge: Gauge, referee: Referee, acceptors: readonly AcceptorState[], n: number): void {
+function weigh(gauge: ChoosableTracker, referee: Referee, acceptors: readonly AcceptorState[], n: number): void {
   const { quorum } = referee;
   count(gauge, gauge.shares.get(n), -1);
   gauge.shares.delete(n);
@@ -77,7 +81,7 @@ function weigh(gauge: Gauge, referee: Referee, acceptors: readonly AcceptorState
   count(gauge, share, 1);
 }
 
-function count(gauge: Gauge, share: Allowed | undefined, by: 1 | -1): void {
+function count(gauge: ChoosableTracker, share: Allowed | undefined, by: 1 | -1): void {
   if (!share) return;
   if (share.open) gauge.openCount += by;
   for (const value of share.values) {
@@ -88,7 +92,11 @@ function count(gauge: Gauge, share: Allowed | undefined, by: 1 | -1): void {
 }
 
 /** The values that may still be chosen, which always include those already chosen. Returns the same array if nothing changed. */
-function read({ counts, openCount, reading }: Gauge, later: Allowed, chosen: ReadonlySet<string>): readonly string[] {
+function read(
+  { counts, openCount, reading }: ChoosableTracker,
+  later: Allowed,
+  chosen: ReadonlySet<string>,
+): readonly string[] {
   const values = [...new Set([...counts.keys(), ...later.values, ...chosen])].sort();
   const next = openCount > 0 || later.open ? [...values, 'open'] : values;
   return next.length === reading.length && next.every((value, i) => value === reading[i]) ? reading : next;

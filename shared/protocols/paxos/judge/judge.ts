@@ -7,10 +7,10 @@ import { firstKnownAt, type Knowledge } from '../knowledge.ts';
 import { agreementHolds, knowledgeOf, type Referee } from '../referee.ts';
 import { seatsOf, type Seat } from '../../../engine/game/seats.ts';
 import { isClean, quadrantOf, type Stars } from '../../../engine/game/verdict.ts';
-import { battleOf } from './battle.ts';
+import { battleOutcomeOf } from './battle.ts';
 import { blameFor } from './blame.ts';
 import { review } from './review.ts';
-import type { Outcome, Since, Verdict } from './verdict.ts';
+import type { Outcome, ValueSince, Verdict } from './verdict.ts';
 
 /** Judges a record that `readRecord` has read, or that a game has kept. */
 export function judgeRecord({ header, events }: SessionRecord): Verdict {
@@ -26,7 +26,7 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
     told: bySeat(referee, ({ told }) => firstKnownAt(told)),
     violations,
     blame: outcome === 'broken' ? blameFor(header, protocol, violations) : [],
-    battle: battleOf(referee),
+    battle: battleOutcomeOf(referee),
   };
 }
 
@@ -42,7 +42,7 @@ function outcomeOf(referee: Referee): Outcome {
   return referee.chosen.length > 0 ? 'consensus' : 'undecided';
 }
 
-function bySeat(referee: Referee, of: (knowledge: Knowledge) => Since | null): Record<Seat, Since | null> {
+function bySeat(referee: Referee, of: (knowledge: Knowledge) => ValueSince | null): Record<Seat, ValueSince | null> {
   const seats = seatsOf(referee.settings.armies);
   return Object.fromEntries(seats.map((seat) => [seat, of(knowledgeOf(referee, seat))]));
 }

@@ -2,7 +2,7 @@
  * Repair (SPEC.md, "Blame"): replays a game with the same deliveries and captures, but replaces some acts by right
  * ones. Later acts stay if they are right, or wrong in the same way as before. Otherwise they are repaired, too.
  */
-import { rightAnswerNear, toReply } from '../answer.ts';
+import { nearestRightAnswer, toReply } from '../answer.ts';
 import type { Answered, ProtocolEvent, Sent } from '../events.ts';
 import type { Finding } from '../finding.ts';
 import { voteOf } from '../general-rules.ts';
@@ -10,27 +10,27 @@ import type { RuleId } from '../rules.ts';
 import { valueSent } from '../proposer-state.ts';
 import { isRequest } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
-import { impossible } from '../possible.ts';
-import { advance, findings, generalActOf, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
-import { allowedBy, allows, highestReported } from '../safe-values.ts';
+import { paxosImpossibility } from '../possible.ts';
+import { advance, findingsOnAct, generalActOf, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
+import { valuesAllowedBy, allowsValue, highestReported } from '../safe-values.ts';
 import type { Acceptor } from '../../../engine/game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
 import { isDelivered, letterOf } from '../../../engine/game/message-log.ts';
 
 /** What a repair has to know of the game as it was recorded. */
-export interface AsPlayed {
+export interface PlayedFindings {
   /** The referee's findings for each act, by seq. */
   readonly said: ReadonlyMap<number, readonly Finding[]>;
   /** The answers that cast a vote, by seq. */
   readonly votes: ReadonlySet<number>;
 }
 
-export function asPlayed(settings: RuleSettings, events: readonly ProtocolEvent[]): AsPlayed {
+export function findingsAsPlayed(settings: RuleSettings, events: readonly ProtocolEvent[]): PlayedFindings {
   const referee = newReferee(settings);
   const said = new Map<number, readonly Finding[]>();
   const votes = new Set<number>();
   for (const event of events) {
-    const found = findings(referee, event);
+    const found = findingsOnAct(referee, event);
     if (found.length > 0) said.set(event.seq, found);
     if (event.type === 'answered' && voteOf(generalActOf(referee, event)) !== null) votes.add(event.seq);
     advance(referee, event);
@@ -46,10 +46,10 @@ export interface Repaired {
 }
 
 /** `named` are the seqs of the acts to mend. */
-export function repair(
+export function repairGame(
   settings: RuleSettings,
   events: readonly ProtocolEvent[],
-  played: AsPlayed,
+  played: PlayedFindings,
   named: ReadonlySet<number>,
 ): Repaired {
   const referee = newReferee(settings);
@@ -66,17 +66,17 @@ export function repair(
 
 /** Whether a repair corrects each D rule (unusual acts). Those that it doesn't are allowed by the tables of correct acts. */
 const MENDED: Readonly<Record<Extract<RuleId, `D${string}`>, boolean>> = { D1: true, D2: false, D3: false, D4: false };
-export const ALLOWED: ReadonlySet<string> = new Set(
+export const UNREPAIRED_RULES: ReadonlySet<string> = new Set(
   Object.entries(MENDED).flatMap(([rule, mended]) => (mended ? [] : [rule])),
 );
 
 /** Whether the act is still possible, and has no violation that it didn't have in the recorded game. */
 function staysRight(referee: Referee, event: ProtocolEvent, before: readonly Finding[]): boolean {
-  if (impossible(referee.messages, event) !== null) return false;
+  if (paxosImpossibility(referee.messages, event) !== null) return false;
   // A consequence that has become a root counts as new, because the wrong notebook that explained it is gone.
   const isAsBefore = (now: Finding) =>
     before.some(({ rule, root, severity }) => rule === now.rule && root === now.root && severity === now.severity);
-  return findings(referee, event).every((now) => ALLOWED.has(now.rule) || isAsBefore(now));
+  return findingsOnAct(referee, event).every((now) => UNREPAIRED_RULES.has(now.rule) || isAsBefore(now));
 }
 
 /** `voted`: the act as it was played cast a vote. */
@@ -108,7 +108,7 @@ function repairedLetter(referee: Referee, event: Sent): Sent | null {
   const { proposer } = officerIn(referee, from);
   const reports = proposer.promises.get(n);
   if (!proposer.prepared.has(n) || !reports || reports.size < referee.quorum) return null;
-  const kept = allows(allowedBy(reports, referee.quorum), letter.value) ? letter.value : null;
+  const kept = allowsValue(valuesAllowedBy(reports, referee.quorum), letter.value) ? letter.value : null;
   const value = valueSent(proposer, n) ?? kept ?? highestReported(reports)[0];
   return value === undefined ? null : { ...event, letter: { ...letter, value } };
 }
@@ -120,7 +120,7 @@ function repairedAnswer(referee: Referee, event: Answered, voted: boolean): Answ
   if (!isRequest(letter)) return { ...event, notebook: notebookOfDuty(referee, event.by), reply: null };
   const { acceptor } = generalIn(referee, event.by);
   const given = { reply: event.reply?.kind ?? null, voted };
-  const { notebook, reply } = rightAnswerNear(acceptor, letter, given, referee.settings.acceptRule);
+  const { notebook, reply } = nearestRightAnswer(acceptor, letter, given, referee.settings.acceptRule);
   return { ...event, notebook, reply: reply && event.reply && toReply(reply, letter, event.reply.id) };
 }
 

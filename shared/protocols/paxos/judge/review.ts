@@ -1,12 +1,12 @@
 import { isRain } from '../../../engine/game/events.ts';
 import type { ProtocolEvent } from '../events.ts';
 import { isExcused, type Finding, type Violation } from '../finding.ts';
-import { advance, findings, newReferee, type Referee } from '../referee.ts';
+import { advance, findingsOnAct, newReferee, type Referee } from '../referee.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
 import { unprovenOrders } from './battle.ts';
 
-export interface Review {
+export interface RefereedGame {
   /** The referee's state after the last event. */
   readonly referee: Referee;
   /** All violations, ordered by seq and then as in the table of rules. */
@@ -14,13 +14,13 @@ export interface Review {
 }
 
 /** Runs the referee over a whole game. */
-export function review(settings: RuleSettings, events: readonly ProtocolEvent[]): Review {
+export function review(settings: RuleSettings, events: readonly ProtocolEvent[]): RefereedGame {
   const referee = newReferee(settings);
   const violations: Violation[] = [];
   const ruined = new Set<Seat>();
   for (const event of events) {
     if (isRain(event)) ruined.add(event.by);
-    for (const finding of findings(referee, event)) {
+    for (const finding of findingsOnAct(referee, event)) {
       const violation = place(finding, event);
       violations.push(isExcused(finding, event, ruined) ? { ...violation, world: true } : violation);
     }

@@ -2,21 +2,21 @@
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import type { ProtocolEvent } from '../events.ts';
 import { firstKnownAt } from '../knowledge.ts';
-import { advance, findings, knowledgeOf, newReferee, type Referee } from '../referee.ts';
+import { advance, findingsOnAct, knowledgeOf, newReferee, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { acceptorOf, seatsOf } from '../../../engine/game/seats.ts';
-import { newGauge, turnGauge } from './gauge.ts';
-import type { Moment } from './verdict.ts';
+import { newChoosableTracker, updateChoosable } from './gauge.ts';
+import type { TimelineEntry } from './verdict.ts';
 
-type State = Omit<Moment, 'seq' | 'violations'>;
+type State = Omit<TimelineEntry, 'seq' | 'violations'>;
 
 /**
  * Yields the state after each event, one at a time, because the whole timeline may be far larger than the record. Events
  * that the judge ignores change nothing.
  */
-export function* timeline({ header, events }: SessionRecord): Generator<Moment> {
+export function* timeline({ header, events }: SessionRecord): Generator<TimelineEntry> {
   const referee = newReferee(header);
-  const gauge = newGauge();
+  const gauge = newChoosableTracker();
   const lastOrders = new Map<number, number>();
   for (const event of events)
     if (isProtocolEvent(event) && event.type === 'ordered') lastOrders.set(event.army, event.seq);
@@ -30,9 +30,9 @@ export function* timeline({ header, events }: SessionRecord): Generator<Moment> 
   for (const event of events) {
     const violations: RuleId[] = [];
     if (isProtocolEvent(event)) {
-      for (const { rule } of findings(referee, event)) violations.push(rule);
+      for (const { rule } of findingsOnAct(referee, event)) violations.push(rule);
       advance(referee, event);
-      turnGauge(gauge, referee, event);
+      updateChoosable(gauge, referee, event);
       state = after(state, referee, event, gauge.reading);
       if (event.type === 'ordered' && lastOrders.get(event.army) === event.seq && !isJustified(referee, event.army)) {
         violations.push('X1');
@@ -58,13 +58,13 @@ function after(before: State, referee: Referee, { type }: ProtocolEvent, choosab
   };
 }
 
-function dutiesIn({ generals }: Referee): Moment['duty'] {
+function dutiesIn({ generals }: Referee): TimelineEntry['duty'] {
   const duties = generals.map(({ acceptor: { promised, accepted } }, i) => [acceptorOf(i + 1), { promised, accepted }]);
-  return Object.fromEntries(duties) as Moment['duty'];
+  return Object.fromEntries(duties) as TimelineEntry['duty'];
 }
 
-function knowledgeIn(referee: Referee): Moment['knows'] {
+function knowledgeIn(referee: Referee): TimelineEntry['knows'] {
   const seats = seatsOf(referee.settings.armies);
   const knows = seats.map((seat) => [seat, firstKnownAt(knowledgeOf(referee, seat).known)?.value ?? null]);
-  return Object.fromEntries(knows) as Moment['knows'];
+  return Object.fromEntries(knows) as TimelineEntry['knows'];
 }

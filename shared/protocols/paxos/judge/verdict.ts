@@ -6,7 +6,7 @@ import type { RuleId } from '../rules.ts';
 import type { Violation } from '../finding.ts';
 
 /** A value, and the seq of the event since which it applies. */
-export interface Since {
+export interface ValueSince {
   readonly value: string;
   readonly seq: number;
 }
@@ -16,7 +16,7 @@ export interface ChosenPair extends Pair {
   readonly seq: number;
 }
 
-export interface ArmyBattle {
+export interface ArmyOutcome {
   readonly army: number;
   /** The last order: attack at …, or hold (null). */
   readonly value: string | null;
@@ -24,13 +24,13 @@ export interface ArmyBattle {
   readonly justified: boolean;
 }
 
-export interface Battle {
+export interface BattleOutcome {
   readonly outcome: 'victory' | 'defeat' | 'stalemate';
   /** The time of the attack in a victory, otherwise null. */
   readonly value: string | null;
   /** A victory at a chosen time by armies that knew or had been told; else it was luck. */
   readonly earned: boolean;
-  readonly armies: readonly ArmyBattle[];
+  readonly armies: readonly ArmyOutcome[];
 }
 
 export type Outcome = 'consensus' | 'undecided' | 'broken';
@@ -41,16 +41,16 @@ export interface Verdict {
   readonly outcome: Outcome;
   readonly quadrant: Quadrant;
   readonly chosen: readonly ChosenPair[];
-  readonly knows: Readonly<Record<Seat, Since | null>>;
-  readonly told: Readonly<Record<Seat, Since | null>>;
+  readonly knows: Readonly<Record<Seat, ValueSince | null>>;
+  readonly told: Readonly<Record<Seat, ValueSince | null>>;
   readonly violations: readonly Violation[];
   /** Only for `broken`: the smallest set of root unsafe violations whose repair gives agreement. */
   readonly blame: readonly Violation[];
-  readonly battle: Battle;
+  readonly battle: BattleOutcome;
 }
 
 /** One entry of `--timeline`: the state right after an event. */
-export interface Moment {
+export interface TimelineEntry {
   readonly seq: number;
   readonly duty: Readonly<Record<Acceptor, { readonly promised: number; readonly accepted: Pair | null }>>;
   readonly chosen: readonly string[];

@@ -49,7 +49,7 @@ export function missionDecisions(armies: number): readonly Decision[] {
 }
 
 /** Whether the move counts as correct, given its hints. An odd move passes, and so does one that is not certainly wrong. */
-export function isSound(hints: readonly Pick<Hint, 'severity' | 'certain'>[]): boolean {
+export function isCorrectMove(hints: readonly Pick<Hint, 'severity' | 'certain'>[]): boolean {
   return hints.every(({ severity, certain }) => severity === 'odd' || !certain);
 }
 

@@ -3,7 +3,7 @@ import type * as Common from '../../../learning/lessons/lesson.ts';
 import type { Proposer } from '../../../engine/game/seats.ts';
 import type { Scene } from '../play/scene/scene.ts';
 import type { RuleId } from '../rules.ts';
-import type { OwnSettings } from '../settings.ts';
+import type { PaxosSettings } from '../settings.ts';
 
 /** A lesson whose steps end on conditions. */
 export interface SceneLesson extends Lesson {
@@ -12,14 +12,14 @@ export interface SceneLesson extends Lesson {
   /** Older lesson files have it. It has no effect, because every move is made by hand. */
   readonly routine?: (typeof ROUTINES)[number];
   /** This officer is secretly told to propose its own time, whatever the promises report. */
-  readonly saboteur?: { readonly seat: Proposer; readonly rule: (typeof SABOTAGE)[number] };
+  readonly saboteur?: { readonly seat: Proposer; readonly rule: (typeof SABOTAGE_RULES)[number] };
 }
 
 export const ROUTINES = ['by-hand', 'quick'] as const;
-export const SABOTAGE = ['O3', 'O4'] as const;
+export const SABOTAGE_RULES = ['O3', 'O4'] as const;
 
 /** What every version of the format has. */
-export interface Lesson extends Omit<Common.Lesson, 'protocol' | 'scene' | 'questions'>, OwnSettings {
+export interface Lesson extends Omit<Common.Lesson, 'protocol' | 'scene' | 'questions'>, PaxosSettings {
   readonly scene?: Scene;
   readonly decisions?: readonly Decision[];
   readonly goals: readonly Goal[];

@@ -8,9 +8,9 @@ import type { PlayerCommand } from '../play/commands.ts';
 import { hintsOn } from '../play/help.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { Concept } from '../questions/concepts.ts';
-import { actIn, hasPlayed, isSound, movesIn } from './decisions.ts';
-import { crossing } from './ladder/crossing.ts';
-import { duel } from './ladder/duel.ts';
+import { actIn, hasPlayed, isCorrectMove, movesIn } from './decisions.ts';
+import { crossingLesson } from './ladder/crossing.ts';
+import { duelLesson } from './ladder/duel.ts';
 import { fiveArmies } from './ladder/five-armies.ts';
 import { ghostLetter } from './ladder/ghost-letter.ts';
 import { lostNotebook } from './ladder/lost-notebook.ts';
@@ -18,22 +18,22 @@ import { noGeneralKnows } from './ladder/no-general-knows.ts';
 import { oneAfterAnother } from './ladder/one-after-another.ts';
 import { oneGeneral } from './ladder/one-general.ts';
 import { oneOfficer } from './ladder/one-officer.ts';
-import { overtaken } from './ladder/overtaken.ts';
-import { redArmy } from './ladder/red-army.ts';
-import { retry } from './ladder/retry.ts';
+import { overtakenLesson } from './ladder/overtaken.ts';
+import { redArmyLesson } from './ladder/red-army.ts';
+import { retryLesson } from './ladder/retry.ts';
 import { sameRaid } from './ladder/same-raid.ts';
 import { sleepingOfficer } from './ladder/sleeping-officer.ts';
 import { stubbornOfficer } from './ladder/stubborn-officer.ts';
 import { twoArmies } from './ladder/two-armies.ts';
-import { vanished } from './ladder/vanished.ts';
+import { vanishedLesson } from './ladder/vanished.ts';
 import { allAtOnce } from './rooms/all-at-once.ts';
-import { saboteur } from './rooms/saboteur.ts';
+import { saboteurLesson } from './rooms/saboteur.ts';
 import type { DecisionAct, SceneLesson } from './lesson.ts';
 
 /** The last two are for rooms full of people, and repeat ideas from the course. */
 export const PAXOS_LESSONS: readonly SceneLesson[] = inCourseOrder([
-  crossing,
-  duel,
+  crossingLesson,
+  duelLesson,
   fiveArmies,
   ghostLetter,
   lostNotebook,
@@ -41,16 +41,16 @@ export const PAXOS_LESSONS: readonly SceneLesson[] = inCourseOrder([
   oneAfterAnother,
   oneGeneral,
   oneOfficer,
-  overtaken,
-  redArmy,
-  retry,
+  overtakenLesson,
+  redArmyLesson,
+  retryLesson,
   sameRaid,
   sleepingOfficer,
   stubbornOfficer,
   twoArmies,
-  vanished,
+  vanishedLesson,
   allAtOnce,
-  saboteur,
+  saboteurLesson,
 ]);
 
 const CONCEPT_OF: Readonly<Record<DecisionAct, Concept>> = {
@@ -66,7 +66,7 @@ export const lessons: Lessons = {
   concepts: CONCEPT_OF,
   movesIn,
   actIn: (move: PlayerCommand, view: PlayerView) => actIn(move, view),
-  isSound: (move: PlayerCommand, view: PlayerView) => isSound(hintsOn(view, move)),
+  isSound: (move: PlayerCommand, view: PlayerView) => isCorrectMove(hintsOn(view, move)),
   hasPlayed,
   marksOnlyFirst: ({ header }: PlayerView) => header.officers === undefined,
   reaches,

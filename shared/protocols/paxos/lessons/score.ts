@@ -9,10 +9,10 @@ import { advance, newReferee, type Referee } from '../referee.ts';
 import type { RuleSettings } from '../settings.ts';
 import { bitCount } from '../tally.ts';
 
-export interface Score {
+export interface DelayScore {
   /** The number of messengers captured or delayed by then. Fewer is better. Holding one forever counts as a capture. */
   readonly stopped: number;
-  readonly lack: Lack;
+  readonly lack: QuorumShortfall;
 }
 
 /**
@@ -20,7 +20,7 @@ export interface Score {
  * number. `votes`: an officer did, but no quorum accepted under one ballot number. `most` is the highest count of those
  * promises or votes.
  */
-export interface Lack {
+export interface QuorumShortfall {
   readonly of: 'promises' | 'votes';
   readonly most: number;
   readonly quorum: number;
@@ -33,7 +33,7 @@ interface Played {
 }
 
 /** Null if a time was chosen or the game was over before `least` milliseconds of game time. */
-export function scoreOf({ header, events }: Played, least: number): Score | null {
+export function delayScoreOf({ header, events }: Played, least: number): DelayScore | null {
   if ((events.at(-1)?.at ?? 0) < least) return null;
   const referee = newReferee(header);
   for (const event of events) {
@@ -44,7 +44,7 @@ export function scoreOf({ header, events }: Played, least: number): Score | null
   return { stopped: messengersStopped(events, least), lack: lackIn(referee) };
 }
 
-function lackIn({ officers, votes, quorum }: Referee): Lack {
+function lackIn({ officers, votes, quorum }: Referee): QuorumShortfall {
   const promises = most(officers.flatMap(({ proposer }) => [...proposer.promises.values()].map(({ size }) => size)));
   if (promises < quorum) return { of: 'promises', most: promises, quorum };
   const voted = [...votes.values()].flatMap((values) => [...values.values()].map(bitCount));

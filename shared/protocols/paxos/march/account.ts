@@ -3,18 +3,18 @@ import { seatsOf } from '../../../engine/game/seats.ts';
 import { partiesIn, seatingAt, type Account, type Mistake, type Move } from '../../../engine/replay/account.ts';
 import type { SessionIndex } from '../../../engine/replay/session-index.ts';
 import * as Paxos from '../account/account.ts';
-import { gameOf, type Game } from '../account/ballots.ts';
+import { analyseGame, type Game } from '../account/ballots.ts';
 import { nearMissAfter, type NearMiss } from '../account/near-miss.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { deedsAt, refusesLetter, type NightDeed } from './deeds.ts';
 import type { MarchEvent } from './events.ts';
-import { atFort, hasLongLetters, ownerOf } from './header.ts';
+import { atFort, hasLongLetters, fortOwner } from './header.ts';
 import { starsOf, type MarchVerdict } from './judge.ts';
-import { longLettersIn, type LongLetters } from './long-letters.ts';
+import { summariseLongLetters, type LongLetterSummary } from './long-letters.ts';
 import { TIMES } from './nights.ts';
-import { eventsAt, fortRecords, type NightRecord } from './record.ts';
-import { haltAt, type FortStatus, type Halt } from './referee.ts';
-import { treasonIn, type Treason } from './treason.ts';
+import { eventsAtFort, fortRecords, type NightRecord } from './record.ts';
+import { armyHaltAt, type FortStatus, type ArmyHalt } from './referee.ts';
+import { treasonReportOf, type TreasonReport } from './treason.ts';
 
 export interface FortAccount {
   readonly number: number;
@@ -38,42 +38,42 @@ export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goa
   /** The forts that were taken beyond the gap. */
   readonly wasted: readonly number[];
   /** The split fort that ended the night early: its orders conflicted, or else the army had reached it. */
-  readonly cutShort: Halt | null;
+  readonly cutShort: ArmyHalt | null;
   /** The night's rules allow long letters. */
   readonly isLong: boolean;
   /** Null if the night has no long letters, or if the record is unavailable. */
-  readonly longLetters: LongLetters | null;
+  readonly longLetters: LongLetterSummary | null;
   /** The order that won the race for the citadel, if the army got that far. */
   readonly citadel: Move | null;
-  readonly treason: Treason | null;
+  readonly treason: TreasonReport | null;
   readonly deeds: readonly NightDeed[];
   /** Bots made moves, and no person did. Always false without the record. */
   readonly isBotsOnly: boolean;
 }
 
 /** `index` is null for a reader who may not have the record. */
-export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): NightAccount {
+export function nightAccountOf(verdict: MarchVerdict, index: SessionIndex | null): NightAccount {
   const { outcome, night, goals, taken, stopped, edition } = verdict;
   const armies = verdict.banners.length;
   const record = index && ({ header: index.header, events: index.events } as unknown as NightRecord);
   const events = (record?.events ?? []) as readonly MarchEvent[];
   const indexes = record ? fortRecords(record).map(sessionIndexOf) : [];
-  const games = indexes.map((own, i) => gameOf(own, atFort(verdict.forts, i + 1).verdict));
+  const games = indexes.map((own, i) => analyseGame(own, atFort(verdict.forts, i + 1).verdict));
   const isLong = edition !== undefined && hasLongLetters(verdict);
   const table = { armies, march: { night, forts: verdict.forts.length } };
   const deeds: NightDeed[] = [];
   const forts = verdict.forts.map(({ status, order, verdict: own }, i): FortAccount => {
     const [number, game] = [i + 1, games[i]];
     const account = Paxos.accountOf(own, game?.index ?? null);
-    const inNight = record ? eventsAt(record, number) : [];
-    const done = game ? deedsAt(game, account, ownerOf(table, number)) : [];
+    const inNight = record ? eventsAtFort(record, number) : [];
+    const done = game ? deedsAt(game, account, fortOwner(table, number)) : [];
     deeds.push(...done.map((deed) => ({ ...deed, fort: number, seq: inNight[deed.seq - 1]?.seq ?? 0 })));
     const taker = order && status === 'taken' ? { seat: order.by, seq: firstSeq(inNight, 'ordered') } : null;
     const nearMiss = game && status !== 'split' ? nearMissIn(game, account) : null;
     return { number, status, account, seqs: violationSeqs(verdict, number), taker, nearMiss };
   });
   const stars = starsOf(verdict);
-  const treason = treasonIn(verdict, events, games);
+  const treason = treasonReportOf(verdict, events, games);
   if (record && treason && !stars.together)
     deeds.push({ type: treason.won ? 'betrayed' : 'delayed', seat: treason.seat, seq: treason.seq, fort: null });
   for (const { by, of } of treason?.accusation?.isRight ? treason.votes : []) {
@@ -97,8 +97,8 @@ export function accountOf(verdict: MarchVerdict, index: SessionIndex | null): Ni
     gap: taken < forts.length ? taken + 1 : null,
     wasted: forts.slice(taken).flatMap(({ number, status }) => (status === 'taken' ? [number] : [])),
     cutShort: record && edition ? cutShortIn(record, verdict) : null,
-    longLetters: record && isLong ? longLettersIn(games, armies) : null,
-    citadel: forts.slice(0, taken).find(({ number }) => ownerOf(table, number) === null)?.taker ?? null,
+    longLetters: record && isLong ? summariseLongLetters(games, armies) : null,
+    citadel: forts.slice(0, taken).find(({ number }) => fortOwner(table, number) === null)?.taker ?? null,
     mistakes: byEnvelope(mistakes, verdict),
     safeMoves: gathered(({ account }) => account.safeMoves),
     rain: gathered(({ account }) => account.rain),
@@ -163,13 +163,13 @@ function byEnvelope(mistakes: readonly Mistake[], { violations }: MarchVerdict):
 }
 
 /** The split fort that ended the night early, if any. Such a dawn coincides with an order or an answer, before the deadline. */
-function cutShortIn(record: NightRecord, { forts }: MarchVerdict): Halt | null {
+function cutShortIn(record: NightRecord, { forts }: MarchVerdict): ArmyHalt | null {
   const events = record.events as readonly MarchEvent[];
   const dawn = events.find(({ type }) => type === 'dawn');
   if (dawn === undefined || dawn.at >= (record.header.night?.at ?? Infinity)) return null;
   if (!events.some(({ type, at }) => at === dawn.at && (type === 'ordered' || type === 'answered'))) return null;
   const orders = events.filter((event) => event.type === 'ordered').filter(({ seq }) => seq < dawn.seq);
-  return haltAt(
+  return armyHaltAt(
     forts.map(({ status }, i) => ({
       isSplit: status === 'split',
       ordered: orders.flatMap(({ fort, value }) => (fort === i + 1 ? (value ?? []) : [])),

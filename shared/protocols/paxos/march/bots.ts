@@ -1,4 +1,4 @@
-/** The march's bots, which follow the rules and see only their own view. A `Way` sets the choices that the rules leave open. */
+/** The march's bots, which follow the rules and see only their own view. A `Strategy` sets the choices that the rules leave open. */
 import {
   acceptorsOf,
   armyOf,
@@ -9,28 +9,28 @@ import {
   type Seat,
 } from '../../../engine/game/seats.ts';
 import { provenClaim } from '../play/bots/officer-bot.ts';
-import { adviceOn } from '../play/help.ts';
+import { advisedAnswer } from '../play/help.ts';
 import { highestReported } from '../safe-values.ts';
 import { isVanguards, type MarchMove, type PageAnswer } from './events.ts';
-import { atFort, hasLongLetters, LEEWAY, ownerOf } from './header.ts';
+import { atFort, hasLongLetters, PATIENCE_FACTOR, fortOwner } from './header.ts';
 import {
-  askedWith,
-  errandsOf,
-  floodedAt,
-  gapIn,
+  fortsToResend,
+  messengersAway,
+  floodedGeneral,
+  firstOpenFort,
   isTooLate,
   messengersHome,
   newNumber,
-  pagesWith,
+  pagesInEnvelope,
   prepareFor,
   whoSaid,
-  type Ballot,
+  type OfficerRound,
   type MarchView,
-  type Page,
-  type Pending,
+  type FortView,
+  type PendingRequest,
 } from './view.ts';
 
-export interface Way {
+export interface Strategy {
   /** Milliseconds until a request is given up for lost. */
   readonly patience: number;
   /** How long a friend's fort may hold the army up, in milliseconds, before it is taken over. */
@@ -47,7 +47,7 @@ export interface Way {
   readonly people: readonly Seat[];
 }
 
-export const USUAL: Way = {
+export const DEFAULT_STRATEGY: Strategy = {
   patience: 14_000,
   takeOver: 35_000,
   writesToAll: false,
@@ -58,21 +58,21 @@ export const USUAL: Way = {
 };
 
 /** Null while there is nothing worth doing. */
-export function nextMove(view: MarchView, now: number, way: Way = USUAL): MarchMove | null {
+export function nextMarchMove(view: MarchView, now: number, way: Strategy = DEFAULT_STRATEGY): MarchMove | null {
   if (view.down || isTooLate(view, now)) return null;
   if (isAcceptor(view.seat)) return generalMove(view, now, way);
   return view.isTurncoat ? turncoatMove(view, now, way) : officerMove(view, now, way);
 }
 
 /** Whether answering can't help to take the fort. The vanguard awaits no replies, so its request matters only if it gets a vote. */
-export function isMoot({ pages }: MarchView, { fort, letter }: Pending): boolean {
-  return isVanguards(letter.id) && adviceOn(atFort(pages, fort).view, letter.id).reply?.kind !== 'accepted';
+export function isPointlessToAnswer({ pages }: MarchView, { fort, letter }: PendingRequest): boolean {
+  return isVanguards(letter.id) && advisedAnswer(atFort(pages, fort).view, letter.id).reply?.kind !== 'accepted';
 }
 
-function generalMove(view: MarchView, now: number, { triage, horse }: Way): MarchMove | null {
-  const rank = (one: Pending): number => {
+function generalMove(view: MarchView, now: number, { triage, horse }: Strategy): MarchMove | null {
+  const rank = (one: PendingRequest): number => {
     const page = atFort(view.pages, one.fort);
-    if (isMoot(view, one)) return 200;
+    if (isPointlessToAnswer(view, one)) return 200;
     if (page.view.received.get(one.letter.id)?.answered) return 100;
     return page.signal?.say === 'help' ? one.fort - 3 : one.fort;
   };
@@ -80,12 +80,12 @@ function generalMove(view: MarchView, now: number, { triage, horse }: Way): Marc
   const [first] = triage ? view.pending.toSorted((a, b) => rank(a) - rank(b) || a.letter.n - b.letter.n) : view.pending;
   if (first === undefined) return null;
   const { fort, letter } = first;
-  const answerTo = (one: Pending): PageAnswer => ({
+  const answerTo = (one: PendingRequest): PageAnswer => ({
     fort: one.fort,
     re: one.letter.id,
-    ...adviceOn(atFort(view.pages, one.fort).view, one.letter.id),
+    ...advisedAnswer(atFort(view.pages, one.fort).view, one.letter.id),
   });
-  const answers = pagesWith(view, first).map(answerTo);
+  const answers = pagesInEnvelope(view, first).map(answerTo);
   const answer =
     answers.length > 1
       ? ({ type: 'long-answer', answers } as const)
@@ -96,13 +96,13 @@ function generalMove(view: MarchView, now: number, { triage, horse }: Way): Marc
       ? { type: 'answer', fort, re: letter.id, entry: {}, reply: null }
       : answer;
   const canRide = horse && view.horseAt <= now;
-  if (floodedAt(view, now) === view.seat) return canRide ? { ...answer, horse: true } : null;
-  const isUrgent = view.header.march.night !== 'storm' && fort <= (gapIn(view)?.fort ?? 0) + 2;
+  if (floodedGeneral(view, now) === view.seat) return canRide ? { ...answer, horse: true } : null;
+  const isUrgent = view.header.march.night !== 'storm' && fort <= (firstOpenFort(view)?.fort ?? 0) + 2;
   return canRide && isUrgent ? { ...answer, horse: true } : answer;
 }
 
 /** The attack that this officer can prove. */
-function provenAttack({ fort, view }: Page): MarchMove | null {
+function provenAttack({ fort, view }: FortView): MarchMove | null {
   const [value] = view.knowledge.known.keys();
   const claim = value === undefined ? null : provenClaim(view, value);
   return claim && { ...claim, type: 'attack', fort };
@@ -112,26 +112,31 @@ function provenAttack({ fort, view }: Page): MarchMove | null {
 const MEDDLING_MS = 12_000;
 
 /** Outbids a friend at one fort, so that the friend seems to hold the army up. Beyond it, the turncoat leaves its own work half done. */
-function turncoatMove(view: MarchView, now: number, way: Way): MarchMove | null {
+function turncoatMove(view: MarchView, now: number, way: Strategy): MarchMove | null {
   const { header, seat, pages } = view;
   const { armies, march } = header;
   const needed = pages.filter(({ fort, order }) => order === null && fort > armies && fort <= march.goals[1]);
-  const target = needed.find(({ fort }) => ownerOf(header, fort) !== seat);
-  if (target !== undefined && now - (target.ballot?.at ?? 0) > MEDDLING_MS * LEEWAY[march.clock]) {
+  const target = needed.find(({ fort }) => fortOwner(header, fort) !== seat);
+  if (target !== undefined && now - (target.ballot?.at ?? 0) > MEDDLING_MS * PATIENCE_FACTOR[march.clock]) {
     const to = byLoad(view, target, now, way).slice(0, widthOf(view, way));
     return to.length <= messengersHome(view, now) ? prepareFor([target], newNumber(target) + 2 * armies, to) : null;
   }
   const stalled = needed.filter(({ fort }) => fort >= (target?.fort ?? 0));
-  const skips = (page: Page): boolean =>
+  const skips = (page: FortView): boolean =>
     stalled.includes(page) &&
-    (ownerOf(header, page.fort) !== seat || Boolean(page.ballot?.value ?? provenAttack(page)));
+    (fortOwner(header, page.fort) !== seat || Boolean(page.ballot?.value ?? provenAttack(page)));
   const move = officerMove(view, now, way, skips);
   return move?.type === 'accept' && stalled.some(({ fort }) => fort === move.fort)
     ? { ...move, to: move.to.slice(0, 1) }
     : move;
 }
 
-function officerMove(view: MarchView, now: number, way: Way, skips?: (page: Page) => boolean): MarchMove | null {
+function officerMove(
+  view: MarchView,
+  now: number,
+  way: Strategy,
+  skips?: (page: FortView) => boolean,
+): MarchMove | null {
   const open = view.pages.filter((page) => page.order === null && !skips?.(page));
   const [attack] = open.flatMap((page) => provenAttack(page) ?? []);
   if (attack !== undefined) return attack;
@@ -140,7 +145,7 @@ function officerMove(view: MarchView, now: number, way: Way, skips?: (page: Page
     if (!isOurs(view, page, now, way) || (holdsBack && page.ballot === null)) continue;
     const { fort, ballot, signal } = page;
     const isBorrowed =
-      reachOf(view, way) !== 'road' && ballot === null && (ownerOf(view.header, fort) ?? view.seat) !== view.seat;
+      reachOf(view, way) !== 'road' && ballot === null && (fortOwner(view.header, fort) ?? view.seat) !== view.seat;
     if (isBorrowed && signal?.by !== view.seat && view.signalAt <= now) return { type: 'signal', fort, say: 'mine' };
     const request = ballot === null ? ask(view, page, now, way) : pressOn(view, page, ballot, now, way);
     // If too few messengers are home for this fort, wait for them instead of using them on a later fort.
@@ -153,25 +158,25 @@ function officerMove(view: MarchView, now: number, way: Way, skips?: (page: Page
 const HOLD_BACK_MS = 30_000;
 
 /** Without a clock there is no hurry, so an officer starts no other fort while a person has two of its letters to answer. */
-function waitsForPerson({ header: { march }, pending }: MarchView, now: number, { people }: Way): boolean {
+function waitsForPerson({ header: { march }, pending }: MarchView, now: number, { people }: Strategy): boolean {
   if (march.clock !== 'none' || march.edition === undefined) return false;
   const recent = pending.filter(({ at }) => now - at < HOLD_BACK_MS);
   return people.some((person) => recent.filter(({ letter }) => letter.to === person).length >= 2);
 }
 
 /** What one prepare covers. It is one fort in the first edition, whose clients would have to answer a long letter page by page. */
-const reachOf = ({ header: { march } }: MarchView, { leads }: Way): Way['leads'] =>
+const reachOf = ({ header: { march } }: MarchView, { leads }: Strategy): Strategy['leads'] =>
   hasLongLetters(march) && march.edition !== undefined ? leads : 'fort';
 
-function isOurs(view: MarchView, page: Page, now: number, way: Way): boolean {
+function isOurs(view: MarchView, page: FortView, now: number, way: Strategy): boolean {
   if (reachOf(view, way) === 'road') return true;
   const { takeOver, races, people } = way;
   const { header, seat, pages } = view;
   const { fort, signal, ballot } = page;
-  const owner = ownerOf(header, fort);
-  const wait = takeOver * LEEWAY[header.march.clock];
+  const owner = fortOwner(header, fort);
+  const wait = takeOver * PATIENCE_FACTOR[header.march.clock];
   const doneAt = Math.max(
-    ...pages.map(({ order }, i) => (ownerOf(header, i + 1) === seat ? (order?.at ?? Infinity) : 0)),
+    ...pages.map(({ order }, i) => (fortOwner(header, i + 1) === seat ? (order?.at ?? Infinity) : 0)),
   );
   const reachedAt = Math.max(0, ...pages.slice(0, fort - 1).map(({ order }) => order?.at ?? Infinity));
   if (owner === null) {
@@ -210,32 +215,39 @@ type Request = Extract<MarchMove, { to: unknown }>;
  * The generals who seem to have the least to do come first, and those who haven't answered come last. A person gets one
  * prepare at a time, but most proposals, so that their vote is the one that takes the fort.
  */
-function byLoad(view: MarchView, { fort, ballot }: Page, now: number, { people }: Way): readonly Acceptor[] {
+function byLoad(view: MarchView, { fort, ballot }: FortView, now: number, { people }: Strategy): readonly Acceptor[] {
   const { armies, march } = view.header;
   const favour = march.edition === undefined ? 1.5 : ballot === null ? 0.6 : 3.5;
   const load = (general: Acceptor): number =>
-    errandsOf(view, now).filter(({ letter }) => letter.to === general).length +
+    messengersAway(view, now).filter(({ letter }) => letter.to === general).length +
     view.pending.filter((one) => one.fort === fort && one.letter.to === general).length * 5 +
-    (floodedAt(view, now) === general ? 100 : 0) -
+    (floodedGeneral(view, now) === general ? 100 : 0) -
     (people.includes(general) ? favour : 0) +
     ((armyOf(general) + fort) % armies) / 10;
   return acceptorsOf(armies).toSorted((a, b) => load(a) - load(b));
 }
 
-const widthOf = ({ header: { armies } }: MarchView, way: Way): number => (way.writesToAll ? armies : quorumOf(armies));
+const widthOf = ({ header: { armies } }: MarchView, way: Strategy): number =>
+  way.writesToAll ? armies : quorumOf(armies);
 
-function ask(view: MarchView, page: Page, now: number, way: Way): Request {
+function ask(view: MarchView, page: FortView, now: number, way: Strategy): Request {
   const to = byLoad(view, page, now, way).slice(0, widthOf(view, way));
-  const needsAsking = (one: Page): boolean =>
+  const needsAsking = (one: FortView): boolean =>
     one.order === null && (one.ballot === null || whoSaid(one, 'reject').length > 0) && isOurs(view, one, now, way);
   const pages = view.pages.filter((one) => one === page || (reachOf(view, way) !== 'fort' && needsAsking(one)));
   return prepareFor(pages, Math.max(...pages.map(newNumber)), to);
 }
 
-function pressOn(view: MarchView, page: Page, { n, value, at, tries }: Ballot, now: number, way: Way): Request | null {
+function pressOn(
+  view: MarchView,
+  page: FortView,
+  { n, value, at, tries }: OfficerRound,
+  now: number,
+  way: Strategy,
+): Request | null {
   const { armies, march, wishes } = view.header;
   const { fort } = page;
-  const leeway = LEEWAY[march.clock] * (march.night === 'first' ? 3 : march.edition === undefined ? 1 : 2);
+  const leeway = PATIENCE_FACTOR[march.clock] * (march.night === 'first' ? 3 : march.edition === undefined ? 1 : 2);
   const refusers = whoSaid(page, 'reject');
   const willing = byLoad(view, page, now, way).filter((general) => !refusers.includes(general));
   const granted = whoSaid(page, value === null ? 'promise' : 'accepted');
@@ -249,8 +261,8 @@ function pressOn(view: MarchView, page: Page, { n, value, at, tries }: Ballot, n
   if (willing.length < quorumOf(armies) || (refusers.length > 0 && tries === 1 && value === null)) {
     // A first refusal is usually caused by the vanguard's number. A later one means a rival, who needs time to finish.
     const isDuel = tries > 1 || value !== null || march.night === 'first';
-    const backOff = ownerOf(view.header, fort) === view.seat ? 15_000 : 25_000 + 6000 * armyOf(view.seat);
-    return isDuel && now - at < backOff * LEEWAY[march.clock] ? null : ask(view, page, now, way);
+    const backOff = fortOwner(view.header, fort) === view.seat ? 15_000 : 25_000 + 6000 * armyOf(view.seat);
+    return isDuel && now - at < backOff * PATIENCE_FACTOR[march.clock] ? null : ask(view, page, now, way);
   }
   // Only people are given longer, so that a fort waits for their reply. A bot's silence always means a lost letter.
   const isAwaited = (general: Acceptor): boolean => {
@@ -263,7 +275,7 @@ function pressOn(view: MarchView, page: Page, { n, value, at, tries }: Ballot, n
   const { signal } = page;
   const caller = willing.filter((one) => signal?.by === one && signal.at > at && !granted.includes(one));
   const needed = missing <= 0 ? [] : way.writesToAll ? spare : spare.slice(0, missing);
-  const to = (caller.length > 0 ? caller : needed).filter((general) => general !== floodedAt(view, now));
+  const to = (caller.length > 0 ? caller : needed).filter((general) => general !== floodedGeneral(view, now));
   if (to.length === 0) return null;
-  return value === null ? prepareFor(askedWith(view, page), n, to) : { type: 'accept', fort, n, to, value };
+  return value === null ? prepareFor(fortsToResend(view, page), n, to) : { type: 'accept', fort, n, to, value };
 }

@@ -8,8 +8,8 @@ import { isOwnNumber } from '../own-numbers.ts';
 import { decideMove } from '../play/act.ts';
 import type { Act } from '../play/events.ts';
 import { knowledgeOf } from '../referee.ts';
-import { envelopeOf, stepsOf, type MarchAct, type MarchMove, type Say, type Step } from './events.ts';
-import { ACCUSE_FROM_MS, atFort, hasLongLetters, HERALDS_MS, type MarchHeader } from './header.ts';
+import { envelopeOf, fortStepsOf, type MarchAct, type MarchMove, type SignalKind, type FortStep } from './events.ts';
+import { ACCUSE_FROM_MS, atFort, hasLongLetters, ANNOUNCE_GRACE_MS, type MarchHeader } from './header.ts';
 import { messengersHome, type MarchView } from './view.ts';
 import type { MarchState } from './world.ts';
 
@@ -28,13 +28,13 @@ export function mayAccuse({ header, accusation }: MarchView, now: number): boole
   return header.march.night === 'turncoat' && accusation === null && now >= ACCUSE_FROM_MS;
 }
 
-export function waitFor(ready: number, at: number): Refusal | null {
+export function refusalIfTooSoon(ready: number, at: number): Refusal | null {
   const seconds = Math.ceil((ready - at - CLOCK_SKEW_MS) / 1000);
   return seconds > 0 ? { code: 'too-soon', params: { seconds } } : null;
 }
 
 /** Limits on a player are read from that player's own view, so a refusal reveals nothing. */
-export function obstacleTo(view: MarchView, move: MarchMove, at: number): Refusal | null {
+export function refusalOfMove(view: MarchView, move: MarchMove, at: number): Refusal | null {
   const { march, armies } = view.header;
   if (move.type === 'accuse') {
     const isSuspect = move.seat !== view.seat && proposersOf(armies).some((one) => one === move.seat);
@@ -43,39 +43,39 @@ export function obstacleTo(view: MarchView, move: MarchMove, at: number): Refusa
       : { code: 'not-your-act', params: { act: move.type } };
   }
   if (view.councilAt !== null) return { code: 'dawn-called', params: {} };
-  const forts = 'fort' in move ? [move.fort] : stepsOf(move).map(({ fort }) => fort);
+  const forts = 'fort' in move ? [move.fort] : fortStepsOf(move).map(({ fort }) => fort);
   if (forts.some((fort) => fort > march.forts)) return { code: 'unknown-fort', params: { forts: march.forts } };
-  if (move.type === 'signal') return waitFor(view.signalAt, at);
+  if (move.type === 'signal') return refusalIfTooSoon(view.signalAt, at);
   const answered =
     move.type === 'long-answer' ? move.answers.flatMap(({ re }) => view.received.get(re)?.letter ?? []) : [];
   if (new Set(forts).size < forts.length || new Set(answered.map(envelopeOf)).size > 1)
     return { code: 'bad-envelope', params: {} };
-  if ('horse' in move) return waitFor(view.horseAt, at);
+  if ('horse' in move) return refusalIfTooSoon(view.horseAt, at);
   const home = messengersHome(view, at + CLOCK_SKEW_MS);
   return 'to' in move && move.to.length > home ? { code: 'too-few-messengers', params: { home } } : null;
 }
 
-export function decide(state: MarchState, move: MarchMove, by: Seat, at: number): Decided {
-  const obstacle = obstacleTo(viewAt(state, by), move, at);
+export function decideMarchMove(state: MarchState, move: MarchMove, by: Seat, at: number): Decided {
+  const obstacle = refusalOfMove(viewAt(state, by), move, at);
   if (obstacle !== null) return obstacle;
   if (move.type === 'accuse') return vote(state, by, move.seat);
   // The turncoat may delay Paxos, but never break it. The guided level alone would not block another officer's number.
   const isTurncoat = state.header.turncoat?.seat === by;
   if (isTurncoat && 'to' in move && !isOwnNumber(by, state.header, move.n))
     return { code: 'blocked', params: { rule: 'O6' } };
-  if (move.type !== 'attack') return carryOut(state, move, by, isTurncoat);
+  if (move.type !== 'attack') return decideAtForts(state, move, by, isTurncoat);
 
   // The armies obey an order only if the officer can prove it, like a Paxos learner.
   const { referee } = atFort(state.referee.forts, move.fort);
-  if (canProve(knowledgeOf(referee, by), move, referee.quorum)) return carryOut(state, move, by, isTurncoat);
-  const claim = takeSteps(state, stepsOf(move), by, isTurncoat);
+  if (canProve(knowledgeOf(referee, by), move, referee.quorum)) return decideAtForts(state, move, by, isTurncoat);
+  const claim = takeSteps(state, fortStepsOf(move), by, isTurncoat);
   return 'code' in claim ? claim : [...claim, ...signals(state, by, move.fort, 'unproven')];
 }
 
 /** `isGuarded`: a move that breaks a rule is refused, whatever the night's level. */
-export function carryOut(state: MarchState, move: MarchMove, by: Seat, isGuarded: boolean): Decided {
+export function decideAtForts(state: MarchState, move: MarchMove, by: Seat, isGuarded: boolean): Decided {
   if (move.type === 'signal') return signals(state, by, move.fort, move.say);
-  const steps = [...stepsOf(move)];
+  const steps = [...fortStepsOf(move)];
   if (move.type === 'attack') {
     const { fort, value } = move;
     steps.push({ fort, command: { type: 'announce', to: othersThan(by, state), value } });
@@ -89,7 +89,12 @@ export function carryOut(state: MarchState, move: MarchMove, by: Seat, isGuarded
   return 'horse' in move && replied ? [...acts, { type: 'galloped', by, fort: replied.fort }] : acts;
 }
 
-function takeSteps({ referee: { forts } }: MarchState, steps: readonly Step[], by: Seat, isGuarded: boolean): Decided {
+function takeSteps(
+  { referee: { forts } }: MarchState,
+  steps: readonly FortStep[],
+  by: Seat,
+  isGuarded: boolean,
+): Decided {
   // A long letter has to outbid the highest number that its writer has met at any of its forts.
   const known = new Map([[by, Math.max(...forts.map((game) => game.known.get(by) ?? 0))]]);
   const acts: MarchAct[] = [];
@@ -127,7 +132,7 @@ function enclosed(state: MarchState, act: MarchAct): MarchAct {
 const othersThan = (seat: Seat, { header }: MarchState): readonly Seat[] =>
   seatsOf(header.armies).filter((other) => other !== seat);
 
-function signals(state: MarchState, from: Seat, fort: number, say: Say): readonly MarchAct[] {
+function signals(state: MarchState, from: Seat, fort: number, say: SignalKind): readonly MarchAct[] {
   return othersThan(from, state).map((to) => {
     const { id } = nextLetterChance(state, { from, to });
     return { type: 'sent', letter: { id, from, to, kind: 'signal', fort, say } };
@@ -148,5 +153,7 @@ function vote(state: MarchState, by: Seat, seat: Seat): readonly MarchAct[] {
 /** The night ends early once every fort has its order. */
 export function dawnAfter({ referee: { forts } }: MarchState, acts: readonly MarchAct[]): number | null {
   const order = acts.find((act) => act.type === 'ordered');
-  return order && forts.every(({ referee }, i) => i + 1 === order.fort || referee.orders.size > 0) ? HERALDS_MS : null;
+  return order && forts.every(({ referee }, i) => i + 1 === order.fort || referee.orders.size > 0)
+    ? ANNOUNCE_GRACE_MS
+    : null;
 }

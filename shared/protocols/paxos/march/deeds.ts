@@ -3,9 +3,9 @@ import type { Proposer, Seat } from '../../../engine/game/seats.ts';
 import type { Move } from '../../../engine/replay/account.ts';
 import type { Account } from '../account/account.ts';
 import type { Game } from '../account/ballots.ts';
-import { outbidIn } from '../account/cause.ts';
+import { outbidRoundsIn } from '../account/cause.ts';
 import { envelopeOf, type MarchEvent } from './events.ts';
-import { leadsAt } from './long-letters.ts';
+import { longLetterRounds } from './long-letters.ts';
 
 /**
  * In the order in which dawn tells them.
@@ -56,7 +56,7 @@ export function deedsAt(game: Game, account: Account, owner: Proposer | null): r
 }
 
 function leadership(game: Game): readonly Deed[] {
-  return leadsAt(game)
+  return longLetterRounds(game)
     .filter(({ n, proposal }) => proposal === null || game.verdict.chosen.some((pair) => pair.n === n))
     .map(({ officer, seq }) => ({ type: 'led', seat: officer, seq }));
 }
@@ -67,7 +67,7 @@ function conquest(game: Game, owner: Proposer | null): readonly Deed[] {
   const { by: seat, seq } = order;
   const hadProof = (one: Seat): boolean => (game.verdict.knows[one]?.seq ?? Infinity) < seq;
   if (!hadProof(seat)) return [];
-  const hasOutbid = outbidIn(game).some(
+  const hasOutbid = outbidRoundsIn(game).some(
     ({ ballot, rival }) => ballot.officer === owner && rival.officer === seat && game.tonight.includes(rival),
   );
   const types: Deed['type'][] = ['took'];

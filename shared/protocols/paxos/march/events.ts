@@ -11,7 +11,7 @@ import type { PlayerEvent } from '../play/redact.ts';
 
 export const SIGNALS = ['mine', 'help', 'take'] as const;
 /** `unproven` is sent for an officer whose order the armies have refused. */
-export type Say = (typeof SIGNALS)[number] | 'unproven';
+export type SignalKind = (typeof SIGNALS)[number] | 'unproven';
 
 interface AtFort {
   readonly fort: number;
@@ -30,7 +30,7 @@ export type MarchMove =
   | { readonly type: 'long-answer'; readonly answers: readonly PageAnswer[]; readonly horse?: true }
   /** Claims the time. If the claim is proven, it also announces the time and gives the officer's own army its order. */
   | (AtFort & Omit<PaxosMove<'claim'>, 'type'> & { readonly type: 'attack' })
-  | (AtFort & { readonly type: 'signal'; readonly say: Say })
+  | (AtFort & { readonly type: 'signal'; readonly say: SignalKind })
   /** A vote for a suspected turncoat, which replaces the player's last one. */
   | { readonly type: 'accuse'; readonly seat: Seat };
 
@@ -40,7 +40,7 @@ export interface SignalLetter extends AtFort {
   readonly from: Seat;
   readonly to: Seat;
   readonly kind: 'signal';
-  readonly say: Say;
+  readonly say: SignalKind;
 }
 
 type OwnEvent =
@@ -70,14 +70,14 @@ export type MarchEvent =
 
 export type MarchAct = Unstamped<MarchEvent>;
 
-export type SeenEvent =
+export type MarchPlayerEvent =
   | Exclude<PlayerEvent, { type: 'claimed' | 'ordered' }>
   | (Extract<PlayerEvent, { type: 'claimed' | 'ordered' }> & AtFort)
   | (At & { readonly type: 'sent' | 'delivered'; readonly letter: SignalLetter })
   | (At & OwnEvent);
 
 /** A move of Paxos at one fort. */
-export interface Step extends AtFort {
+export interface FortStep extends AtFort {
   readonly command: PlayerCommand;
 }
 
@@ -85,7 +85,7 @@ export interface Step extends AtFort {
  * Splits a move into Paxos moves at single forts. An attack is one tap, so its claim stands for its announcements and its
  * order.
  */
-export function stepsOf(move: MarchMove): readonly Step[] {
+export function fortStepsOf(move: MarchMove): readonly FortStep[] {
   switch (move.type) {
     case 'long-prepare':
       return move.forts.map((fort) => ({ fort, command: { type: 'prepare', n: move.n, to: move.to } }));
@@ -117,7 +117,7 @@ export const vanguardId = (fort: number, count: number): string => `${fort}.vang
 export const isVanguards = (id: string): boolean => id.includes('.vanguard.');
 
 /** The fort whose game this event belongs to. `all` for one that every fort's game has, and null for one that none has. */
-export function fortOf(event: MarchEvent | SeenEvent): number | 'all' | null {
+export function fortOf(event: MarchEvent | MarchPlayerEvent): number | 'all' | null {
   switch (event.type) {
     case 'sent':
     case 'delivered':
@@ -143,7 +143,7 @@ export function fortOf(event: MarchEvent | SeenEvent): number | 'all' | null {
 }
 
 /** The items, one for each fort, that this event concerns. */
-export function concerned<T>(byFort: readonly T[], event: MarchEvent | SeenEvent): readonly T[] {
+export function atFortsOfEvent<T>(byFort: readonly T[], event: MarchEvent | MarchPlayerEvent): readonly T[] {
   const fort = fortOf(event);
   return fort === 'all' ? byFort : byFort.filter((_, i) => i + 1 === fort);
 }

@@ -20,12 +20,12 @@ export interface FortMove extends Move {
 }
 
 /** Whether the letter is a page of a long letter, or of its answer. */
-export const isPage = (letter: Letter): boolean => 'envelope' in letter;
+export const isLongLetterPage = (letter: Letter): boolean => 'envelope' in letter;
 
 export const fortNote = ({ forts, night }: MarchRules, number: number): FortNote => ({ number, of: forts, night });
 
 /** The header's fort note, or null for any other game. It is validated here, because the record's reader doesn't check it. */
-export function fortIn(header: object): FortNote | null {
+export function readFortNote(header: object): FortNote | null {
   if (!('fort' in header) || !isObject(header.fort)) return null;
   const { number, of, night: named } = header.fort;
   const night = outline.nights.find((one) => one === named);
@@ -38,14 +38,14 @@ export function fortIn(header: object): FortNote | null {
  * Whether the event is the vanguard's. It checks the letter's id, so it also works in a player's log and in a fork, which
  * have no `seated` events at the start.
  */
-export function isYesterdays(event: GameEvent): boolean {
+export function isVanguardEvent(event: GameEvent): boolean {
   const letter = event.type === 'answered' ? event.reply : 'letter' in event ? event.letter : null;
   const id: unknown = typeof letter === 'string' ? letter : letter?.id;
   return event.at === 0 && event.type !== 'diverted' && typeof id === 'string' && isVanguards(id);
 }
 
 /** Whether this is a reply to the vanguard's late letter. It reaches nobody, but that is no loss to tonight's officers. */
-export const isToVanguard = (letter: Letter): boolean => 're' in letter && isVanguards(letter.re);
+export const isReplyToVanguard = (letter: Letter): boolean => 're' in letter && isVanguards(letter.re);
 
 /** The seq of the vanguard's last event, or 0 if it was never here. */
-export const vanguardEnd = (events: readonly GameEvent[]): number => events.findLast(isYesterdays)?.seq ?? 0;
+export const lastVanguardSeq = (events: readonly GameEvent[]): number => events.findLast(isVanguardEvent)?.seq ?? 0;

@@ -3,26 +3,26 @@ import * as Engine from '../../../engine/game/header.ts';
 import { isProposer, proposerOf, quorumOf, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import type { NightId, Settings } from './outline.ts';
 
-export type Clock = NonNullable<Settings['clock']>;
+export type ClockSetting = NonNullable<Settings['clock']>;
 
 /** How many times longer everyone is given at each pace, before a bot resends, takes a fort over or covers a seat. */
-export const LEEWAY: Readonly<Record<Clock, number>> = { brisk: 1, relaxed: 2, none: 5 };
+export const PATIENCE_FACTOR: Readonly<Record<ClockSetting, number>> = { brisk: 1, relaxed: 2, none: 5 };
 
 export const MOST_FORTS = 12;
 /** A messenger who hasn't returned after this long is replaced. */
-export const REPLACED_MS = 15_000;
+export const MESSENGER_TIMEOUT_MS = 15_000;
 export const HORSE_REST_MS = 12_000;
 export const RAID_MS = 8000;
-export const SIGNAL_REST_MS = 3000;
+export const SIGNAL_COOLDOWN_MS = 3000;
 /** Accusations are allowed from this time on. An earlier vote would be a blind guess. */
 export const ACCUSE_FROM_MS = 75_000;
 /** The time to talk and vote, if the clock runs out with the turncoat still at large. */
 export const COUNCIL_MS = 60_000;
 /** The game outlasts its clock by this much, so that the announcements of a last order can arrive. */
-export const HERALDS_MS = 3000;
+export const ANNOUNCE_GRACE_MS = 3000;
 
 /** How many messengers an officer has: enough to work on two forts, with one to spare. */
-export const messengersOf = (armies: number): number => 2 * quorumOf(armies) + 1;
+export const messengersPerOfficer = (armies: number): number => 2 * quorumOf(armies) + 1;
 
 /** What everyone may know about the night. */
 export interface MarchRules {
@@ -30,7 +30,7 @@ export interface MarchRules {
   readonly forts: number;
   /** How many forts in a row earn the first star, and how many the second. */
   readonly goals: readonly [number, number];
-  readonly clock: Clock;
+  readonly clock: ClockSetting;
   /** Selects the rules. A night without it has those of the first edition, which are in shared/compat/march. */
   readonly edition?: 2;
 }
@@ -47,7 +47,7 @@ interface Spell extends Planned {
   readonly until: number;
 }
 
-export interface Plot {
+export interface NightPlot {
   /** The seed of the vanguard, the wishes, the floods and the raids. Players learn it at dawn. */
   readonly road: string;
   readonly march: MarchRules;
@@ -59,7 +59,7 @@ export interface Plot {
   readonly turncoat: Planned | null;
 }
 
-export interface MarchHeader extends Engine.GameHeader, Plot {}
+export interface MarchHeader extends Engine.GameHeader, NightPlot {}
 
 export interface PlayerHeader extends Engine.PlayerHeader {
   readonly march: MarchRules;
@@ -72,14 +72,14 @@ export function playerHeader(header: MarchHeader, seat: Seat | null): PlayerHead
   return Engine.playerHeaderWith(header, { march: header.march, wishes });
 }
 
-export type Table = Pick<PlayerHeader, 'armies' | 'march'>;
+export type MarchSetup = Pick<PlayerHeader, 'armies' | 'march'>;
 
 /** Forts are numbered from 1. */
-export const fortsOf = ({ forts }: Pick<MarchRules, 'forts'>): readonly number[] =>
+export const fortNumbers = ({ forts }: Pick<MarchRules, 'forts'>): readonly number[] =>
   Array.from({ length: forts }, (_, i) => i + 1);
 
 /** The officer who starts with this fort. Null for the first night's citadel, which they all race for. */
-export function ownerOf(
+export function fortOwner(
   { armies, march }: { readonly armies: number; readonly march: Pick<MarchRules, 'night' | 'forts'> },
   fort: number,
 ): Proposer | null {
@@ -93,7 +93,7 @@ export function atFort<T>(byFort: readonly T[], fort: number): T {
 }
 
 /** The header fields that make a fort an ordinary game of Paxos. Its id is the night's, then a dot and the fort's number. */
-export function fortSetting({ id, armies, level }: Pick<PlayerHeader, 'id' | 'armies' | 'level'>, fort: number) {
+export function fortHeaderFields({ id, armies, level }: Pick<PlayerHeader, 'id' | 'armies' | 'level'>, fort: number) {
   const format = Engine.RECORD_FORMAT;
   return { format, id: `${id}.${fort}`, armies, acceptRule: 'textbook', tent: 'separate', level } as const;
 }

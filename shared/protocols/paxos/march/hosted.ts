@@ -5,15 +5,15 @@ import { number, seat } from '../../../engine/game/schemas.ts';
 import { isAcceptor } from '../../../engine/game/seats.ts';
 import { viewAt } from '../../../engine/game/state.ts';
 import type { HostingDefinition } from '../../../engine/room/hosting.ts';
-import { MOVES } from '../room/hosting.ts';
-import { isMoot, nextMove, USUAL } from './bots.ts';
+import { MOVE_SCHEMAS } from '../room/hosting.ts';
+import { isPointlessToAnswer, nextMarchMove, DEFAULT_STRATEGY } from './bots.ts';
 import { SIGNALS } from './events.ts';
-import { LEEWAY, MOST_FORTS } from './header.ts';
+import { PATIENCE_FACTOR, MOST_FORTS } from './header.ts';
 import { dealNight } from './nights.ts';
 import { protocol, type Types } from './protocol.ts';
 import { isTooLate } from './view.ts';
 
-const [prepare, accept, answer, , claim] = MOVES;
+const [prepare, accept, answer, , claim] = MOVE_SCHEMAS;
 const { re, entry, reply } = answer.entries;
 const fort = number;
 const horse = v.exactOptional(v.literal(true));
@@ -41,16 +41,16 @@ export const hosting: HostingDefinition<Types> = {
     return {
       newBot: (view, { people }) => ({
         hasTimeouts: true,
-        next: (now) => nextMove(view, now, { ...USUAL, people: people() }),
+        next: (now) => nextMarchMove(view, now, { ...DEFAULT_STRATEGY, people: people() }),
       }),
       isMoveDue(one, now) {
         const view = viewAt(state, one);
         if (isTooLate(view, now)) return false;
-        if (isAcceptor(one)) return view.pending.some((letter) => !isMoot(view, letter));
+        if (isAcceptor(one)) return view.pending.some((letter) => !isPointlessToAnswer(view, letter));
         // A move is never due from the turncoat, who may stall, and nobody is obliged to take over a friend's fort.
-        return !view.isTurncoat && nextMove(view, now, { ...USUAL, takeOver: Infinity }) !== null;
+        return !view.isTurncoat && nextMarchMove(view, now, { ...DEFAULT_STRATEGY, takeOver: Infinity }) !== null;
       },
-      coverAfter: { idle: (night === 'first' ? 90_000 : 45_000) * LEEWAY[clock], absent: 5000 },
+      coverAfter: { idle: (night === 'first' ? 90_000 : 45_000) * PATIENCE_FACTOR[clock], absent: 5000 },
     };
   },
 };

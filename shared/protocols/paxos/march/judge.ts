@@ -7,8 +7,8 @@ import type * as Paxos from '../judge/verdict.ts';
 import type { MarchEvent } from './events.ts';
 import type { MarchRules } from './header.ts';
 import { outline } from './outline.ts';
-import { eventsAt, fortRecords, type NightRecord } from './record.ts';
-import { runOf, statusOf, type FortStatus } from './referee.ts';
+import { eventsAtFort, fortRecords, type NightRecord } from './record.ts';
+import { runOf, fortStatusOf, type FortStatus } from './referee.ts';
 
 export interface FortVerdict {
   readonly status: FortStatus;
@@ -40,7 +40,7 @@ export function judgeNight(record: NightRecord): MarchVerdict {
   const violations: MarchVerdict['violations'][number][] = [];
   const forts = fortRecords(record).map((own, i): FortVerdict => {
     const verdict = judgeRecord(own);
-    const inNight = eventsAt(record, i + 1);
+    const inNight = eventsAtFort(record, i + 1);
     for (const one of verdict.violations) {
       const event = inNight[one.seq - 1];
       const letter = event?.type === 'answered' ? event.reply : event?.type === 'sent' ? event.letter : null;
@@ -48,7 +48,7 @@ export function judgeNight(record: NightRecord): MarchVerdict {
       violations.push({ ...one, seq: event?.seq ?? 0, fort: i + 1, ...page });
     }
     const order = inNight.find((event) => event.type === 'ordered');
-    return { status: statusOf(verdict), order: order ? { by: order.by, at: order.at } : null, verdict };
+    return { status: fortStatusOf(verdict), order: order ? { by: order.by, at: order.at } : null, verdict };
   });
   const statuses = forts.map(({ status }) => status);
   const taken = runOf(statuses);
@@ -78,7 +78,7 @@ export function starsOf({ taken, goals, violations }: MarchVerdict): Stars {
   return { agreed: taken >= goals[0], together: taken >= goals[1], clean: taken > 0 && isClean(violations) };
 }
 
-export const progressOf = ({ taken, forts, road, outcome, edition }: MarchVerdict): MarchProgress => ({
+export const marchProgressOf = ({ taken, forts, road, outcome, edition }: MarchVerdict): MarchProgress => ({
   taken,
   of: forts.length,
   road,

@@ -1,9 +1,9 @@
 /** Summarises a night's long letters: who led at which fort, how many letters that saved, and who was outbid. */
 import { quorumOf } from '../../../engine/game/seats.ts';
 import type { Ballot, Game } from '../account/ballots.ts';
-import { outbidIn } from '../account/cause.ts';
+import { outbidRoundsIn } from '../account/cause.ts';
 import { envelopeOf } from './events.ts';
-import { isPage, type FortMove } from './fort-game.ts';
+import { isLongLetterPage, type FortMove } from './fort-game.ts';
 
 /** The letters of phase 1 for some forts. Each promise takes two: a prepare and its reply. */
 interface Postage {
@@ -12,7 +12,7 @@ interface Postage {
   readonly long: number;
 }
 
-export interface LongLetters {
+export interface LongLetterSummary {
   readonly isUsed: boolean;
   /** The pages of long letters whose promises were put to use, whoever had the seat by then. */
   readonly leads: readonly FortMove[];
@@ -25,17 +25,18 @@ export interface LongLetters {
   readonly duels: readonly { readonly loser: FortMove; readonly winner: FortMove }[];
 }
 
-const isLong = ({ trails }: Ballot): boolean => trails.some(({ letter }) => isPage(letter));
+const isLong = ({ trails }: Ballot): boolean => trails.some(({ letter }) => isLongLetterPage(letter));
 
 /** Counts the promises to a long letter. It checks the prepare, because an older client answers a long letter page by page. */
 const longPromises = ({ trails, promises }: Ballot): number =>
-  promises.filter(({ letter: { re } }) => trails.some(({ letter }) => letter.id === re && isPage(letter))).length;
+  promises.filter(({ letter: { re } }) => trails.some(({ letter }) => letter.id === re && isLongLetterPage(letter)))
+    .length;
 
 /**
  * Each officer's last round that used a long letter's promises: in a proposal, or in an order that their reports proved.
  * A proposal that a higher number overtook before it was chosen doesn't count.
  */
-export function leadsAt({ tonight, quorum, verdict, index }: Game): readonly Ballot[] {
+export function longLetterRounds({ tonight, quorum, verdict, index }: Game): readonly Ballot[] {
   function isUsed({ n, officer, proposal, seq }: Ballot): boolean {
     const higher = tonight.filter((other) => other.n > n);
     if (proposal !== null) return higher.length === 0 || verdict.chosen.some((pair) => pair.n === n);
@@ -50,19 +51,21 @@ export function leadsAt({ tonight, quorum, verdict, index }: Game): readonly Bal
     .filter((one, _, all) => all.findLast(({ officer }) => officer === one.officer) === one);
 }
 
-export function longLettersIn(games: readonly Game[], armies: number): LongLetters {
+export function summariseLongLetters(games: readonly Game[], armies: number): LongLetterSummary {
   const letters = games.flatMap(({ trails }) => trails.map(({ letter }) => letter));
-  const pages = new Set(letters.flatMap((letter) => (letter.kind === 'prepare' && isPage(letter) ? [letter.id] : [])));
+  const pages = new Set(
+    letters.flatMap((letter) => (letter.kind === 'prepare' && isLongLetterPage(letter) ? [letter.id] : [])),
+  );
   if (pages.size === 0) {
     const [forts, each] = [games.length, 2 * quorumOf(armies)];
     return { isUsed: false, leads: [], duels: [], postage: { forts, fortByFort: forts * each, long: armies * each } };
   }
   const carried = letters.filter((letter) => pages.has('re' in letter ? letter.re : letter.id));
   const moveOf = ({ officer, seq }: Ballot, i: number): FortMove => ({ fort: i + 1, seat: officer, seq });
-  const rounds = games.map(leadsAt);
+  const rounds = games.map(longLetterRounds);
   const leads = rounds.flatMap((ballots, i) => ballots.map((ballot) => moveOf(ballot, i)));
   const duels = games.flatMap((game, i) =>
-    outbidIn(game)
+    outbidRoundsIn(game)
       .filter(({ ballot, rival }) => game.tonight.includes(rival) && (isLong(ballot) || isLong(rival)))
       .map(({ ballot, rival }) => ({ loser: moveOf(ballot, i), winner: moveOf(rival, i) })),
   );

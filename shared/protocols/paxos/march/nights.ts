@@ -4,26 +4,34 @@ import { CALM_VALLEY, type NetworkSettings } from '../../../engine/game/network.
 import { acceptorsOf, proposersOf, type Seat } from '../../../engine/game/seats.ts';
 import { newSeed, MIN_PLAYERS_FOR_RED } from '../../../engine/room/campaign.ts';
 import type { DealtNight, NightSetup } from '../../../engine/room/hosting.ts';
-import { fortsOf, HERALDS_MS, LEEWAY, MOST_FORTS, RAID_MS, type MarchRules, type Plot } from './header.ts';
+import {
+  fortNumbers,
+  ANNOUNCE_GRACE_MS,
+  PATIENCE_FACTOR,
+  MOST_FORTS,
+  RAID_MS,
+  type MarchRules,
+  type NightPlot,
+} from './header.ts';
 import { outline, type NightId, type Settings } from './outline.ts';
 
 export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00', '10:00'];
 
 /** The parameters in which the editions differ. */
-export interface Recipe extends Pick<MarchRules, 'edition'> {
+export interface EditionParameters extends Pick<MarchRules, 'edition'> {
   readonly nights: Readonly<Record<Exclude<NightId, 'first'>, Pick<MarchRules, 'goals'> & { readonly length: number }>>;
   readonly storm: Partial<NetworkSettings>;
   readonly floods: { readonly rounds: number; readonly length: number };
-  readonly raids: (armies: number, dice: Dice, leeway: number) => Plot['raids'];
+  readonly raids: (armies: number, dice: Dice, leeway: number) => NightPlot['raids'];
   readonly turnsAt: (secret: Dice) => number;
 }
 
 /** The turncoat learns their role before anybody has had time to move. */
-export const TURNS_AT_MS = 500;
+export const TURNCOAT_TOLD_AT_MS = 500;
 /** The first night is longer, because new players have to read as they go. */
 const FIRST_NIGHT_MS = 300_000;
 
-const RECIPE: Recipe = {
+const RECIPE: EditionParameters = {
   edition: 2,
   nights: {
     road: { goals: [4, 8], length: 180_000 },
@@ -36,18 +44,19 @@ const RECIPE: Recipe = {
   // Each officer is raided once, while they are likely to hold the promises of a long letter.
   raids: (armies, dice, leeway) =>
     dice.shuffled(proposersOf(armies)).map((seat, i) => {
-      const at = (35_000 + Math.round((i * 18_000) / armies) + dice.below(4000)) * Math.min(leeway, LEEWAY.relaxed);
+      const at =
+        (35_000 + Math.round((i * 18_000) / armies) + dice.below(4000)) * Math.min(leeway, PATIENCE_FACTOR.relaxed);
       return { seat, at, until: at + RAID_MS };
     }),
-  turnsAt: () => TURNS_AT_MS,
+  turnsAt: () => TURNCOAT_TOLD_AT_MS,
 };
 
 /** Generates one night. `secret` draws what players must not be able to work out from the road's seed, such as the turncoat. */
-export function dealNight(table: NightSetup, secret: Dice, recipe = RECIPE): DealtNight & Plot {
+export function dealNight(table: NightSetup, secret: Dice, recipe = RECIPE): DealtNight & NightPlot {
   const { armies, previous } = table;
   const night = table.id as NightId;
   const settings = table.settings as Settings;
-  const continued = night === 'first' ? undefined : (previous as Partial<Plot> | null)?.road;
+  const continued = night === 'first' ? undefined : (previous as Partial<NightPlot> | null)?.road;
   const { clock = outline.settings.clock.fallback, road = continued ?? newSeed(secret) } = settings;
   const { length, ...size } =
     night === 'first'
@@ -60,21 +69,21 @@ export function dealNight(table: NightSetup, secret: Dice, recipe = RECIPE): Dea
   return {
     road,
     march,
-    wishes: fortsOf(march).map(() => {
+    wishes: fortNumbers(march).map(() => {
       const times = dice.shuffled(TIMES);
       return Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, times[i] as string]));
     }),
-    raids: night === 'raids' ? recipe.raids(armies, dice, LEEWAY[clock]) : [],
+    raids: night === 'raids' ? recipe.raids(armies, dice, PATIENCE_FACTOR[clock]) : [],
     floods: night === 'storm' ? floodsOn(armies, dice, recipe.floods) : [],
     turncoat: night === 'turncoat' ? { seat: secret.pick(suspects(table)), at: recipe.turnsAt(secret) } : null,
     valley: { ...CALM_VALLEY, ownCampAtOnce: false, walk: [1000, 2000], ...(night === 'storm' && recipe.storm) },
     pace: [3000, 6000],
-    dawn: HERALDS_MS,
-    ...(isTimed && { night: length * LEEWAY[clock] }),
+    dawn: ANNOUNCE_GRACE_MS,
+    ...(isTimed && { night: length * PATIENCE_FACTOR[clock] }),
   };
 }
 
-function floodsOn(armies: number, dice: Dice, { rounds, length }: Recipe['floods']): Plot['floods'] {
+function floodsOn(armies: number, dice: Dice, { rounds, length }: EditionParameters['floods']): NightPlot['floods'] {
   const generals = dice.shuffled(acceptorsOf(armies));
   const seats = Array.from({ length: rounds }, () => generals).flat();
   return seats.map((seat, i) => ({ seat, at: 10_000 + i * length, until: 10_000 + (i + 1) * length }));

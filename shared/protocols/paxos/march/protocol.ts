@@ -1,15 +1,15 @@
 /** The march, as the engine takes it: one game whose letters belong to many instances of Paxos. */
 import { defineProtocol, type Narrowed, type ProtocolDefinition } from '../../../engine/game/protocol.ts';
 import type { Letter } from '../letters.ts';
-import { dawnAfter, decide, mayMove } from './decide.ts';
-import type { MarchAct, MarchEvent, MarchMove, SeenEvent, SignalLetter } from './events.ts';
+import { dawnAfter, decideMarchMove, mayMove } from './decide.ts';
+import type { MarchAct, MarchEvent, MarchMove, MarchPlayerEvent, SignalLetter } from './events.ts';
 import { playerHeader, type MarchHeader, type PlayerHeader } from './header.ts';
-import { judgeNight, progressOf, starsOf, type MarchVerdict } from './judge.ts';
+import { judgeNight, marchProgressOf, starsOf, type MarchVerdict } from './judge.ts';
 import { outline } from './outline.ts';
 import { fortRecords, RECORD } from './record.ts';
-import { newReferee, reveal, watcher, type MarchReferee } from './referee.ts';
+import { newReferee, redactMarchEvent, newMarchWatcher, type MarchReferee } from './referee.ts';
 import { newView, viewEvent, type MarchView } from './view.ts';
-import { dispatch, evolve, extendState, nextHappening, type MarchState } from './world.ts';
+import { dispatchLetter, evolve, extendState, nextTimedEvents, type MarchState } from './world.ts';
 
 export interface Types {
   readonly recordHeader: MarchHeader;
@@ -19,7 +19,7 @@ export interface Types {
   readonly move: MarchMove;
   readonly act: MarchAct;
   readonly event: MarchEvent;
-  readonly seen: SeenEvent;
+  readonly seen: MarchPlayerEvent;
   readonly view: MarchView;
   readonly verdict: MarchVerdict;
   readonly referee: MarchReferee;
@@ -31,19 +31,19 @@ export const definition = {
   record: RECORD,
   judge: judgeNight,
   stars: starsOf,
-  progress: progressOf,
+  progress: marchProgressOf,
   instances: fortRecords,
   newReferee,
-  watcher,
+  watcher: newMarchWatcher,
   extendState,
   evolve,
   mayMove,
-  decide,
+  decide: decideMarchMove,
   dawnAfter,
-  dispatch,
-  nextHappening,
+  dispatch: dispatchLetter,
+  nextHappening: nextTimedEvents,
   playerHeader,
-  revealer: () => reveal,
+  revealer: () => redactMarchEvent,
   newView,
   viewEvent,
 } satisfies ProtocolDefinition<Narrowed<Types>>;

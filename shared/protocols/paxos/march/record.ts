@@ -18,7 +18,7 @@ import type { SessionRecord } from '../../../engine/game/record.ts';
 import * as Paxos from '../play/record.ts';
 import { ROUTING } from '../possible.ts';
 import { fortOf, fortOfLetter, type MarchEvent } from './events.ts';
-import { fortSetting, fortsOf, MOST_FORTS, type MarchHeader } from './header.ts';
+import { fortHeaderFields, fortNumbers, MOST_FORTS, type MarchHeader } from './header.ts';
 import { outline } from './outline.ts';
 import { fortNote } from './fort-game.ts';
 
@@ -94,18 +94,18 @@ export const RECORD = recordFormat({
 });
 
 /** A fort's events, with the night's numbering. */
-export function eventsAt({ events }: NightRecord, fort: number): readonly MarchEvent[] {
+export function eventsAtFort({ events }: NightRecord, fort: number): readonly MarchEvent[] {
   return (events as readonly MarchEvent[]).filter((event) => [fort, 'all'].includes(fortOf(event) ?? 0));
 }
 
 /** The vanguard's part is everything before the first `seated` event. */
 export function fortRecords(night: NightRecord): readonly Paxos.SessionRecord[] {
   const { seed, valley, wishes, march } = night.header;
-  return fortsOf(march).map((number) => {
+  return fortNumbers(march).map((number) => {
     const fort = fortNote(march, number);
     return {
-      header: { ...fortSetting(night.header, number), seed, valley, wishes: wishes[number - 1], fort },
-      events: eventsAt(night, number).map((event, i) => ({ ...event, seq: i + 1 })),
+      header: { ...fortHeaderFields(night.header, number), seed, valley, wishes: wishes[number - 1], fort },
+      events: eventsAtFort(night, number).map((event, i) => ({ ...event, seq: i + 1 })),
     };
   });
 }

@@ -4,16 +4,16 @@ import { addToLog, newMessageLog, type MessageLog } from '../../../engine/game/m
 import { CALM_VALLEY } from '../../../engine/game/network.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
 import { isMistake, type JudgedEvent } from '../../../engine/game/verdict.ts';
-import { battleOf } from '../judge/battle.ts';
-import type { Battle } from '../judge/verdict.ts';
+import { battleOutcomeOf } from '../judge/battle.ts';
+import type { BattleOutcome } from '../judge/verdict.ts';
 import type { Letter, Pair } from '../letters.ts';
 import type * as Paxos from '../play/events.ts';
 import { evolve, newGame } from '../play/game.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import type { GameState } from '../play/state.ts';
-import { findings } from '../referee.ts';
-import { concerned, type MarchEvent, type SeenEvent, type SignalLetter } from './events.ts';
-import { fortSetting, fortsOf, type MarchHeader } from './header.ts';
+import { findingsOnAct } from '../referee.ts';
+import { atFortsOfEvent, type MarchEvent, type MarchPlayerEvent, type SignalLetter } from './events.ts';
+import { fortHeaderFields, fortNumbers, type MarchHeader } from './header.ts';
 
 export interface MarchReferee {
   /** The letters of all forts, and the signals. */
@@ -25,24 +25,25 @@ export interface MarchReferee {
 
 /** A spectator's header is enough. It lacks the seed, but only new letters need that. */
 export function newReferee(header: MarchHeader): MarchReferee {
-  const forts = fortsOf(header.march).map((fort) =>
-    newGame({ ...fortSetting(header, fort), seed: `${header.seed} ${fort}`, valley: CALM_VALLEY, wishes: {} }),
+  const forts = fortNumbers(header.march).map((fort) =>
+    newGame({ ...fortHeaderFields(header, fort), seed: `${header.seed} ${fort}`, valley: CALM_VALLEY, wishes: {} }),
   );
   return { messages: newMessageLog(header.armies), forts, turncoat: null };
 }
 
 export function advance(referee: MarchReferee, event: MarchEvent): void {
   addToLog(referee.messages, event);
-  for (const game of concerned(referee.forts, event)) evolve(game, { ...event, seq: game.seq + 1 } as Paxos.GameEvent);
+  for (const game of atFortsOfEvent(referee.forts, event))
+    evolve(game, { ...event, seq: game.seq + 1 } as Paxos.GameEvent);
   if (event.type === 'turned') referee.turncoat = event.seat;
   if (event.type === 'accused' && event.seat === referee.turncoat) referee.turncoat = null;
 }
 
-export const watcher =
+export const newMarchWatcher =
   (referee: MarchReferee) =>
   (event: MarchEvent): JudgedEvent => {
-    const found = concerned(referee.forts, event).flatMap((game) =>
-      isProtocolEvent(event) ? findings(game.referee, event) : [],
+    const found = atFortsOfEvent(referee.forts, event).flatMap((game) =>
+      isProtocolEvent(event) ? findingsOnAct(game.referee, event) : [],
     );
     advance(referee, event);
     return { event: event as GameEvent, broken: found.filter(isMistake).map(({ rule }) => rule) };
@@ -57,12 +58,12 @@ export const watcher =
  */
 export type FortStatus = 'taken' | 'split' | 'routed' | 'chosen' | 'open';
 
-export function statusOf({
+export function fortStatusOf({
   chosen,
   battle,
 }: {
   readonly chosen: readonly Pair[];
-  readonly battle: Battle;
+  readonly battle: BattleOutcome;
 }): FortStatus {
   const time = chosen[0]?.value;
   if (chosen.some(({ value }) => value !== time)) return 'split';
@@ -75,10 +76,10 @@ export function statusOf({
  * How each fort stands during the night. While an order for the chosen time is on its way to the other armies, the fort is
  * still `chosen`. It is a global fact, so it is never on a player's screen.
  */
-export const statusesIn = ({ forts }: MarchReferee, isOver = false): readonly FortStatus[] =>
+export const fortStatuses = ({ forts }: MarchReferee, isOver = false): readonly FortStatus[] =>
   forts.map(({ referee }) => {
-    const [{ chosen }, battle] = [referee, battleOf(referee)];
-    const status = statusOf({ chosen, battle });
+    const [{ chosen }, battle] = [referee, battleOutcomeOf(referee)];
+    const status = fortStatusOf({ chosen, battle });
     const isGathering = battle.armies.every(({ value }) => value === null || value === chosen[0]?.value);
     return status === 'routed' && isGathering && !isOver ? 'chosen' : status;
   });
@@ -89,13 +90,13 @@ export function runOf(statuses: readonly FortStatus[]): number {
   return gap === -1 ? statuses.length : gap;
 }
 
-export interface Halt {
+export interface ArmyHalt {
   readonly fort: number;
   readonly isConflict: boolean;
 }
 
 /** A split fort stops the army for good. Everyone finds that out when its orders conflict, or when the army gets there. */
-export function haltAt(forts: readonly { isSplit: boolean; ordered: readonly string[] }[]): Halt | null {
+export function armyHaltAt(forts: readonly { isSplit: boolean; ordered: readonly string[] }[]): ArmyHalt | null {
   for (const [i, { isSplit, ordered }] of forts.entries()) {
     const isConflict = new Set(ordered).size > 1;
     if (isSplit && (isConflict || forts.slice(0, i + 1).every((fort) => fort.ordered.length > 0)))
@@ -105,7 +106,7 @@ export function haltAt(forts: readonly { isSplit: boolean; ordered: readonly str
 }
 
 /** What a seat sees besides its letters: its own moves and treason, the floods, and the votes. */
-export function reveal(event: MarchEvent, seat: Seat): SeenEvent | null {
+export function redactMarchEvent(event: MarchEvent, seat: Seat): MarchPlayerEvent | null {
   const { at } = event;
   switch (event.type) {
     case 'claimed': {

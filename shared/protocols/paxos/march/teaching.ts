@@ -3,27 +3,27 @@ import type { MoveCsvColumns, StudentSimulator, InstanceSplitter } from '../../.
 import type { HelpReceived } from '../../../engine/room/events.ts';
 import { teaching as paxos } from '../class/teaching.ts';
 import type { GameEvent } from '../play/events.ts';
-import { nextMove, USUAL } from './bots.ts';
-import { fortOf, fortOfLetter, stepsOf, type MarchEvent, type MarchMove } from './events.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from './bots.ts';
+import { fortOf, fortOfLetter, fortStepsOf, type MarchEvent, type MarchMove } from './events.ts';
 import { atFort } from './header.ts';
 import type { MarchVerdict } from './judge.ts';
-import { eventsAt, type NightRecord } from './record.ts';
+import { eventsAtFort, type NightRecord } from './record.ts';
 import type { MarchView } from './view.ts';
 
 const followsFromClaim = ({ type }: { readonly type: string }): boolean => type === 'announce' || type === 'order';
 
 const withinForts = ({ pages }: MarchView, move: MarchMove) =>
-  stepsOf(move).map(({ fort, command }) => ({ view: atFort(pages, fort).view, move: command }));
+  fortStepsOf(move).map(({ fort, command }) => ({ view: atFort(pages, fort).view, move: command }));
 
 const splitting: InstanceSplitter<MarchView, MarchMove, MarchVerdict> = {
   within: (view, move) => withinForts(view, move)[0] ?? null,
   verdictsIn: ({ forts }) => forts.map(({ verdict }) => verdict),
   aidsAt(record, aids, fort) {
-    const events = eventsAt(record as NightRecord, fort);
+    const events = eventsAtFort(record as NightRecord, fort);
     return aids.flatMap(({ member, aid, seq: inNight }): HelpReceived[] => {
       const seq = events.findLastIndex((event) => event.seq <= inNight) + 1;
       if (aid.type === 'helped') return aid.re === null || fortOfLetter(aid.re) === fort ? [{ member, aid, seq }] : [];
-      return stepsOf(aid.command as MarchMove)
+      return fortStepsOf(aid.command as MarchMove)
         .filter((step) => step.fort === fort)
         .map(({ command }) => ({ member, aid: { ...aid, command }, seq }));
     });
@@ -56,7 +56,7 @@ const discussing: typeof paxos.discussing = {
 
 const playing: StudentSimulator<MarchView, MarchMove> = {
   // Unlike bots, which give people a head start, simulated students race for the citadel.
-  nextMove: (view, now) => nextMove(view, now, { ...USUAL, races: true }),
+  nextMove: (view, now) => nextMarchMove(view, now, { ...DEFAULT_STRATEGY, races: true }),
   variantsOf(view, move) {
     if (move.type === 'attack') return [{ ...move, evidence: move.evidence.slice(0, 1) }];
     if (move.type === 'long-answer') {

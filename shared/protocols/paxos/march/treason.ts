@@ -2,10 +2,10 @@
 import type { Proposer, Seat } from '../../../engine/game/seats.ts';
 import type { Move } from '../../../engine/replay/account.ts';
 import type { Ballot, Game } from '../account/ballots.ts';
-import { isLastMinute, outbidIn, raidOn } from '../account/cause.ts';
+import { isLastMinute, outbidRoundsIn, raidStallOf } from '../account/cause.ts';
 import type { MarchEvent } from './events.ts';
 import type { FortMove } from './fort-game.ts';
-import { ownerOf } from './header.ts';
+import { fortOwner } from './header.ts';
 import { starsOf, type MarchVerdict } from './judge.ts';
 
 /**
@@ -16,10 +16,10 @@ import { starsOf, type MarchVerdict } from './judge.ts';
  *  dropped   was refused at a fort of their own, and didn't ask again
  *  idle      never wrote about a fort of their own that the goal needed
  */
-export const TRICKS = ['outbid', 'too-few', 'promises', 'proof', 'dropped', 'idle'] as const;
+export const TREASON_KINDS = ['outbid', 'too-few', 'promises', 'proof', 'dropped', 'idle'] as const;
 
 export interface Trick {
-  readonly type: (typeof TRICKS)[number];
+  readonly type: (typeof TREASON_KINDS)[number];
   readonly fort: number;
   readonly victim?: FortMove;
 }
@@ -29,7 +29,7 @@ interface Vote {
   readonly of: Move;
 }
 
-export interface Treason extends Move {
+export interface TreasonReport extends Move {
   readonly at: number;
   /** Only the first edition has ambushes. */
   readonly catches: number;
@@ -41,11 +41,11 @@ export interface Treason extends Move {
   readonly won: boolean;
 }
 
-export function treasonIn(
+export function treasonReportOf(
   verdict: MarchVerdict,
   events: readonly MarchEvent[],
   games: readonly Game[],
-): Treason | null {
+): TreasonReport | null {
   const { turncoat, accusation, edition, night, goals, forts } = verdict;
   if (turncoat === null) return null;
   const seqOf = (type: MarchEvent['type']): number => events.find((event) => event.type === type)?.seq ?? 0;
@@ -57,7 +57,7 @@ export function treasonIn(
   const cast = events.filter((event) => event.type === 'suspected' || event.type === 'accused');
   const until = events.find(({ type }) => type === 'council')?.at ?? (isRight ? accusation.at : Infinity);
   const tricks = games.flatMap((game, i) => {
-    const owner = ownerOf({ armies: game.index.header.armies, march: { night, forts: forts.length } }, i + 1);
+    const owner = fortOwner({ armies: game.index.header.armies, march: { night, forts: forts.length } }, i + 1);
     // Leaving a friend's fort after a refusal is correct play, so `dropped` counts only at the turncoat's own forts.
     const found = tricksAt(game, i + 1, turncoat.seat as Proposer, until).filter(
       ({ type }) => type !== 'dropped' || owner === turncoat.seat,
@@ -86,7 +86,8 @@ function tricksAt(game: Game, fort: number, seat: Proposer, until: number): read
   const fell = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;
   /** Whether a move that was possible from the event `from` was withheld until `to`. A raid or the fort's fall ends the wait. */
   const stalled = (from: number, to = Infinity): boolean =>
-    Math.min(until, timeOf(Math.min(to, fell, raidOn(game, seat, from)?.seq ?? Infinity))) - timeOf(from) >= STALLED_MS;
+    Math.min(until, timeOf(Math.min(to, fell, raidStallOf(game, seat, from)?.seq ?? Infinity))) - timeOf(from) >=
+    STALLED_MS;
   const own = tonight.filter(({ officer, seq }) => officer === seat && timeOf(seq) < until);
 
   function wroteToFew({ trails }: Ballot, kind: 'prepare' | 'accept'): boolean {
@@ -110,7 +111,7 @@ function tricksAt(game: Game, fort: number, seat: Proposer, until: number): read
     dropped: !proof && refusal?.arrived !== undefined && stalled(refusal.arrived),
   };
   return [
-    ...outbidIn(game)
+    ...outbidRoundsIn(game)
       .filter(({ ballot, rival }) => own.includes(rival) && ballot.seq < rival.seq)
       .map(({ ballot }): Trick => ({ type: 'outbid', fort, victim: { fort, seat: ballot.officer, seq: ballot.seq } })),
     ...(['too-few', 'promises', 'proof', 'dropped'] as const).flatMap((type) => (done[type] ? [{ type, fort }] : [])),

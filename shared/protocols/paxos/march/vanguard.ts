@@ -8,7 +8,7 @@ import { toReply } from '../answer.ts';
 import type { Request } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { vanguardId, type MarchAct } from './events.ts';
-import { atFort, fortsOf, ownerOf, type MarchHeader } from './header.ts';
+import { atFort, fortNumbers, fortOwner, type MarchHeader } from './header.ts';
 import { TIMES } from './nights.ts';
 import type { NightId } from './outline.ts';
 
@@ -32,31 +32,34 @@ interface Ground {
   readonly other: string;
 }
 
-export type Leftover = (ground: Ground) => readonly Sending[];
+export type VanguardScript = (ground: Ground) => readonly Sending[];
 
-const nothing: Leftover = () => [];
+const nothing: VanguardScript = () => [];
 
 /** Each general holds a vote under a different number. All but one are for the same time, which proves nothing. */
-const conflict: Leftover = ({ generals, quorum, one, other }) =>
+const conflict: VanguardScript = ({ generals, quorum, one, other }) =>
   generals.flatMap((general, i) => [
     { n: i + 1, to: generals.toSpliced(i === 1 ? 0 : 1, 1).slice(0, quorum) },
     { n: i + 1, value: i === 1 ? other : one, to: [general] },
   ]);
 
 /** Every promise reports the same time. */
-const reported: Leftover = (ground) => conflict({ ...ground, other: ground.one });
+const reported: VanguardScript = (ground) => conflict({ ...ground, other: ground.one });
 
 /** A time is chosen already, so a careless move can split the fort. */
-const chosen: Leftover = ({ generals, quorum, low, one }) => [
+const chosen: VanguardScript = ({ generals, quorum, low, one }) => [
   { n: low, to: generals.slice(0, quorum) },
   { n: low, value: one, to: generals.slice(0, quorum) },
 ];
 
 /** Like `chosen`, and a majority must also refuse the officer's first number. */
-const outbid: Leftover = (ground) => [...chosen(ground), { n: ground.high, to: ground.generals.slice(-ground.quorum) }];
+const outbid: VanguardScript = (ground) => [
+  ...chosen(ground),
+  { n: ground.high, to: ground.generals.slice(-ground.quorum) },
+];
 
 /** Every general must refuse the officer's first number. One has a vote to report. */
-export const barred: Leftover = ({ generals, high, one }) => [
+export const outbidEverywhere: VanguardScript = ({ generals, high, one }) => [
   { n: high, to: generals },
   { n: high, value: one, to: generals.slice(0, 1) },
 ];
@@ -65,36 +68,36 @@ export const barred: Leftover = ({ generals, high, one }) => [
  * One vote short. A general who takes the late proposal before the new prepare gets the time chosen,
  * and the reports then prove it, which saves the officer a round.
  */
-export const half: Leftover = ({ generals, quorum, low, one }) => [
+export const almostChosen: VanguardScript = ({ generals, quorum, low, one }) => [
   { n: low, to: generals.slice(0, quorum) },
   { n: low, value: one, to: generals.slice(0, quorum - 1), late: generals.slice(quorum - 1) },
 ];
 
 /** The leftovers for the forts after each officer's first one, by night. Any remaining forts start empty. */
-const BEYOND: Readonly<Record<NightId, readonly Leftover[]>> = {
+const BEYOND: Readonly<Record<NightId, readonly VanguardScript[]>> = {
   first: [],
-  road: [half, conflict, outbid, outbid, outbid, barred, barred],
-  storm: [conflict, outbid, barred],
+  road: [almostChosen, conflict, outbid, outbid, outbid, outbidEverywhere, outbidEverywhere],
+  storm: [conflict, outbid, outbidEverywhere],
   raids: [conflict, conflict, chosen],
-  turncoat: [conflict, chosen, barred],
+  turncoat: [conflict, chosen, outbidEverywhere],
 };
 
 /** The leftover at each fort. Each officer's first fort always has a vote to report, because a player may be new on any night. */
-function leftoversOn({ armies, march }: MarchHeader, dice: Dice): readonly Leftover[] {
-  const others = fortsOf(march)
+function leftoversOn({ armies, march }: MarchHeader, dice: Dice): readonly VanguardScript[] {
+  const others = fortNumbers(march)
     .slice(armies)
     .map((_, i) => BEYOND[march.night][i] ?? nothing);
   return [...proposersOf(armies).map(() => (march.night === 'first' ? reported : conflict)), ...dice.shuffled(others)];
 }
 
-export function vanguardOf(header: MarchHeader, deal = leftoversOn): readonly MarchAct[] {
+export function vanguardEvents(header: MarchHeader, deal = leftoversOn): readonly MarchAct[] {
   const { armies, road, march, wishes } = header;
   const dice = new Dice(`${road} ${march.night} vanguard`);
   return deal(header, dice).flatMap((leftover, i) => {
     const fort = i + 1;
     const wished = Object.values(atFort(wishes, fort));
     const [one, other] = dice.shuffled(TIMES.filter((time) => !wished.includes(time))) as [string, string];
-    const low = dice.pick([1, 2, 3].filter((n) => proposerOf(n) !== ownerOf(header, fort)));
+    const low = dice.pick([1, 2, 3].filter((n) => proposerOf(n) !== fortOwner(header, fort)));
     const generals = dice.shuffled(acceptorsOf(armies));
     const ground = {
       generals,

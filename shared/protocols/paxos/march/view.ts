@@ -6,29 +6,29 @@ import { nextNumber } from '../play/bots/officer-bot.ts';
 import type { PlayerEvent } from '../play/redact.ts';
 import * as Paxos from '../play/view.ts';
 import {
-  concerned,
+  atFortsOfEvent,
   envelopeOf,
   fortOfLetter,
   isVanguards,
   type MarchMove,
-  type Say,
-  type SeenEvent,
+  type SignalKind,
+  type MarchPlayerEvent,
   type SignalLetter,
 } from './events.ts';
 import {
   atFort,
-  fortSetting,
-  fortsOf,
-  HERALDS_MS,
+  fortHeaderFields,
+  fortNumbers,
+  ANNOUNCE_GRACE_MS,
   HORSE_REST_MS,
-  messengersOf,
-  REPLACED_MS,
-  SIGNAL_REST_MS,
+  messengersPerOfficer,
+  MESSENGER_TIMEOUT_MS,
+  SIGNAL_COOLDOWN_MS,
   type PlayerHeader,
 } from './header.ts';
 
 /** An officer's latest round at a fort. A raid clears only its `replies`. */
-export interface Ballot {
+export interface OfficerRound {
   readonly n: number;
   /** The first envelope that carried it. */
   readonly envelope: string;
@@ -42,28 +42,28 @@ export interface Ballot {
   readonly tries: number;
 }
 
-export interface Page {
+export interface FortView {
   readonly fort: number;
   readonly view: Paxos.PlayerView;
-  ballot: Ballot | null;
+  ballot: OfficerRound | null;
   /** The order to attack, as this player gave or heard it. Only dawn tells whether it was right. */
   order: { readonly value: string; readonly by: Seat; readonly at: number } | null;
-  signal: { readonly say: Say; readonly by: Seat; readonly at: number } | null;
+  signal: { readonly say: SignalKind; readonly by: Seat; readonly at: number } | null;
 }
 
 /** A request that awaits its reply: in a general's inbox, or with an officer's messenger. */
-export interface Pending {
+export interface PendingRequest {
   readonly fort: number;
   readonly letter: Request;
   readonly at: number;
 }
 
-type Seen<Type> = Extract<SeenEvent, { type: Type }>;
+type Seen<Type> = Extract<MarchPlayerEvent, { type: Type }>;
 
 export interface MarchView extends PlayerView<Letter | SignalLetter, PlayerHeader> {
-  readonly pages: readonly Page[];
+  readonly pages: readonly FortView[];
   /** Oldest first. Once a fort has its order, nobody waits for answers about it. */
-  pending: readonly Pending[];
+  pending: readonly PendingRequest[];
   /** When the horse is back, and when the next signal may be sent. */
   horseAt: number;
   signalAt: number;
@@ -80,8 +80,8 @@ export interface MarchView extends PlayerView<Letter | SignalLetter, PlayerHeade
 }
 
 export function newView(header: PlayerHeader, seat: Seat): MarchView {
-  const pages = fortsOf(header.march).map((fort): Page => {
-    const view = Paxos.newView({ ...fortSetting(header, fort), wish: header.wishes[fort - 1] ?? null }, seat);
+  const pages = fortNumbers(header.march).map((fort): FortView => {
+    const view = Paxos.newView({ ...fortHeaderFields(header, fort), wish: header.wishes[fort - 1] ?? null }, seat);
     return { fort, view, ballot: null, order: null, signal: null };
   });
   const own = {
@@ -99,9 +99,9 @@ export function newView(header: PlayerHeader, seat: Seat): MarchView {
   return { ...blankView(header, seat, {}), ...own };
 }
 
-export function viewEvent(view: MarchView, event: SeenEvent): void {
+export function viewEvent(view: MarchView, event: MarchPlayerEvent): void {
   evolveBaseView(view, event);
-  for (const page of concerned(view.pages, event)) Paxos.viewEvent(page.view, event as PlayerEvent);
+  for (const page of atFortsOfEvent(view.pages, event)) Paxos.viewEvent(page.view, event as PlayerEvent);
   const { at } = event;
   switch (event.type) {
     case 'sent':
@@ -139,7 +139,7 @@ export function viewEvent(view: MarchView, event: SeenEvent): void {
   }
 }
 
-function settle(view: MarchView, isDone: (pending: Pending) => boolean): void {
+function settle(view: MarchView, isDone: (pending: PendingRequest) => boolean): void {
   view.pending = view.pending.filter((pending) => !isDone(pending));
 }
 
@@ -159,13 +159,13 @@ function noteLetter(view: MarchView, letter: Letter | SignalLetter): void {
 function noteSignal(view: MarchView, { fort, say, from }: SignalLetter): void {
   const [{ at, seat }, page] = [view, atFort(view.pages, fort)];
   const { signal } = page;
-  const isCrossed = say === 'mine' && signal?.say === 'mine' && at - signal.at < SIGNAL_REST_MS;
+  const isCrossed = say === 'mine' && signal?.say === 'mine' && at - signal.at < SIGNAL_COOLDOWN_MS;
   if (!isCrossed || from < signal.by) page.signal = { say, by: from, at };
-  if (from === seat) view.signalAt = at + SIGNAL_REST_MS;
+  if (from === seat) view.signalAt = at + SIGNAL_COOLDOWN_MS;
 }
 
 /** One answer will do for a request that has come twice. */
-function putInInbox(view: MarchView, { fort, order }: Page, letter: Request): void {
+function putInInbox(view: MarchView, { fort, order }: FortView, letter: Request): void {
   const isWaiting = view.pending.some((one) => one.fort === fort && isSameRequest(one.letter, letter));
   if (order === null && !isWaiting) view.pending = [...view.pending, { fort, letter, at: view.at }];
 }
@@ -175,7 +175,7 @@ function isSameRequest(a: Request, b: Request): boolean {
   return a.from === b.from && a.to === b.to && a.n === b.n && valueOf(a) === valueOf(b);
 }
 
-function noteRequest(view: MarchView, page: Page, letter: Request): void {
+function noteRequest(view: MarchView, page: FortView, letter: Request): void {
   const { at } = view;
   if (page.ballot?.n !== letter.n) {
     page.ballot = {
@@ -192,7 +192,7 @@ function noteRequest(view: MarchView, page: Page, letter: Request): void {
   view.pending = [...view.pending, { fort: page.fort, letter, at }];
 }
 
-function noteReply(view: MarchView, { fort, ballot, view: { sent } }: Page, reply: Reply): void {
+function noteReply(view: MarchView, { fort, ballot, view: { sent } }: FortView, reply: Reply): void {
   const request = sent.filter(isRequest).find(({ id }) => id === reply.re);
   if (request !== undefined) settle(view, (one) => one.fort === fort && isSameRequest(one.letter, request));
   if (ballot?.n !== reply.n) return;
@@ -202,12 +202,12 @@ function noteReply(view: MarchView, { fort, ballot, view: { sent } }: Page, repl
 }
 
 /** The pending pages that came or went in one envelope with this one, in the road's order. */
-export const pagesWith = ({ pending }: MarchView, { letter }: Pending): readonly Pending[] =>
+export const pagesInEnvelope = ({ pending }: MarchView, { letter }: PendingRequest): readonly PendingRequest[] =>
   pending.filter((one) => envelopeOf(one.letter) === envelopeOf(letter)).sort((a, b) => a.fort - b.fort);
 
 /** The first page of each pending envelope, oldest first. */
-export function envelopesIn({ pending }: MarchView): readonly Pending[] {
-  const firsts = new Map<string, Pending>();
+export function pendingEnvelopes({ pending }: MarchView): readonly PendingRequest[] {
+  const firsts = new Map<string, PendingRequest>();
   for (const one of pending) {
     const envelope = envelopeOf(one.letter);
     if (one.fort < (firsts.get(envelope)?.fort ?? Infinity)) firsts.set(envelope, one);
@@ -217,38 +217,38 @@ export function envelopesIn({ pending }: MarchView): readonly Pending[] {
 
 /** Whether it is too late for a letter sent now to take a fort. */
 export const isTooLate = ({ ended, ends, councilAt }: MarchView, now: number): boolean =>
-  ended || councilAt !== null || now >= (ends ?? Infinity) - HERALDS_MS;
+  ended || councilAt !== null || now >= (ends ?? Infinity) - ANNOUNCE_GRACE_MS;
 
 /** The general whose road is flooded at this time. */
-export const floodedAt = ({ flood }: MarchView, now: number): Seat | null =>
+export const floodedGeneral = ({ flood }: MarchView, now: number): Seat | null =>
   flood !== null && now < flood.until ? flood.seat : null;
 
 /** An officer's messengers who are away. */
-export const errandsOf = (view: MarchView, now: number): readonly Pending[] =>
-  envelopesIn(view).filter(({ at }) => now < at + REPLACED_MS);
+export const messengersAway = (view: MarchView, now: number): readonly PendingRequest[] =>
+  pendingEnvelopes(view).filter(({ at }) => now < at + MESSENGER_TIMEOUT_MS);
 
 /** An officer who is wrongly accused loses this many messengers. */
-export const ARRESTED = 2;
+export const ARREST_PENALTY = 2;
 
 export function messengersHome(view: MarchView, now: number): number {
-  const all = messengersOf(view.header.armies) - (view.accusation?.guilty === false ? ARRESTED : 0);
-  return Math.max(0, all - errandsOf(view, now).length);
+  const all = messengersPerOfficer(view.header.armies) - (view.accusation?.guilty === false ? ARREST_PENALTY : 0);
+  return Math.max(0, all - messengersAway(view, now).length);
 }
 
 /** The first fort for which this player knows of no order. */
-export const gapIn = ({ pages }: MarchView): Page | undefined => pages.find(({ order }) => order === null);
+export const firstOpenFort = ({ pages }: MarchView): FortView | undefined => pages.find(({ order }) => order === null);
 
 /** The officer's next number at this fort. It skips each officer's first number, which is reserved for the vanguard. */
-export const newNumber = ({ view }: Page): number => nextNumber(view, view.header.armies);
+export const newNumber = ({ view }: FortView): number => nextNumber(view, view.header.armies);
 
 /** The generals whose latest reply to the ballot is of this kind. */
-export function whoSaid({ ballot, view }: Page, kind: Reply['kind']): readonly Acceptor[] {
+export function whoSaid({ ballot, view }: FortView, kind: Reply['kind']): readonly Acceptor[] {
   return acceptorsOf(view.header.armies).filter((general) => ballot?.replies.get(general)?.kind === kind);
 }
 
 /** One prepare for these forts, which is a long letter if there are several. */
 export function prepareFor(
-  pages: readonly Page[],
+  pages: readonly FortView[],
   n: number,
   to: readonly Acceptor[],
 ): Extract<MarchMove, { to: unknown }> {
@@ -259,8 +259,8 @@ export function prepareFor(
 }
 
 /** This fort, and those of the same long letter that still lack a majority of promises. They are sent again together. */
-export function askedWith({ pages, header }: MarchView, page: Page): readonly Page[] {
-  const isAwaited = (one: Page): boolean =>
+export function fortsToResend({ pages, header }: MarchView, page: FortView): readonly FortView[] {
+  const isAwaited = (one: FortView): boolean =>
     one.order === null && one.ballot?.value === null && whoSaid(one, 'promise').length < quorumOf(header.armies);
   const envelope = page.ballot?.envelope;
   return pages.filter((one) => one === page || (one.ballot?.envelope === envelope && isAwaited(one)));

@@ -12,12 +12,12 @@ import {
   isVanguards,
   type MarchAct,
   type MarchEvent,
-  type SeenEvent,
+  type MarchPlayerEvent,
   type SignalLetter,
 } from './events.ts';
-import { atFort, COUNCIL_MS, HERALDS_MS, playerHeader, type MarchHeader } from './header.ts';
-import { advance, haltAt, reveal, type MarchReferee } from './referee.ts';
-import { vanguardOf } from './vanguard.ts';
+import { atFort, COUNCIL_MS, ANNOUNCE_GRACE_MS, playerHeader, type MarchHeader } from './header.ts';
+import { advance, armyHaltAt, redactMarchEvent, type MarchReferee } from './referee.ts';
+import { vanguardEvents } from './vanguard.ts';
 import { newView, viewEvent, type MarchView } from './view.ts';
 
 export interface MarchState extends GameState {
@@ -39,8 +39,8 @@ export function evolve(state: MarchState, event: MarchEvent): void {
   const { referee, views, people } = state;
   const find = (id: string) => letterOf(referee.messages, id);
   for (const [seat, view] of views) {
-    const seen = redact(event as GameEvent, { role: 'player', seat }, find) ?? reveal(event, seat);
-    if (seen !== null) viewEvent(view, seen as SeenEvent);
+    const seen = redact(event as GameEvent, { role: 'player', seat }, find) ?? redactMarchEvent(event, seat);
+    if (seen !== null) viewEvent(view, seen as MarchPlayerEvent);
   }
   advance(referee, event);
   if (state.arrived.at !== event.at) state.arrived = { at: event.at, letters: [] };
@@ -57,7 +57,7 @@ export function isFlooded({ floods }: MarchHeader, { from, to }: Letter | Signal
 }
 
 /** Decides how a letter travels. Announcements and replies by horse always arrive. Replies to the vanguard never do. */
-export function dispatch(
+export function dispatchLetter(
   { header }: Pick<MarchState, 'header'>,
   letter: Letter | SignalLetter,
   drawn: readonly Messenger[],
@@ -77,14 +77,17 @@ export function dispatch(
   return walkers.map((one) => ({ ...one, due: (one.due ?? at) + ON_FOOT_MS }));
 }
 
-export function nextHappening(state: MarchState): TimedEvents<MarchAct> | null {
+export function nextTimedEvents(state: MarchState): TimedEvents<MarchAct> | null {
   const { header, seq, at, ends } = state;
-  if (seq === 0) return { at, events: vanguardOf(header) };
+  if (seq === 0) return { at, events: vanguardEvents(header) };
   const { councilAt, accusation } = viewAt(state, 'A1');
-  const isOver = ends === null ? isHalted(state) : councilAt !== null && accusation !== null && ends > at + HERALDS_MS;
-  if (isOver) return { at, events: [{ type: 'dawn', ends: at + HERALDS_MS }] };
-  if (accusation !== null) return nextInValley(state);
-  return nextInValley(state) ?? (ends === null ? council(state) : councilAt === null ? null : countVotes(state, ends));
+  const isOver =
+    ends === null ? isHalted(state) : councilAt !== null && accusation !== null && ends > at + ANNOUNCE_GRACE_MS;
+  if (isOver) return { at, events: [{ type: 'dawn', ends: at + ANNOUNCE_GRACE_MS }] };
+  if (accusation !== null) return nextValleyEvents(state);
+  return (
+    nextValleyEvents(state) ?? (ends === null ? council(state) : councilAt === null ? null : countVotes(state, ends))
+  );
 }
 
 /** A council waits for everyone's vote, or for its last moment. Two suspects can each have a majority of the others, which is a tie. */
@@ -96,7 +99,7 @@ function countVotes(state: MarchState, ends: number): TimedEvents<MarchAct> | nu
     votes.every((one) => one.seat === seat || against(one.seat) < against(seat)),
   );
   if (leading === undefined || 2 * against(leading.seat) <= people.size - Number(people.has(leading.seat))) return null;
-  const due = votes.length === people.size ? at : Math.max(at, ends - HERALDS_MS);
+  const due = votes.length === people.size ? at : Math.max(at, ends - ANNOUNCE_GRACE_MS);
   return { at: due, events: [{ type: 'accused', by: leading.by, seat: leading.seat }] };
 }
 
@@ -115,10 +118,10 @@ function isHalted({ referee }: MarchState): boolean {
     isSplit: isSplit(own),
     ordered: [...own.messages.letters.values()].flatMap((letter) => (letter.kind === 'announce' ? letter.value : [])),
   }));
-  return haltAt(forts) !== null;
+  return armyHaltAt(forts) !== null;
 }
 
-export function nextInValley(state: MarchState): TimedEvents<MarchAct> | null {
+export function nextValleyEvents(state: MarchState): TimedEvents<MarchAct> | null {
   const [reaction] = state.arrived.letters.flatMap((id) => reactionTo(state, id) ?? []);
   if (reaction !== undefined) return { at: state.at, events: [reaction] };
   return planned(state).sort((a, b) => a.at - b.at)[0] ?? null;

@@ -4,15 +4,15 @@ import { isDelivered, letterOf } from '../../../engine/game/message-log.ts';
 import type { Refusal } from '../../../engine/game/refusal.ts';
 import { armyOf, isAcceptor, isProposer, type Acceptor, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import { nextLetterChance } from '../../../engine/game/state.ts';
-import { fits, toReply } from '../answer.ts';
+import { replyFits, toReply } from '../answer.ts';
 import type { SentLetter } from '../events.ts';
 import { samePair } from '../letters.ts';
-import { findings, generalIn } from '../referee.ts';
-import { causeOf } from '../rules.ts';
-import { enter, type PlayerCommand } from './commands.ts';
+import { findingsOnAct, generalIn } from '../referee.ts';
+import { ruleCauseOf } from '../rules.ts';
+import { applyNotebookChange, type PlayerCommand } from './commands.ts';
 import type { Act } from './events.ts';
 import type { GameHeader } from './header.ts';
-import { tooHighFor } from './known-numbers.ts';
+import { exceededNumberLimit } from './known-numbers.ts';
 import { RECORD } from './record.ts';
 import type { GameState } from './state.ts';
 
@@ -36,14 +36,14 @@ export function decideMove(state: GameState, command: PlayerCommand, seat: Seat)
 /** The same checks as for a record that comes from outside. */
 function reasonAgainst(state: GameState, act: Act): Refusal | null {
   const { referee, header } = state;
-  const most = tooHighFor(state, act);
+  const most = exceededNumberLimit(state, act);
   const tooHigh: Refusal | null = most === null ? null : { code: 'number-too-high', params: { most } };
   const reason = RECORD.faultInEvent(referee.messages, act) ?? tooHigh;
   if (reason !== null || header.level !== 'guided') return reason;
   // Don't block an act that follows a notebook erased by rain. Do block one that follows a promise the general raised unasked.
-  const wrong = findings(referee, act).find(
+  const wrong = findingsOnAct(referee, act).find(
     ({ rule, severity, root }) =>
-      isBlocked(header.level, { severity, certain: causeOf(rule) !== 'hidden' }) && (root || hasRaised(state, act)),
+      isBlocked(header.level, { severity, certain: ruleCauseOf(rule) !== 'hidden' }) && (root || hasRaised(state, act)),
   );
   return wrong ? { code: 'blocked', params: { rule: wrong.rule } } : null;
 }
@@ -104,13 +104,13 @@ function answer(
 ): readonly Act[] | Refusal {
   if (state.referee.messages.burnt.has(re)) return { code: 'letter-unknown', params: { id: re } };
   const letter = letterOf(state.referee.messages, re);
-  const notebook = enter(generalIn(state.referee, by).notebook, entry);
+  const notebook = applyNotebookChange(generalIn(state.referee, by).notebook, entry);
   if (reply === null) return [{ type: 'answered', by, re, notebook, reply: null }];
   if (letter === null) return { code: 'letter-unknown', params: { id: re } };
   if (letter.to !== by) return { code: 'not-addressee', params: { id: re, to: letter.to, by } };
-  // Check delivery before `fits`. Otherwise the refusal would reveal that such a letter is under way.
+  // Check delivery before `replyFits`. Otherwise the refusal would reveal that such a letter is under way.
   if (!isDelivered(state.referee.messages, re)) return { code: 'not-delivered', params: { id: re } };
-  if (!fits(reply, letter)) {
+  if (!replyFits(reply, letter)) {
     return { code: 'reply-unfit', params: { kind: reply.kind, answers: letter.kind } };
   }
   const { id } = nextLetterChance(state, { from: by, to: letter.from });
@@ -122,7 +122,7 @@ function write(
   { entry }: Extract<PlayerCommand, { type: 'write' }>,
   by: Acceptor,
 ): readonly Act[] {
-  return [{ type: 'wrote', by, notebook: enter(generalIn(referee, by).notebook, entry) }];
+  return [{ type: 'wrote', by, notebook: applyNotebookChange(generalIn(referee, by).notebook, entry) }];
 }
 
 function claim(

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { networkSchemas, number, wholeNumber } from '../../../engine/game/schemas.ts';
-import { TIME } from '../settings.ts';
+import { TIME_PATTERN } from '../settings.ts';
 
-export const time = v.pipe(v.string('time'), v.regex(TIME, 'time'));
+export const time = v.pipe(v.string('time'), v.regex(TIME_PATTERN, 'time'));
 
 const pair = v.strictObject({ n: number, value: time });
 export const reply = v.variant('kind', [

@@ -8,7 +8,7 @@ import type { EngineCommand } from '../../../engine/game/commands.ts';
 export type NotebookChange = Partial<Notebook>;
 
 /** The notebook after an entry. Fields are copied by name, so that a command's extra fields never reach the log. */
-export function enter(before: Notebook, { promised, accepted }: NotebookChange): Notebook {
+export function applyNotebookChange(before: Notebook, { promised, accepted }: NotebookChange): Notebook {
   return {
     promised: promised ?? before.promised,
     accepted: accepted === undefined ? before.accepted : pairOf(accepted),

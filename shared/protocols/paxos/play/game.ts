@@ -16,7 +16,7 @@ export const newGame = (header: GameHeader): GameState => newAnyGame(protocol, h
 export const evolve = (state: GameState, event: GameEvent): GameState =>
   evolveAny(protocol, state, event as Engine.GameEvent) as GameState;
 
-export function fold(header: GameHeader, events: Iterable<GameEvent>): GameState {
+export function foldEvents(header: GameHeader, events: Iterable<GameEvent>): GameState {
   const state = newGame(header);
   for (const event of events) evolve(state, event);
   return state;

@@ -1,12 +1,12 @@
 /** Hints on a general's act. They judge the act by the general's own state, as the referee does. */
-import { fits, toReply } from '../answer.ts';
+import { replyFits, toReply } from '../answer.ts';
 import { hasVotedOther, type AcceptorState } from '../acceptor-state.ts';
 import { judgeGeneral, voteOf, type GeneralAct } from '../general-rules.ts';
 import { isRequest } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 import { armyOf } from '../../../engine/game/seats.ts';
-import { type NotebookChange, type PlayerCommand, enter } from './commands.ts';
-import type { Facts, Hint, Sentence } from './hint.ts';
+import { type NotebookChange, type PlayerCommand, applyNotebookChange } from './commands.ts';
+import type { HintFacts, Hint, HintSentence } from './hint.ts';
 import type { PlayerView } from './view.ts';
 
 type GeneralCommand = Extract<PlayerCommand, { entry: NotebookChange }>;
@@ -26,23 +26,23 @@ export function hintsForGeneral(view: PlayerView, command: GeneralCommand): read
 
 /** Null if nothing can be judged: the letter was not received, or the reply does not fit it. */
 function actOf({ received, notebook }: PlayerView, command: GeneralCommand): GeneralAct | null {
-  const act = { letter: null, before: notebook, after: enter(notebook, command.entry), reply: null };
+  const act = { letter: null, before: notebook, after: applyNotebookChange(notebook, command.entry), reply: null };
   if (command.type === 'write') return act;
   const letter = received.get(command.re)?.letter;
   if (letter === undefined) return null;
   if (command.reply === null) return { ...act, letter };
   // The reply gets its id only when it is sent. No rule needs the id.
-  return fits(command.reply, letter) ? { ...act, letter, reply: toReply(command.reply, letter, '') } : null;
+  return replyFits(command.reply, letter) ? { ...act, letter, reply: toReply(command.reply, letter, '') } : null;
 }
 
-function sentenceFor(rule: RuleId, acceptor: AcceptorState, act: GeneralAct): Sentence {
+function sentenceFor(rule: RuleId, acceptor: AcceptorState, act: GeneralAct): HintSentence {
   const vote = voteOf(act);
   if (rule === 'G7' && !(vote !== null && hasVotedOther(acceptor, vote.n, vote.value))) return 'G7_entry';
   const erases = act.before.accepted !== null && act.after.accepted === null && acceptor.accepted !== null;
   return rule === 'G10' && erases ? 'G10_entry' : rule;
 }
 
-function factsOf(acceptor: AcceptorState, { letter, after, reply }: GeneralAct): Facts {
+function factsOf(acceptor: AcceptorState, { letter, after, reply }: GeneralAct): HintFacts {
   const asked = letter !== null && isRequest(letter) ? letter : null;
   const time = asked?.kind === 'accept' ? asked.value : '';
   const report = reply?.kind === 'promise' ? reply.accepted : null;

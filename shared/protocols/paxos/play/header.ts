@@ -3,7 +3,7 @@ import { proposersOf, type Acceptor, type Proposer, type Seat } from '../../../e
 import type { DrawnSet, Trick } from '../../../engine/room/battle-set.ts';
 import type { RuleSettings } from '../settings.ts';
 import type { Scene } from './scene/scene.ts';
-import type { Stage } from './stage.ts';
+import type { InstructionsBySeat } from './stage.ts';
 
 export interface Header extends Engine.BaseHeader, RuleSettings {}
 
@@ -11,11 +11,11 @@ export interface GameHeader extends Engine.GameHeader, RuleSettings {
   /** Each officer's assigned preferred time. Only that officer sees it. */
   readonly wishes: Readonly<Record<Proposer, string>>;
   readonly scene?: Scene;
-  readonly stage?: Stage;
+  readonly stage?: InstructionsBySeat;
   /** In a battle: the bot that outbids the first round. */
   readonly rival?: Proposer;
   /** In a battle against the cunning red army. */
-  readonly ambush?: Ambush;
+  readonly ambush?: RedArmyPlot;
   /** If this or `standingOrders` is set, the battle's result lists which seats met each teaching moment (see `notesMoments`). */
   readonly drawn?: true;
   readonly standingOrders?: true;
@@ -29,7 +29,7 @@ export interface GameHeader extends Engine.GameHeader, RuleSettings {
   readonly pace?: readonly [number, number];
 }
 
-export interface Ambush {
+export interface RedArmyPlot {
   readonly opening: 'later-report' | 'earlier-report' | 'own-time' | 'copied-promise' | 'stale-promise';
   /** The generals, divided into a bare quorum and the rest. */
   readonly many: readonly Acceptor[];

@@ -2,7 +2,7 @@
  * Help for one player: the referee's findings before an act is done, and the next right act. It only uses this player's
  * view, so a hint reveals nothing (SPEC.md, "Fog of war").
  */
-import { dutifulAnswer, type ReplyDraft } from '../answer.ts';
+import { textbookAnswer, type ReplyDraft } from '../answer.ts';
 import { hasVotedOther } from '../acceptor-state.ts';
 import { knowsOrWasTold, mayAnnounce } from '../knowledge.ts';
 import { isRequest } from '../letters.ts';
@@ -49,10 +49,10 @@ function hintsOnOrder({ knowledge }: PlayerView, value: string | null): readonly
 }
 
 /** The answer of a correct, cooperative general. A letter that is not a request needs none. */
-export function adviceOn(view: PlayerView, letterId: string): { entry: NotebookChange; reply: ReplyDraft | null } {
+export function advisedAnswer(view: PlayerView, letterId: string): { entry: NotebookChange; reply: ReplyDraft | null } {
   const letter = view.received.get(letterId)?.letter;
   if (letter === undefined || !isRequest(letter)) return { entry: {}, reply: null };
-  const { notebook, reply } = dutifulAnswer(view.acceptor, letter);
+  const { notebook, reply } = textbookAnswer(view.acceptor, letter);
   // If the general has voted for another value under this number, keep the pair. Overwriting it would be another vote.
   const votes = letter.kind === 'accept' && hasVotedOther(view.acceptor, letter.n, letter.value);
   return { entry: votes ? { promised: notebook.promised } : notebook, reply };

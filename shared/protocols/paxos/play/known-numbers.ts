@@ -2,21 +2,21 @@
  * Limits a player's ballot numbers to a little above the highest one that the player knows. So the other players can
  * always outbid a number.
  */
-import { highestIn } from '../letters.ts';
+import { highestNumberIn } from '../letters.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { Act, GameEvent } from './events.ts';
 import type { GameState } from './state.ts';
 
-export const NUMBER_STEP = 100;
+export const MAX_NUMBER_JUMP = 100;
 
 function highestWritten(act: Act): number {
   switch (act.type) {
     case 'sent':
-      return highestIn(act.letter);
+      return highestNumberIn(act.letter);
     case 'answered':
-      return Math.max(highestNoted(act.notebook), act.reply === null ? 0 : highestIn(act.reply));
+      return Math.max(highestNoted(act.notebook), act.reply === null ? 0 : highestNumberIn(act.reply));
     case 'wrote':
       return highestNoted(act.notebook);
     case 'claimed':
@@ -30,14 +30,14 @@ const highestNoted = ({ promised, accepted }: Notebook): number => Math.max(prom
 const writerOf = (act: Act): Seat => (act.type === 'sent' ? act.letter.from : act.by);
 
 /** Returns the player's limit if the act writes a higher number. Otherwise returns null. */
-export function tooHighFor({ known, header }: Pick<GameState, 'known' | 'header'>, act: Act): number | null {
+export function exceededNumberLimit({ known, header }: Pick<GameState, 'known' | 'header'>, act: Act): number | null {
   const by = writerOf(act);
-  const most = Math.max(known.get(by) ?? 0, header.stage?.[by]?.used ?? 0) + NUMBER_STEP;
+  const most = Math.max(known.get(by) ?? 0, header.stage?.[by]?.used ?? 0) + MAX_NUMBER_JUMP;
   return highestWritten(act) > most ? most : null;
 }
 
 /** A player knows the numbers that it writes, and those in the letters that reach it. */
-export function noteNumbers({ known, referee }: GameState, event: GameEvent): void {
+export function noteKnownNumbers({ known, referee }: GameState, event: GameEvent): void {
   switch (event.type) {
     case 'sent':
     case 'answered':
@@ -47,7 +47,7 @@ export function noteNumbers({ known, referee }: GameState, event: GameEvent): vo
       return;
     case 'delivered': {
       const letter = letterOf(referee.messages, event.letter);
-      if (letter !== null) note(known, letter.to, highestIn(letter));
+      if (letter !== null) note(known, letter.to, highestNumberIn(letter));
       return;
     }
     default:

@@ -5,11 +5,11 @@ import { judgeProposal } from '../officer-rules.ts';
 import { firstOwnNumbers, isOwnNumber } from '../own-numbers.ts';
 import { hasUsed } from '../proposer-state.ts';
 import { highestReported } from '../safe-values.ts';
-import { causeOf, severityOf, type RuleId } from '../rules.ts';
+import { ruleCauseOf, severityOf, type RuleId } from '../rules.ts';
 import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
-import { countIn } from '../tally.ts';
+import { tallyCount } from '../tally.ts';
 import type { PlayerCommand } from './commands.ts';
-import type { Facts, Hint, Sentence } from './hint.ts';
+import type { HintFacts, Hint, HintSentence } from './hint.ts';
 import type { PlayerView } from './view.ts';
 
 type Proposing = Extract<PlayerCommand, { type: 'prepare' | 'accept' }>;
@@ -25,7 +25,7 @@ export function hintsOnProposal(view: PlayerView, command: Proposing): readonly 
     rule,
     severity,
     // The general that named the number may have written something false.
-    certain: causeOf(rule) !== 'hidden',
+    certain: ruleCauseOf(rule) !== 'hidden',
     ...(rule === 'D4' && { passes: true }),
     sentence: sentenceFor(rule, view, n),
     facts,
@@ -45,11 +45,11 @@ function witnessOfOther({ received }: PlayerView, n: number): number | null {
   return null;
 }
 
-function sentenceFor(rule: RuleId, { proposer }: PlayerView, n: number): Sentence {
+function sentenceFor(rule: RuleId, { proposer }: PlayerView, n: number): HintSentence {
   return rule === 'O1' && !proposer.prepared.has(n) ? 'O1_unprepared' : rule;
 }
 
-function factsOf({ seat, proposer, header }: PlayerView, n: number, time: string, general: number): Facts {
+function factsOf({ seat, proposer, header }: PlayerView, n: number, time: string, general: number): HintFacts {
   const reports = proposer.promises.get(n) ?? new Map<number, Pair | null>();
   const highest = Math.max(0, ...[...reports.values()].map((report) => report?.n ?? 0));
   // Find a majority that allows this time: one report of the time, if there is any, and then the lowest-numbered reports.
@@ -78,6 +78,6 @@ export function hintsOnClaim(view: PlayerView, { n, value }: Pair): readonly Hin
   const need = quorumOf(header.armies);
   const said = claims.some((claim) => claim.n === n && claim.value === value);
   if (said || canProve(knowledge, { n, value }, need)) return [];
-  const facts = { n, time: value, have: countIn(knowledge.evidence, { n, value }), need };
+  const facts = { n, time: value, have: tallyCount(knowledge.evidence, { n, value }), need };
   return [{ rule: 'O7', severity: severityOf('O7'), certain: true, sentence: 'O7', facts }];
 }

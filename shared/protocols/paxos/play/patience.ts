@@ -25,7 +25,7 @@ const MISSION_SILENCE = 65_000;
 const BACKOFF = 20_000;
 
 /** How long a general who has been told the time waits for their officer, if that is a person, to give the order. */
-export const OFFICERS_ORDER_MS = 15_000;
+export const WAIT_FOR_ORDER_MS = 15_000;
 
 export function patienceOf(view: PlayerView): number {
   const { seat, slowestReply, header } = view;
@@ -60,7 +60,7 @@ function lastProgressAt(view: PlayerView): number {
       ({ letter: { from, kind } }, i, all) =>
         all.findIndex(({ letter }) => letter.from === from && letter.kind === kind) === i,
     );
-  return Math.max(view.asked.at, refusedAt(view) ?? replies.at(-1)?.firstAt ?? 0);
+  return Math.max(view.asked.at, roundRefusedAt(view) ?? replies.at(-1)?.firstAt ?? 0);
 }
 
 /**
@@ -117,9 +117,9 @@ function isUnanswered({ received, proposer }: PlayerView): boolean {
 }
 
 /** True if so many generals rejected the last ballot number that it cannot reach a quorum. */
-export const isRefused = (view: PlayerView): boolean => refusedAt(view) !== null;
+export const isRefused = (view: PlayerView): boolean => roundRefusedAt(view) !== null;
 
-export function refusedAt({ received, proposer, header }: PlayerView): number | null {
+export function roundRefusedAt({ received, proposer, header }: PlayerView): number | null {
   const refusing = new Set<number>();
   for (const { letter, firstAt } of received.values()) {
     if (letter.kind === 'reject' && letter.n === proposer.highest) refusing.add(armyOf(letter.from));

@@ -19,7 +19,7 @@ import {
 } from '../../../engine/game/record-validation.ts';
 import * as Engine from '../../../engine/game/record.ts';
 import type { ProtocolEvent, ProtocolEventType } from '../events.ts';
-import { impossible, ROUTING } from '../possible.ts';
+import { paxosImpossibility, ROUTING } from '../possible.ts';
 import type { Header } from './header.ts';
 
 export type SessionRecord = Engine.SessionRecord<Header>;
@@ -78,7 +78,7 @@ export const RECORD = recordFormat({
     tent: expect((tent) => tent === 'separate' || tent === 'shared', 'tent'),
   },
   defaults: { acceptRule: 'textbook', tent: 'separate' },
-  impossible,
+  impossible: paxosImpossibility,
 });
 
 export function isProtocolEvent(event: Engine.RecordEvent): event is ProtocolEvent {

@@ -50,13 +50,13 @@ export type ViewEvent = PlayerEvent | RedEvent | GameEvent;
 /** Call this before the event is applied. */
 export function redact(event: GameEvent, viewer: Viewer, around: RedactionContext): ViewEvent | null {
   const seen = redactAny(event as Engine.GameEvent, viewer, around.find) as ViewEvent | null;
-  return seen ?? (viewer.role === 'player' ? reveal(event, viewer.seat, around) : null);
+  return seen ?? (viewer.role === 'player' ? redactPaxosEvent(event, viewer.seat, around) : null);
 }
 
 export const redactForPlayer = (event: GameEvent, seat: Seat, around: RedactionContext): PlayerEvent | null =>
   redact(event, { role: 'player', seat }, around) as PlayerEvent | null;
 
-export function reveal(event: GameEvent, seat: Seat, around: RedactionContext): PlayerEvent | null {
+export function redactPaxosEvent(event: GameEvent, seat: Seat, around: RedactionContext): PlayerEvent | null {
   const { at } = event;
   switch (event.type) {
     case 'answered': {

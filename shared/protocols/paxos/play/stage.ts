@@ -3,7 +3,7 @@ import type { Seat } from '../../../engine/game/seats.ts';
 import type { RuleId } from '../rules.ts';
 
 /** Today's lessons set only `breaks`. The other fields belong to the scripts of version-1 lessons, and are in their records. */
-export interface SeatOrders {
+export interface SeatInstructions {
   /** The player in this seat is secretly told to break this rule. */
   readonly breaks?: RuleId;
   /** The scripted acts, in order. */
@@ -14,4 +14,4 @@ export interface SeatOrders {
   readonly used?: number;
 }
 
-export type Stage = Readonly<Record<Seat, SeatOrders>>;
+export type InstructionsBySeat = Readonly<Record<Seat, SeatInstructions>>;

@@ -2,7 +2,7 @@ import type { Seat } from '../../../engine/game/seats.ts';
 import type * as Engine from '../../../engine/game/state.ts';
 import type { Referee } from '../referee.ts';
 import type { GameHeader } from './header.ts';
-import type { Scene, Step } from './scene/scene.ts';
+import type { Scene, SceneStep } from './scene/scene.ts';
 import type { PlayerView } from './view.ts';
 
 export interface GameState extends Engine.GameState {
@@ -22,5 +22,5 @@ export interface GameState extends Engine.GameState {
 export interface SceneState extends Engine.SceneState {
   readonly scene: Scene;
   readonly views: ReadonlyMap<Seat, PlayerView>;
-  step: Step | null;
+  step: SceneStep | null;
 }

@@ -2,10 +2,10 @@
 import { armyOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import type * as Engine from '../../../engine/game/view.ts';
 import { blankView, evolveBaseView, clearCue } from '../../../engine/game/view.ts';
-import { castVote, dutyByNotebook, grant, newAcceptorState, type AcceptorState } from '../acceptor-state.ts';
+import { castVote, stateFromNotebook, recordGrant, newAcceptorState, type AcceptorState } from '../acceptor-state.ts';
 import { voteOf } from '../general-rules.ts';
 import { hearOf, learnVote, newKnowledge, type Knowledge } from '../knowledge.ts';
-import { highestIn, isRequest, type Letter, type Pair, type Request } from '../letters.ts';
+import { highestNumberIn, isRequest, type Letter, type Pair, type Request } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { newProposerState, noteAccept, notePrepare, notePromise, type ProposerState } from '../proposer-state.ts';
 import type { PlayerHeader } from './header.ts';
@@ -59,7 +59,7 @@ export function viewEvent(view: PlayerView, event: PlayerEvent): PlayerView {
       break;
     case 'wrote':
       // After rain, the general remembers only what the notebook says.
-      if (event.world === true) view.acceptor = dutyByNotebook(view.acceptor, view.notebook);
+      if (event.world === true) view.acceptor = stateFromNotebook(view.acceptor, view.notebook);
       break;
     case 'crashed':
       // A raid destroys the player's letters, and with them its promises and evidence.
@@ -94,7 +94,7 @@ function noteRequest(view: PlayerView, request: Request): void {
 }
 
 function read(view: PlayerView, letter: Letter): void {
-  view.highestSeen = Math.max(view.highestSeen, highestIn(letter));
+  view.highestSeen = Math.max(view.highestSeen, highestNumberIn(letter));
   if (letter.kind === 'announce') hearOf(view.knowledge, letter.value, view.count);
   if (letter.kind === 'accepted') learn(view, letter, armyOf(letter.from));
   if (letter.kind === 'promise') {
@@ -108,7 +108,7 @@ type Answered = Extract<PlayerEvent, { type: 'answered' }>;
 function noteAnswer(view: PlayerView, before: Notebook, { re, notebook, reply }: Answered): void {
   const letter = view.received.get(re)?.letter ?? null;
   const vote = voteOf({ letter, before, after: notebook, reply });
-  if (letter?.kind === 'prepare' && reply?.kind === 'promise') grant(view.acceptor, letter.n, letter.from);
+  if (letter?.kind === 'prepare' && reply?.kind === 'promise') recordGrant(view.acceptor, letter.n, letter.from);
   if (letter?.kind === 'accept' && vote !== null && castVote(view.acceptor, vote, letter.from)) {
     learn(view, vote, armyOf(view.seat));
   }

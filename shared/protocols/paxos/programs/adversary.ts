@@ -3,11 +3,11 @@ import { acceptorsOf, isProposer, type Proposer } from '../../../engine/game/sea
 import type { PromiseLetter } from '../letters.ts';
 import { valueSent } from '../proposer-state.ts';
 import { officerIn } from '../referee.ts';
-import { reaches, timeout } from './scenes.ts';
-import { MOST_TIMEOUTS, type Message, type Step, type Trial } from './trial.ts';
+import { stepReachesSeat, timeoutStep } from './scenes.ts';
+import { MOST_TIMEOUTS, type TrialMessage, type TrialStep, type Trial } from './trial.ts';
 
 /** The messages that the program has sent, from index `start` of `trial.messages` on. */
-export const sentSince = (trial: Trial, start: number): readonly Message[] =>
+export const programMessagesSince = (trial: Trial, start: number): readonly TrialMessage[] =>
   trial.messages.slice(start).filter(({ from }) => from === trial.setup.seat);
 
 /**
@@ -15,7 +15,7 @@ export const sentSince = (trial: Trial, start: number): readonly Message[] =>
  * timeout of a proposer, and to an acceptor's requests until it has granted one of that phase since its last crash. A
  * program that waits longer than this fails the test of progress.
  */
-export function* insisting(trial: Trial, steps: Iterable<Step>): Iterable<Step> {
+export function* repeatUntilActedOn(trial: Trial, steps: Iterable<TrialStep>): Iterable<TrialStep> {
   const { seat } = trial.setup;
   const granted = new Set<1 | 2>();
   let isMute = false;
@@ -23,10 +23,10 @@ export function* insisting(trial: Trial, steps: Iterable<Step>): Iterable<Step> 
     if (step.do === 'crash') granted.clear();
     const [start, exchanges] = [trial.messages.length, trial.exchanges.length];
     yield step;
-    if (isMute || !reaches(step, seat) || trial.exchanges.length === exchanges) continue;
+    if (isMute || !stepReachesSeat(step, seat) || trial.exchanges.length === exchanges) continue;
     if (step.do === 'deliver' && (isProposer(seat) || granted.has(step.phase))) continue;
     const hasActed = (): boolean =>
-      trial.hasDecided || sentSince(trial, start).some(({ letter }) => letter.kind !== 'reject');
+      trial.hasDecided || programMessagesSince(trial, start).some(({ letter }) => letter.kind !== 'reject');
     // In the test of progress, each timeout brings an acceptor up to two requests.
     for (let left = (isProposer(seat) ? 1 : 2) * MOST_TIMEOUTS; left > 0 && !hasActed(); left -= 1) yield step;
     if (step.do === 'timeout') isMute = !hasActed();
@@ -35,7 +35,7 @@ export function* insisting(trial: Trial, steps: Iterable<Step>): Iterable<Step> 
 }
 
 /** Whenever a proposer reuses a number under which it has already sent a value, delivers promises that call for another value. */
-export function* punishingReuse(trial: Trial, steps: Iterable<Step>): Iterable<Step> {
+export function* punishNumberReuse(trial: Trial, steps: Iterable<TrialStep>): Iterable<TrialStep> {
   const { seat } = trial.setup;
   if (!isProposer(seat)) {
     yield* steps;
@@ -45,7 +45,7 @@ export function* punishingReuse(trial: Trial, steps: Iterable<Step>): Iterable<S
   for (const step of steps) {
     const [start, used] = [trial.messages.length, accepts.size];
     yield step;
-    const n = sentSince(trial, start).at(-1)?.letter.n;
+    const n = programMessagesSince(trial, start).at(-1)?.letter.n;
     if (n !== undefined && [...accepts.keys()].slice(0, used).includes(n)) yield* otherPromises(trial, seat, n);
   }
 }
@@ -54,29 +54,30 @@ export function* punishingReuse(trial: Trial, steps: Iterable<Step>): Iterable<S
  * After a crash, a proposer gets other promises for its last proposal, in case it has silently resumed that round. Then
  * it gets timeouts until its numbers have passed every proposal, in case it has fallen back to a lower one.
  */
-export function* probingMemory(trial: Trial): Iterable<Step> {
+export function* probeProposerMemory(trial: Trial): Iterable<TrialStep> {
   const { seat } = trial.setup;
   if (!isProposer(seat)) return;
   const highest = Math.max(0, ...officerIn(trial.referee, seat).proposer.accepts.keys());
   yield* otherPromises(trial, seat, highest);
   for (let [reached, left] = [0, MOST_TIMEOUTS]; reached < highest && left > 0; left -= 1) {
     const start = trial.messages.length;
-    yield timeout(seat);
-    const n = sentSince(trial, start)[0]?.letter.n ?? 0;
+    yield timeoutStep(seat);
+    const n = programMessagesSince(trial, start)[0]?.letter.n ?? 0;
     if (n <= reached) return;
     reached = n;
   }
 }
 
 /** Delivers promises for n from a majority that calls for another value than the one sent under n, if there is one. */
-function* otherPromises(trial: Trial, seat: Proposer, n: number): Iterable<Step> {
+function* otherPromises(trial: Trial, seat: Proposer, n: number): Iterable<TrialStep> {
   const { referee, setup } = trial;
   const sent = valueSent(officerIn(referee, seat).proposer, n);
   if (sent === null) return;
-  const promises: { message: Message; report: PromiseLetter['accepted'] }[] = [];
+  const promises: { message: TrialMessage; report: PromiseLetter['accepted'] }[] = [];
   for (const acceptor of acceptorsOf(setup.armies)) {
-    const isForN = ({ letter }: Message): boolean => letter.n === n && letter.kind !== 'reject';
-    const promise = (): Message | undefined => trial.messagesOn({ from: acceptor, to: seat, phase: 1 }).find(isForN);
+    const isForN = ({ letter }: TrialMessage): boolean => letter.n === n && letter.kind !== 'reject';
+    const promise = (): TrialMessage | undefined =>
+      trial.messagesOn({ from: acceptor, to: seat, phase: 1 }).find(isForN);
     const prepare = trial.messagesOn({ from: seat, to: acceptor, phase: 1 }).find(isForN);
     if (prepare !== undefined && promise() === undefined) yield trial.deliveryOf(prepare);
     const message = promise();

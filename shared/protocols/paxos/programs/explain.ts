@@ -4,13 +4,13 @@ import { isProposer } from '../../../engine/game/seats.ts';
 import { acceptorAdvice } from './acceptor-advice.ts';
 import { brokenRules } from './broken-rules.ts';
 import { explainIgnored } from '../../../learning/lab/ignored-fields.ts';
-import { FIELDS, type Input, type Output } from './lines.ts';
+import { OUTPUT_FIELDS, type Input, type Output } from './lines.ts';
 import { cut, json, listed } from '../../../learning/lab/phrases.ts';
 import { pair } from './phrases.ts';
 import { proposerAdvice } from './proposer-advice.ts';
-import { downIn, isMute, stallOf } from './stall.ts';
-import { MOST_TIMEOUTS, type Exchange, type Remark, type Trial } from './trial.ts';
-import { isVariant, VARIANTS } from './variants.ts';
+import { downAcceptors, sentNothing, diagnoseStall } from './stall.ts';
+import { MOST_TIMEOUTS, type Exchange, type RemarkId, type Trial } from './trial.ts';
+import { isSafeVariant, SAFE_VARIANTS } from './variants.ts';
 
 /** The rules that a program can break among honest peers: what went wrong, and why it matters. Neither names a cause. */
 const RULES: Readonly<Partial<Record<RuleId, readonly [mistake: string, reason: string]>>> = {
@@ -97,8 +97,8 @@ const REMARKS: Readonly<Partial<Record<RuleId, string>>> = {
 /** How many lines of a stalled game to show. It repeats itself, so the beginning is enough. */
 const STALLED_LINES = 10;
 
-export const explainRemark = (id: Remark): string =>
-  `Harmless (${id}): ${isVariant(id) ? VARIANTS[id] : (REMARKS[id] ?? '')}`;
+export const explainRemark = (id: RemarkId): string =>
+  `Harmless (${id}): ${isSafeVariant(id) ? SAFE_VARIANTS[id] : (REMARKS[id] ?? '')}`;
 
 const gameHeading = ({ setup }: Trial): string =>
   `The shortest game found, with the program as ${setup.seat} and ${setup.armies} acceptors (← in, → out):`;
@@ -106,7 +106,7 @@ const gameHeading = ({ setup }: Trial): string =>
 const ignoredIn = ({ exchanges }: Trial): readonly string[] =>
   explainIgnored(
     exchanges.flatMap(({ output }) => output.ignored ?? []),
-    FIELDS,
+    OUTPUT_FIELDS,
   );
 
 /** Describes the game that led to a breakdown, up to the input that got no valid answer. */
@@ -131,13 +131,13 @@ export function explainFailure(trial: Trial): string {
 
 function explainStall(trial: Trial, stalledAt: number, game: string): string {
   const { exchanges } = trial;
-  const { advice, shownBy, rule } = stallOf(trial);
-  const down = downIn(trial);
+  const { advice, shownBy, rule } = diagnoseStall(trial);
+  const down = downAcceptors(trial);
   const calm = [
     '  From here on, rivals are silent and nothing is lost.',
     ...(down.length > 0 ? [`${listed(down)} ${down.length === 1 ? 'is' : 'are'} down.`] : []),
   ].join(' ');
-  const usual = stalledAt + (isMute(exchanges.slice(stalledAt)) ? 2 : STALLED_LINES);
+  const usual = stalledAt + (sentNothing(exchanges.slice(stalledAt)) ? 2 : STALLED_LINES);
   const shown = exchanges.slice(0, shownBy === undefined ? usual : exchanges.indexOf(shownBy) + 1);
   return [
     `No progress. Nothing was decided within ${MOST_TIMEOUTS} timeouts after the faults had stopped.`,

@@ -11,22 +11,22 @@ import {
 } from '../../../engine/game/seats.ts';
 import { Dice } from '../../../engine/game/dice.ts';
 import { withTests, type Game as LabGame } from '../../../learning/lab/role.ts';
-import { insisting, probingMemory, punishingReuse, sentSince } from './adversary.ts';
+import { repeatUntilActedOn, probeProposerMemory, punishNumberReuse, programMessagesSince } from './adversary.ts';
 import {
   CRASH,
-  hiddenVote,
+  hiddenVoteScene,
   phase1,
-  reaches,
+  stepReachesSeat,
   requests,
   restartScenesFor,
   scenesFor,
-  timeout,
-  type Steps,
+  timeoutStep,
+  type TrialSteps,
 } from './scenes.ts';
-import { MOST_TIMEOUTS, type Message, type Setup, type Step, type Trial } from './trial.ts';
+import { MOST_TIMEOUTS, type TrialMessage, type Setup, type TrialStep, type Trial } from './trial.ts';
 import { subsets } from '../tally.ts';
 
-export type Role = 'acceptor' | 'proposer';
+export type PaxosLabRole = 'acceptor' | 'proposer';
 
 type Game = LabGame<Trial>;
 
@@ -40,35 +40,35 @@ const LOOKALIKES = ['false', '0', 'null', '00', '0.0'];
  */
 const LOWEST = [9, 99, 255, 65_535, 2 ** 24];
 
-const settle = (down: readonly Acceptor[] = []): Step => ({ do: 'settle', down });
+const settle = (down: readonly Acceptor[] = []): TrialStep => ({ do: 'settle', down });
 
-function setupOf(role: Role, armies: number): Setup {
+function setupOf(role: PaxosLabRole, armies: number): Setup {
   return { seat: role === 'acceptor' ? 'A1' : proposerOf(armies), armies, proposers: armies, values: TIMES };
 }
 
 /** A setup that differs from the usual one in all that a program might take for granted. */
-function oddSetupOf(role: Role, armies: number, lowest: number, values = LOOKALIKES): Setup {
+function oddSetupOf(role: PaxosLabRole, armies: number, lowest: number, values = LOOKALIKES): Setup {
   const seat = role === 'acceptor' ? acceptorOf(armies) : proposerOf(armies);
   return { ...setupOf(role, armies), seat, values, lowest, step: 10, acceptors: acceptorsOf(armies).toReversed() };
 }
 
 /** One proposer gets a value decided, and nothing goes wrong. */
-export function plainGames(role: Role): readonly Game[] {
+export function plainGames(role: PaxosLabRole): readonly Game[] {
   const seats: readonly Seat[] = role === 'acceptor' ? ['A1', 'A3'] : ['P1', 'P3'];
   return seats.map((seat) => ({ setup: { ...setupOf(role, 3), seat }, steps: () => [settle()] }));
 }
 
 /** The games that are the same for every seed, with the simplest first. */
-export function scenes(role: Role): readonly Game[] {
+export function sceneGames(role: PaxosLabRole): readonly Game[] {
   const [three, five] = [setupOf(role, 3), setupOf(role, 5)];
   const reversed = TIMES.toReversed();
   const odd = [oddSetupOf(role, 3, 9), oddSetupOf(role, 5, 99, reversed), oddSetupOf(role, 3, 2 ** 24)];
-  const each = (setup: Setup, play: (setup: Setup, scene: Steps) => Game | readonly Game[]): readonly Game[] =>
+  const each = (setup: Setup, play: (setup: Setup, scene: TrialSteps) => Game | readonly Game[]): readonly Game[] =>
     scenesFor(setup).flatMap((scene) => play(setup, scene));
-  // Repeat an acceptor's requests (`insisting`) only with five armies, because correctly refused ones are repeated too.
-  const unhurried = (setup: Setup, scene: Steps): Game =>
+  // Repeat an acceptor's requests (`repeatUntilActedOn`) only with five armies, because correctly refused ones are repeated too.
+  const unhurried = (setup: Setup, scene: TrialSteps): Game =>
     gameOf(setup, scene, role === 'proposer' || setup.armies === 5);
-  const crashing = (setup: Setup, scene: Steps): Game => unhurried(setup, withCrashes(scene, setup.seat));
+  const crashing = (setup: Setup, scene: TrialSteps): Game => unhurried(setup, withCrashes(scene, setup.seat));
   const variants = [
     ...[...SIZES.map((armies) => setupOf(role, armies)), ...odd].map((setup) =>
       withTests(['rivals', 'network'], each(setup, unhurried)),
@@ -89,40 +89,40 @@ export function scenes(role: Role): readonly Game[] {
 }
 
 /** A scene in which reuse of a number is punished. If it ends with a crash, the program's memory is then probed. */
-function gameOf(setup: Setup, scene: Steps, insists = false): Game {
+function gameOf(setup: Setup, scene: TrialSteps, insists = false): Game {
   return { setup, steps: (trial) => playing(trial, scene, insists) };
 }
 
-function playing(trial: Trial, scene: Steps, insists: boolean): Iterable<Step> {
-  function* steps(): Iterable<Step> {
+function playing(trial: Trial, scene: TrialSteps, insists: boolean): Iterable<TrialStep> {
+  function* steps(): Iterable<TrialStep> {
     yield* scene;
-    if (scene.at(-1) === CRASH) yield* probingMemory(trial);
+    if (scene.at(-1) === CRASH) yield* probeProposerMemory(trial);
   }
-  return punishingReuse(trial, insists ? insisting(trial, steps()) : steps());
+  return punishNumberReuse(trial, insists ? repeatUntilActedOn(trial, steps()) : steps());
 }
 
 /** Adds crashes to a scene. A proposer crashes only beforehand, because most of its bugs need an unbroken round to show. */
-function withCrashes(scene: Steps, seat: Seat): Steps {
-  if (isProposer(seat)) return [timeout(seat), CRASH, ...scene];
-  return scene.flatMap((step) => (reaches(step, seat) ? [step, CRASH] : [step]));
+function withCrashes(scene: TrialSteps, seat: Seat): TrialSteps {
+  if (isProposer(seat)) return [timeoutStep(seat), CRASH, ...scene];
+  return scene.flatMap((step) => (stepReachesSeat(step, seat) ? [step, CRASH] : [step]));
 }
 
 /**
  * A crash after each of the program's inputs in turn. The scene then goes on, and a value must still be decided. In a
  * second game, a proposer's memory is probed at once, while a hidden vote makes any reuse of a number harmful.
  */
-function withEachCrash(setup: Setup, scene: Steps): readonly Game[] {
+function withEachCrash(setup: Setup, scene: TrialSteps): readonly Game[] {
   const { seat, armies } = setup;
   return scene.flatMap((step, i) => {
-    if (!reaches(step, seat)) return [];
+    if (!stepReachesSeat(step, seat)) return [];
     const before = [...scene.slice(0, i + 1), CRASH];
     if (armies === 3) return gameOf(setup, [...before, ...scene.slice(i + 1), settle()]);
-    return gameOf(setup, isProposer(seat) ? [...hiddenVote(seat, armies), ...before] : [...before, ...scene]);
+    return gameOf(setup, isProposer(seat) ? [...hiddenVoteScene(seat, armies), ...before] : [...before, ...scene]);
   });
 }
 
 /** A prelude with more inputs than a program can get in a test of progress. Nothing is chosen in it, so any scene can follow. */
-function warmUp({ seat, armies }: Setup): Steps {
+function warmUp({ seat, armies }: Setup): TrialSteps {
   const round = isProposer(seat)
     ? phase1(seat, acceptorsOf(armies))
     : [...phase1('P1', acceptorsOf(armies)), ...requests('P1', 2, [seat])];
@@ -133,7 +133,7 @@ function warmUp({ seat, armies }: Setup): Steps {
  * Tests of progress with each largest possible set of acceptors down. An acceptor can't tell them apart, so it gets one
  * per size.
  */
-function progressGames(role: Role): readonly Game[] {
+function progressGames(role: PaxosLabRole): readonly Game[] {
   return SIZES.flatMap((armies) => {
     const setup = setupOf(role, armies);
     const others = acceptorsOf(armies).filter((one) => one !== setup.seat);
@@ -143,7 +143,7 @@ function progressGames(role: Role): readonly Game[] {
 }
 
 /** A third of the random games are scenes in a random setup, which catches a program that is correct only in its first games. */
-export function randomGame(role: Role, seed: string): Game {
+export function randomGame(role: PaxosLabRole, seed: string): Game {
   const dice = new Dice(seed);
   const armies = dice.pick([3, 3, 5, ...SIZES]);
   const setup: Setup = {
@@ -162,7 +162,7 @@ export function randomGame(role: Role, seed: string): Game {
   return {
     setup: { ...setup, seat, proposers },
     tests: ['progress'],
-    steps: (trial) => punishingReuse(trial, storm(trial, dice)),
+    steps: (trial) => punishNumberReuse(trial, storm(trial, dice)),
   };
 }
 
@@ -176,7 +176,7 @@ const MOST_ROUNDS = 16;
  * Faults, a test of progress, and more faults. Each game draws its own rates, in percent, as different bugs need
  * different ones.
  */
-function* storm(trial: Trial, dice: Dice): Iterable<Step> {
+function* storm(trial: Trial, dice: Dice): Iterable<TrialStep> {
   const { seat, armies } = trial.setup;
   const proposers = proposersOf(trial.setup.proposers);
   const rates = {
@@ -193,28 +193,28 @@ function* storm(trial: Trial, dice: Dice): Iterable<Step> {
   const restless = isProposer(seat) ? dice.pick([[seat], [seat, ...proposers]]) : proposers;
   const order = dice.shuffled(acceptorsOf(armies));
   const sides = [order, order.toReversed()].map((side) => side.slice(0, quorumOf(armies)));
-  const lost = new Set<Message>();
+  const lost = new Set<TrialMessage>();
   let rounds = 0;
 
   /**
    * A whole round on one of two sides. The acceptors that they share never get the accept, so the sides keep
    * different values, and their numbers leapfrog. Chance alone would rarely bring that about.
    */
-  function rivalRound(): Steps {
+  function rivalRound(): TrialSteps {
     rounds += 1;
     const [rival, side = []] = [dice.pick(rivals), sides[rounds % 2]];
     const unshared = side.slice(0, armies - side.length);
     return [...phase1(rival, side), ...requests(rival, 2, unshared.slice(dice.below(unshared.length)))];
   }
 
-  function nextSteps(): Steps {
+  function nextSteps(): TrialSteps {
     const underWay = trial.messages.filter((one) => !one.isDelivered && !lost.has(one));
     let roll = dice.below(100);
     const happens = (rate: number): boolean => (roll -= rate) < 0;
     if (happens(rates.crash)) return [CRASH];
     if (underWay.length === 0 || happens(rates.timeout)) {
       rounds += 1;
-      return [timeout(dice.pick(restless), dice.below(3) > 0)];
+      return [timeoutStep(dice.pick(restless), dice.below(3) > 0)];
     }
     if (happens(rates.rival)) return rivalRound();
     if (happens(rates.copy)) {
@@ -226,11 +226,11 @@ function* storm(trial: Trial, dice: Dice): Iterable<Step> {
     return [];
   }
 
-  function* faults(count: number): Iterable<Step> {
+  function* faults(count: number): Iterable<TrialStep> {
     for (let left = count; left > 0 && rounds < MOST_ROUNDS; left -= 1) {
       const start = trial.messages.length;
       yield* nextSteps();
-      if (sentSince(trial, start).length > 0 && dice.below(100) < rates.ambush) yield CRASH;
+      if (programMessagesSince(trial, start).length > 0 && dice.below(100) < rates.ambush) yield CRASH;
     }
   }
 

@@ -4,10 +4,10 @@ import type { Lab, Role } from '../../../learning/lab/role.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import { brokenRules } from './broken-rules.ts';
 import { explainBreakdown, explainFailure, explainRemark } from './explain.ts';
-import { plainGames, randomGame, scenes, type Role as RoleName } from './games.ts';
+import { plainGames, randomGame, sceneGames, type PaxosLabRole } from './games.ts';
 import { explainHarm } from './harm.ts';
 import { readOutput, type Input, type Output } from './lines.ts';
-import { playOn } from './play-on.ts';
+import { playUntilHarm } from './play-on.ts';
 import { loadGame, saveGame } from './saved-game.ts';
 import { Trial } from './trial.ts';
 
@@ -21,14 +21,14 @@ const AREAS = {
 
 const isStall = ({ stalledAt }: Trial): boolean => stalledAt !== null;
 
-const roleOf = (name: RoleName): Role<Trial, Input, Output> => ({
+const roleOf = (name: PaxosLabRole): Role<Trial, Input, Output> => ({
   name,
   areas: AREAS,
   readOutput,
   observer,
   scriptedGames: () => [
     ...plainGames(name).map((game) => ({ ...game, area: 'basic', isEssential: true })),
-    ...scenes(name),
+    ...sceneGames(name),
   ],
   randomGames: 400,
   randomGame: (seed) => randomGame(name, seed),
@@ -47,7 +47,7 @@ const roleOf = (name: RoleName): Role<Trial, Input, Output> => ({
     covers: repliedWithoutStoring,
     overlook: (setup) => ({ ...setup, forgivesStorage: true }),
   },
-  playOn,
+  playOn: playUntilHarm,
   explainFailure: (failed, longer) => `${explainFailure(failed)}\n${explainHarm(failed, longer)}`,
   explainBreakdown,
   explainRemark,

@@ -40,7 +40,7 @@ type Message = { readonly from: Seat; readonly n: number } & (
 
 export type Input = Init | { readonly type: 'timeout' } | Message;
 
-export type Proposal = { readonly to: Acceptor; readonly n: number } & (
+export type ProposerMessage = { readonly to: Acceptor; readonly n: number } & (
   | { readonly type: 'prepare' }
   | { readonly type: 'accept'; readonly value: string }
 );
@@ -54,7 +54,7 @@ export interface Output {
   /** An acceptor's message. */
   readonly reply: ReplyDraft | null;
   /** A proposer's messages. */
-  readonly send: readonly Proposal[];
+  readonly send: readonly ProposerMessage[];
   readonly decide: Pair | null;
   /** The fields that had no effect, if there are any. */
   readonly ignored?: readonly string[];
@@ -84,12 +84,12 @@ export function inputFor(letter: Request | Reply): Input {
  * instead.
  */
 export function readOutput(line: string, init: Init, input: Input): Output | string {
-  return readAnswer(line, FIELDS, (answer) =>
+  return readAnswer(line, OUTPUT_FIELDS, (answer) =>
     isAcceptor(init.id) ? acceptorOutput(answer, input) : proposerOutput(answer, init),
   );
 }
 
-export const FIELDS: FieldPatterns = { ...COMMON_FIELDS, decide: /^(de[cs]i|dec[de]|chose|learn)/i };
+export const OUTPUT_FIELDS: FieldPatterns = { ...COMMON_FIELDS, decide: /^(de[cs]i|dec[de]|chose|learn)/i };
 
 const COUNTING: NumberAdvice = {
   huge: 'Count first, first + step and so on from init, instead of using a clock or a random number.',
@@ -145,7 +145,7 @@ function replyIn(message: AnswerObject, input: Input): ReplyDraft {
 }
 
 function proposerOutput(answer: AnswerObject, { acceptors }: Init): Output {
-  const send = messagesIn(answer).map((message, i): Proposal => {
+  const send = messagesIn(answer).map((message, i): ProposerMessage => {
     const type = expectOneOf(message['type'], `send[${i}].type`, ['prepare', 'accept']);
     const to = expectOneOf(message['to'], `send[${i}].to`, acceptors, 'one message for each acceptor');
     const n = ballot(message['n'], `send[${i}].n`);

@@ -8,7 +8,7 @@ import { samePair, type AcceptLetter } from '../letters.ts';
 import { generalIn, officerIn } from '../referee.ts';
 import { brokenRules } from './broken-rules.ts';
 import type { Output } from './lines.ts';
-import { Trial, type Message, type Step, type Subject } from './trial.ts';
+import { Trial, type TrialMessage, type TrialStep, type PaxosProgram } from './trial.ts';
 
 const MOST_TRIES = 1500;
 /** The first harmful game found may be needlessly long, so the search goes on for this many more tries. */
@@ -25,7 +25,11 @@ const decisionsIn = ({ exchanges }: Trial): readonly string[] =>
   exchanges.flatMap(({ output }) => output.decide?.value ?? []);
 
 /** A game in which the same mistake does harm. It continues the failed one if it can. Null if none was found. */
-export async function playOn(failed: Trial, subject: Subject, isLate: () => boolean): Promise<Trial | null> {
+export async function playUntilHarm(
+  failed: Trial,
+  subject: PaxosProgram,
+  isLate: () => boolean,
+): Promise<Trial | null> {
   if (failed.violations.length === 0) return null;
   const rules = brokenRules(failed);
   const answers: Answers = { next: new Map() };
@@ -35,7 +39,7 @@ export async function playOn(failed: Trial, subject: Subject, isLate: () => bool
     return [...chosenValues].some((chosen) => decisionsIn(trial).some((decided) => decided !== chosen));
   };
 
-  async function attempt(steps: (trial: Trial) => Iterable<Step>): Promise<Trial | null> {
+  async function attempt(steps: (trial: Trial) => Iterable<TrialStep>): Promise<Trial | null> {
     const trial = await Trial.play(failed.setup, remembering(subject, answers), () => []);
     await trial.continue(steps(trial), () => isHarmed(trial) || isLate());
     // The harm must not come from another bug.
@@ -51,7 +55,7 @@ export async function playOn(failed: Trial, subject: Subject, isLate: () => bool
       end = Math.min(end, tries + EXTRA_TRIES);
       const kept = extendsGame(found, failed) ? failed.steps.length : 0;
       for (let i = found.steps.length - 1; i >= kept && !isLate(); i -= 1) {
-        const shorter: readonly Step[] = found.steps.toSpliced(i, 1);
+        const shorter: readonly TrialStep[] = found.steps.toSpliced(i, 1);
         found = (await attempt(() => shorter)) ?? found;
       }
       if (best === null || found.steps.length < best.steps.length) best = found;
@@ -69,7 +73,7 @@ interface Answers {
 }
 
 /** Caches the program's answers. Most tries differ only in what the bots do, so it is asked only for a new sequence of inputs. */
-function remembering(subject: Subject, root: Answers): Subject {
+function remembering(subject: PaxosProgram, root: Answers): PaxosProgram {
   let known = root;
   const skipped: (() => Promise<void>)[] = [];
   return {
@@ -99,7 +103,7 @@ function remembering(subject: Subject, root: Answers): Subject {
 }
 
 /** Replays the violation, and then random phases. They favour majorities that don't know the chosen or decided value. */
-function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts: boolean): Iterable<Step> {
+function* moves(trial: Trial, violation: readonly TrialStep[], dice: Dice, interrupts: boolean): Iterable<TrialStep> {
   const { setup, referee, messages } = trial;
   const { seat } = setup;
   const proposers = proposersOf(setup.proposers);
@@ -113,9 +117,9 @@ function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts
     return ranked.slice(0, referee.quorum);
   }
 
-  function* phase1(proposer: Proposer): Iterable<Step> {
+  function* phase1(proposer: Proposer): Iterable<TrialStep> {
     const n = officerIn(referee, proposer).proposer.highest;
-    const promiseOf = (one: Acceptor): Message | undefined =>
+    const promiseOf = (one: Acceptor): TrialMessage | undefined =>
       messages.findLast(({ letter }) => letter.kind === 'promise' && letter.from === one && letter.n === n);
     const settled = [...referee.chosenValues, ...decisionsIn(trial)];
     const own = settled.length > 0 ? dice.pick([0, 0, 0, Number.MAX_VALUE]) : dice.pick([0, Number.MAX_VALUE]);
@@ -134,7 +138,7 @@ function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts
     }
   }
 
-  function* phase2(accept: AcceptLetter, count: number): Iterable<Step> {
+  function* phase2(accept: AcceptLetter, count: number): Iterable<TrialStep> {
     const hasVoted = (one: Acceptor): boolean => duty(one).votes.get(accept.n)?.has(accept.value) === true;
     const own = dice.pick([1, 1, 2.5]);
     const rank = (one: Acceptor): number => {
@@ -156,18 +160,18 @@ function* moves(trial: Trial, violation: readonly Step[], dice: Dice, interrupts
       letter.kind === 'accept' && !referee.chosen.some((pair) => samePair(pair, letter)) ? [letter] : [],
     );
   const crashes = dice.pick(isProposer(seat) ? [0, 0, 0, 4] : [0, 4, 8]);
-  function* maybeCrash(): Iterable<Step> {
+  function* maybeCrash(): Iterable<TrialStep> {
     if (dice.below(10) < crashes) yield { do: 'crash' };
   }
 
   /** Takes the proposer's current round as far as `votes` votes. */
-  function* finish(proposer: Proposer, votes: number): Iterable<Step> {
+  function* finish(proposer: Proposer, votes: number): Iterable<TrialStep> {
     yield* phase1(proposer);
     const accept = openAccepts().findLast(({ from }) => from === proposer);
     yield* maybeCrash();
     if (accept !== undefined) yield* phase2(accept, votes);
   }
-  function* round(proposer: Proposer, votes: number): Iterable<Step> {
+  function* round(proposer: Proposer, votes: number): Iterable<TrialStep> {
     yield { do: 'timeout', seat: proposer, outbid: dice.below(3) > 0 };
     yield* finish(proposer, votes);
   }

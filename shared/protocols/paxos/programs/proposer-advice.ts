@@ -13,7 +13,7 @@ import type { Exchange, Trial } from './trial.ts';
 type Advice = readonly string[];
 type Exchanges = readonly Exchange[];
 
-export const received = <T extends Input['type']>(exchanges: Exchanges, type: T): (Input & { type: T })[] =>
+export const inputsOfType = <T extends Input['type']>(exchanges: Exchanges, type: T): (Input & { type: T })[] =>
   exchanges.map(({ input }) => input).filter((input): input is Input & { type: T } => input.type === type);
 
 const acceptsIn = ({ output }: Exchange): readonly Pair[] => output.send.filter((one) => one.type === 'accept');
@@ -45,14 +45,14 @@ function earlyAccept(trial: Trial, n: number): Advice {
   const start = exchanges.findIndex(sends('prepare', n));
   if (start >= 0) return miscount(trial, 'promise', n, start);
   const prepared = exchanges.flatMap(({ output }) => output.send).findLast(({ type }) => type === 'prepare');
-  return prepared === undefined || received(exchanges, 'promise').length === 0
+  return prepared === undefined || inputsOfType(exchanges, 'promise').length === 0
     ? [`It never sent prepare(${n}). Every number needs its own phase 1.`]
     : [`It prepared number ${prepared.n}, but its accept carries ${n}. Use the number that was promised.`];
 }
 
 function earlyDecision(trial: Trial, decided: Pair): Advice {
   const { exchanges, referee, setup } = trial;
-  const votes = received(exchanges, 'accepted');
+  const votes = inputsOfType(exchanges, 'accepted');
   const won = votes.find((vote) => senders(votes.filter((one) => samePair(one, vote))).size >= referee.quorum);
   const proposals = exchanges.flatMap(acceptsIn);
   const proposed = proposals.find(({ n }) => n === decided.n);
@@ -76,14 +76,14 @@ function miscount({ exchanges, setup }: Trial, type: 'promise' | 'accepted', n: 
   const [{ armies }, quorum] = [setup, quorumOf(setup.armies)];
   const noun = type === 'promise' ? 'promise' : 'vote';
   const since = exchanges.slice(start + 1);
-  const replies = received(since, type).filter((one) => one.n === n);
+  const replies = inputsOfType(since, type).filter((one) => one.n === n);
   const had = senders(replies);
   const copies = replies.filter((reply, i) => replies.findIndex(({ from }) => from === reply.from) < i);
-  const rejects = received(since, 'reject');
+  const rejects = inputsOfType(since, 'reject');
   const [kept = [], late = []] = [exchanges.slice(0, start + 1), since].map((part) =>
-    received(part, type).filter((one) => one.n !== n),
+    inputsOfType(part, type).filter((one) => one.n !== n),
   );
-  const promises = type === 'accepted' ? received(since, 'promise') : [];
+  const promises = type === 'accepted' ? inputsOfType(since, 'promise') : [];
   const numbers = (stale: readonly { n: number }[]): string => listed(stale.map((one) => one.n));
   const suspects: readonly (readonly [readonly unknown[], string])[] = [
     [copies, `It counted a copy of the ${noun} from ${listed(senders(copies))}. Count distinct acceptors.`],
@@ -110,7 +110,7 @@ function miscount({ exchanges, setup }: Trial, type: 'promise' | 'accepted', n: 
 }
 
 function wrongValue(exchanges: Exchanges, { n, value }: Pair): Advice {
-  const reports = received(exchanges, 'promise').flatMap(({ from, accepted, n: promised }) =>
+  const reports = inputsOfType(exchanges, 'promise').flatMap(({ from, accepted, n: promised }) =>
     promised === n && accepted !== null ? [{ from, ...accepted }] : [],
   );
   const [highest] = reports.toSorted((a, b) => b.n - a.n);
@@ -169,12 +169,12 @@ function reuse(exchanges: Exchanges, n: number, begun: number, crash: number, re
 }
 
 function foreignNumber(exchanges: Exchanges, last: Exchange): Advice {
-  const [{ first = 1, step = 1 } = {}] = received(exchanges, 'init');
+  const [{ first = 1, step = 1 } = {}] = inputsOfType(exchanges, 'init');
   const n = last.output.send.find((one) => (one.n - first) % step !== 0)?.n;
   if (n === undefined) return [];
   const fact = `It used ${n}, but its numbers are ${first}, ${first + step}, ${first + 2 * step} and so on.`;
   const before = exchanges.slice(0, -1).flatMap(({ output }) => output.send);
-  if (received(exchanges, 'reject').some(({ promised }) => promised + 1 === n)) {
+  if (inputsOfType(exchanges, 'reject').some(({ promised }) => promised + 1 === n)) {
     return [fact, 'It added 1 to the number in a reject. Take the next number of its own above that one.'];
   }
   if (before.at(-1)?.n === n - 1) return [fact, 'It added 1 to its last number. Add "step" instead.'];

@@ -4,7 +4,7 @@ import { writeRecord } from '../../../engine/game/record.ts';
 import { acceptorsOf, proposersOf } from '../../../engine/game/seats.ts';
 import type { SavedGame } from '../../../learning/lab/role.ts';
 import { readRecord } from '../play/record.ts';
-import type { Role } from './games.ts';
+import type { PaxosLabRole } from './games.ts';
 import type { Trial } from './trial.ts';
 
 /** The saved record continues until the harm is done, but the steps for --replay end with the mistake. */
@@ -14,7 +14,7 @@ export function saveGame(trial: Trial, name: string, longer: Trial | null): stri
   return writeRecord({ header: withSteps, events });
 }
 
-export function loadGame(role: Role, text: string): SavedGame<Trial> | null {
+export function loadGame(role: PaxosLabRole, text: string): SavedGame<Trial> | null {
   const read = readRecord(text);
   if (!read.ok || read.record.events.at(-1)?.type !== 'ended') return null;
   const { header } = read.record;
@@ -22,7 +22,7 @@ export function loadGame(role: Role, text: string): SavedGame<Trial> | null {
   return parsed.success ? parsed.output.check : null;
 }
 
-function schemaOf(role: Role, armies: number) {
+function schemaOf(role: PaxosLabRole, armies: number) {
   const [acceptor, proposer] = [v.picklist(acceptorsOf(armies)), v.picklist(proposersOf(armies))];
   const seat = v.union([acceptor, proposer]);
   const integer = (least: number, most = 2 ** 31) =>

@@ -8,39 +8,39 @@ import {
   type Proposer,
   type Seat,
 } from '../../../engine/game/seats.ts';
-import type { Setup, Step } from './trial.ts';
+import type { Setup, TrialStep } from './trial.ts';
 
-export type Steps = readonly Step[];
+export type TrialSteps = readonly TrialStep[];
 
-export const CRASH: Step = { do: 'crash' };
+export const CRASH: TrialStep = { do: 'crash' };
 
-export const timeout = (seat: Proposer, outbid = true): Step => ({ do: 'timeout', seat, outbid });
-export const requests = (from: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[]): Steps =>
+export const timeoutStep = (seat: Proposer, outbid = true): TrialStep => ({ do: 'timeout', seat, outbid });
+export const requests = (from: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[]): TrialSteps =>
   acceptors.map((to) => ({ do: 'deliver', from, to, phase, back: 0 }));
-const replies = (to: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[]): Steps =>
+const replies = (to: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[]): TrialSteps =>
   acceptors.map((from) => ({ do: 'deliver', from, to, phase, back: 0 }));
 
 /** The latest request of a phase reaches these acceptors, and their replies come back in this order. */
-const roundTrip = (seat: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[]): Steps => [
+const roundTrip = (seat: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[]): TrialSteps => [
   ...requests(seat, phase, acceptors),
   ...replies(seat, phase, acceptors),
 ];
 /** The first phase of a new round. */
-export const phase1 = (seat: Proposer, acceptors: readonly Acceptor[]): Steps => [
-  timeout(seat),
+export const phase1 = (seat: Proposer, acceptors: readonly Acceptor[]): TrialSteps => [
+  timeoutStep(seat),
   ...roundTrip(seat, 1, acceptors),
 ];
-const phase2 = (seat: Proposer, acceptors: readonly Acceptor[]): Steps => roundTrip(seat, 2, acceptors);
+const phase2 = (seat: Proposer, acceptors: readonly Acceptor[]): TrialSteps => roundTrip(seat, 2, acceptors);
 
-export const reaches = (step: Step, seat: Seat): boolean =>
+export const stepReachesSeat = (step: TrialStep, seat: Seat): boolean =>
   (step.do === 'deliver' && step.to === seat) || (step.do === 'timeout' && step.seat === seat);
 
 /** The simplest scenes come first, so that a bug is met in a game where it breaks only its own rule. */
-export const scenesFor = ({ seat, armies }: Setup): readonly Steps[] =>
+export const scenesFor = ({ seat, armies }: Setup): readonly TrialSteps[] =>
   isProposer(seat) ? proposerScenes(seat, armies) : acceptorScenes(seat, armies);
 
 /** The few scenes that are played with real restarts. Between them, they need all that a program has to remember. */
-export const restartScenesFor = ({ seat, armies }: Setup): readonly Steps[] =>
+export const restartScenesFor = ({ seat, armies }: Setup): readonly TrialSteps[] =>
   isProposer(seat) ? proposerRestarts(seat, armies) : acceptorRestarts(seat, armies);
 
 function acceptorMoves(me: Acceptor, armies: number) {
@@ -48,22 +48,22 @@ function acceptorMoves(me: Acceptor, armies: number) {
   return {
     others,
     third: proposerOf(Math.min(3, armies)),
-    vote: (seat: Proposer): Steps => [...phase1(seat, [me, ...others]), ...phase2(seat, [me])],
-    voteUnprepared: (seat: Proposer): Steps => [...phase1(seat, others), ...phase2(seat, [me])],
-    prepare: (seat: Proposer): Steps => phase1(seat, [me]),
+    vote: (seat: Proposer): TrialSteps => [...phase1(seat, [me, ...others]), ...phase2(seat, [me])],
+    voteUnprepared: (seat: Proposer): TrialSteps => [...phase1(seat, others), ...phase2(seat, [me])],
+    prepare: (seat: Proposer): TrialSteps => phase1(seat, [me]),
     /** A proposer's latest requests arrive, however old they are. */
-    late: (seat: Proposer): Steps => [...phase2(seat, [me]), ...requests(seat, 1, [me])],
+    late: (seat: Proposer): TrialSteps => [...phase2(seat, [me]), ...requests(seat, 1, [me])],
   };
 }
 
-function acceptorScenes(me: Acceptor, armies: number): readonly Steps[] {
+function acceptorScenes(me: Acceptor, armies: number): readonly TrialSteps[] {
   const { others, third, vote, voteUnprepared, prepare, late } = acceptorMoves(me, armies);
   return [
     // Each promise reports the latest vote.
     [...vote('P1'), ...prepare('P2'), ...prepare(third)],
     [...vote('P1'), ...prepare('P2'), ...replies('P2', 1, others), ...vote(third), ...prepare('P1')],
     // A prepare, and then an accept, arrives after a higher promise.
-    [timeout('P1'), ...prepare('P2'), ...requests('P1', 1, [me])],
+    [timeoutStep('P1'), ...prepare('P2'), ...requests('P1', 1, [me])],
     [...phase1('P1', others), ...prepare('P2'), ...phase2('P1', [me])],
     // An accept arrives without its prepare, and changes the value.
     [...vote('P1'), ...voteUnprepared('P2'), ...prepare(third)],
@@ -86,7 +86,7 @@ function acceptorScenes(me: Acceptor, armies: number): readonly Steps[] {
   ];
 }
 
-function acceptorRestarts(me: Acceptor, armies: number): readonly Steps[] {
+function acceptorRestarts(me: Acceptor, armies: number): readonly TrialSteps[] {
   const { others, third, vote, voteUnprepared, prepare, late } = acceptorMoves(me, armies);
   const overtaken = phase1('P2', others);
   return [
@@ -101,31 +101,31 @@ function proposerMoves(me: Proposer, armies: number) {
   const all = acceptorsOf(armies);
   const quorum = quorumOf(armies);
   const [majority, last] = [all.slice(0, quorum), all.slice(-quorum)];
-  const rival = (seat: Proposer, voters: readonly Acceptor[]): Steps => [
+  const rival = (seat: Proposer, voters: readonly Acceptor[]): TrialSteps => [
     ...phase1(seat, last),
     ...requests(seat, 2, voters),
   ];
   const outbid = phase1('P1', majority);
-  const rejected = (phase: 1 | 2): Steps => [...outbid, ...roundTrip(me, phase, ['A1'])];
+  const rejected = (phase: 1 | 2): TrialSteps => [...outbid, ...roundTrip(me, phase, ['A1'])];
   return { all, quorum, majority, last, rival, rejected };
 }
 
 /** Only the last acceptor has voted, so the first majority allows one value, and a majority with that acceptor another. */
-export function hiddenVote(me: Proposer, armies: number): Steps {
+export function hiddenVoteScene(me: Proposer, armies: number): TrialSteps {
   const { last, rival } = proposerMoves(me, armies);
   return rival(me === 'P1' ? 'P2' : 'P1', last.slice(-1));
 }
 
 /** Every way to reach a number and propose under it. After a reject, a program may retry at once or wait for a timeout. */
-function waysToPropose(me: Proposer, armies: number): readonly Steps[] {
+function waysToPropose(me: Proposer, armies: number): readonly TrialSteps[] {
   const { majority, rejected } = proposerMoves(me, armies);
   const [retry, round] = [roundTrip(me, 1, majority), phase1(me, majority)];
   return [
     round,
-    [timeout(me), timeout(me), ...round],
-    [timeout(me), ...rejected(1), ...retry],
+    [timeoutStep(me), timeoutStep(me), ...round],
+    [timeoutStep(me), ...rejected(1), ...retry],
     [...round, ...rejected(2), ...retry],
-    [timeout(me), ...rejected(1), ...round],
+    [timeoutStep(me), ...rejected(1), ...round],
     [...round, ...rejected(2), ...round],
     [...round, CRASH, ...round],
     retry,
@@ -133,17 +133,17 @@ function waysToPropose(me: Proposer, armies: number): readonly Steps[] {
 }
 
 /** The program is the last proposer, so its next number outbids one round of every rival. */
-function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
+function proposerScenes(me: Proposer, armies: number): readonly TrialSteps[] {
   const { all, quorum, majority, last, rival } = proposerMoves(me, armies);
   const [minority, rest, outsiders] = [all.slice(0, quorum - 1), all.slice(quorum - 1), all.slice(0, -quorum)];
-  const round = (acceptors: readonly Acceptor[]): Steps => [...phase1(me, acceptors), ...phase2(me, acceptors)];
+  const round = (acceptors: readonly Acceptor[]): TrialSteps => [...phase1(me, acceptors), ...phase2(me, acceptors)];
   const copies = all.map((): Acceptor => 'A1');
   const rotations = [0, 1, 2].map((i) => [...majority.slice(i), ...majority.slice(0, i)]);
-  const hidden = hiddenVote(me, armies);
+  const hidden = hiddenVoteScene(me, armies);
   return [
     round(all),
     // One reply arrives again and again.
-    [timeout(me), ...requests(me, 1, ['A1']), ...replies(me, 1, copies)],
+    [timeoutStep(me), ...requests(me, 1, ['A1']), ...replies(me, 1, copies)],
     [...phase1(me, all), ...requests(me, 2, ['A1']), ...replies(me, 2, copies)],
     // Promises report one value, or an older and a newer one, in every order.
     ...rotations.map((order) => [...rival('P1', ['A1']), ...round(order)]),
@@ -152,11 +152,11 @@ function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
     [...hidden, ...phase1(me, majority), ...requests(me, 1, last), ...replies(me, 1, last.toReversed())],
     // Promises, and then votes, of an earlier round are at hand or arrive late.
     [...phase1(me, minority), ...phase1(me, rest)],
-    [timeout(me), ...requests(me, 1, all), timeout(me), ...replies(me, 1, all)],
+    [timeoutStep(me), ...requests(me, 1, all), timeoutStep(me), ...replies(me, 1, all)],
     [...phase1(me, all), ...phase2(me, minority), ...phase1(me, all), ...phase2(me, rest)],
     [...phase1(me, all), ...requests(me, 2, all), ...phase1(me, all), ...replies(me, 2, all)],
     // A rival gets in first, in either phase.
-    [timeout(me), ...phase1('P1', all), ...roundTrip(me, 1, all), ...round(all)],
+    [timeoutStep(me), ...phase1('P1', all), ...roundTrip(me, 1, all), ...round(all)],
     [...phase1(me, all), ...phase1('P1', all), ...phase2(me, all), ...round(all)],
     // The program's own proposal has been overtaken by another value.
     [...phase1(me, majority), ...requests(me, 2, ['A1']), ...rival('P1', last.slice(0, 1)), ...round(majority)],
@@ -169,20 +169,20 @@ function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
   ];
 }
 
-function proposerRestarts(me: Proposer, armies: number): readonly Steps[] {
+function proposerRestarts(me: Proposer, armies: number): readonly TrialSteps[] {
   const { all, majority, rejected } = proposerMoves(me, armies);
   const [retry, round] = [roundTrip(me, 1, majority), phase1(me, majority)];
-  const interrupted = (phase: 1 | 2): Steps => [...requests(me, phase, all), CRASH, ...replies(me, phase, all)];
+  const interrupted = (phase: 1 | 2): TrialSteps => [...requests(me, phase, all), CRASH, ...replies(me, phase, all)];
   const probed = [
     round,
-    [timeout(me), ...rejected(1), ...retry],
+    [timeoutStep(me), ...rejected(1), ...retry],
     [...round, ...rejected(2), ...retry],
-    [timeout(me), ...rejected(1), ...round],
-    [...round, CRASH, timeout(me), ...round],
+    [timeoutStep(me), ...rejected(1), ...round],
+    [...round, CRASH, timeoutStep(me), ...round],
   ];
   return [
-    ...probed.map((way) => [...hiddenVote(me, armies), ...way, CRASH]),
+    ...probed.map((way) => [...hiddenVoteScene(me, armies), ...way, CRASH]),
     // Promises, and then votes, reach a restarted process that didn't ask for them.
-    [...hiddenVote(me, armies), timeout(me), ...interrupted(1), ...round, ...interrupted(2)],
+    [...hiddenVoteScene(me, armies), timeoutStep(me), ...interrupted(1), ...round, ...interrupted(2)],
   ];
 }

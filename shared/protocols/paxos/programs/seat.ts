@@ -2,14 +2,14 @@
  * A student's program in one seat of one live game. This folds the seat's log, and says what to tell the program next and
  * which moves its answer stands for. The caller takes one turn at a time, and finishes its moves before the next.
  */
-import { orderAsTold } from '../play/bots/general-bot.ts';
-import { claimOf, roundInHand } from '../play/bots/officer-bot.ts';
+import { orderForToldTime } from '../play/bots/general-bot.ts';
+import { claimOf, highestPromisedRound } from '../play/bots/officer-bot.ts';
 import type { ChooseCommand } from '../../../engine/game/commands.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { PlayerHeader } from '../play/header.ts';
 import { isRefused, patienceInBattle, patienceOf } from '../play/patience.ts';
 import type { PlayerEvent } from '../play/redact.ts';
-import { moveFor } from '../play/scene/moves.ts';
+import { moveForCue } from '../play/scene/moves.ts';
 import type { Cue } from '../play/scene/scene.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
 import { isRequest, samePair, type Pair, type Reply, type Request } from '../letters.ts';
@@ -18,12 +18,12 @@ import { ownNumbers } from '../own-numbers.ts';
 import { armyOf, isAcceptor, seatsOf, type Seat } from '../../../engine/game/seats.ts';
 import { initFor, inputFor, type Input, type Output } from './lines.ts';
 
-export type Move = PlayerCommand | ChooseCommand;
+export type ProgramMove = PlayerCommand | ChooseCommand;
 
 /** A line for the program, or a move that is made on its behalf. */
-export type Turn =
-  | { readonly input: Input; readonly movesFor: (output: Output) => readonly Move[] }
-  | { readonly move: Move }
+export type ProgramTurn =
+  | { readonly input: Input; readonly movesFor: (output: Output) => readonly ProgramMove[] }
+  | { readonly move: ProgramMove }
   /** A lesson insists on an accept for a round that the program didn't begin or has given up. */
   | { readonly isStranded: true };
 
@@ -80,7 +80,7 @@ export class ProgramSeat {
   }
 
   /** Null while there is nothing to do. `now` is game time. `company`: people play in other seats. */
-  next(now: number, company: boolean): Turn | null {
+  next(now: number, company: boolean): ProgramTurn | null {
     const { cue, down, ended, paused } = this.view;
     if (ended || paused) return null;
     // A lesson's questions are for people. An empty answer lets the lesson continue.
@@ -92,7 +92,7 @@ export class ProgramSeat {
   }
 
   /** False if a raid or a bot has made the move obsolete while it waited to be sent. */
-  isCurrent(move: Move): boolean {
+  isCurrent(move: ProgramMove): boolean {
     if (this.view.ended) return false;
     if (move.type === 'choose') return true;
     if (move.type === 'answer') return this.#answering?.letter.id === move.re;
@@ -100,7 +100,7 @@ export class ProgramSeat {
   }
 
   /** A refused proposal is like a lost letter. A refused answer is replaced by silence, so that a lesson can continue. */
-  refuse(move: Move): void {
+  refuse(move: ProgramMove): void {
     if (move.type === 'answer') {
       if (this.#answering?.isRefused === false) this.#answering.isRefused = true;
       else this.#remove(move.re);
@@ -125,7 +125,7 @@ export class ProgramSeat {
     this.#needsInit = true;
   }
 
-  #init(): Turn {
+  #init(): ProgramTurn {
     const { seat, header } = this.view;
     [this.#needsInit, this.#timedOutAt] = [false, null];
     const proposer = isAcceptor(seat) ? undefined : { value: header.wish ?? '06:00', ...ownNumbers(seat, header) };
@@ -133,7 +133,7 @@ export class ProgramSeat {
     return { input, movesFor: (output) => (isAcceptor(seat) ? this.#write(output) : this.#propose(output)) };
   }
 
-  #nextLetter(): Turn | null {
+  #nextLetter(): ProgramTurn | null {
     if (this.#answering?.isRefused === true) {
       return { move: { type: 'answer', re: this.#answering.letter.id, entry: {}, reply: null } };
     }
@@ -157,19 +157,19 @@ export class ProgramSeat {
   }
 
   /** Handles a `store` in answer to `init`. A refused write isn't retried, because a restart would only repeat it. */
-  #write({ store, notebook }: Output): readonly Move[] {
+  #write({ store, notebook }: Output): readonly ProgramMove[] {
     if (notebook === null) return [];
     if (sameNotebook(notebook, this.view.notebook)) {
       this.#saved = { stored: store, notebook };
       return [];
     }
-    const move: Move = { type: 'write', entry: notebook };
+    const move: ProgramMove = { type: 'write', entry: notebook };
     if (this.#refused.has(JSON.stringify(move))) return [];
     this.#saving = { stored: store, notebook };
     return [move];
   }
 
-  #propose({ store, send, decide }: Output): readonly Move[] {
+  #propose({ store, send, decide }: Output): readonly ProgramMove[] {
     if (store !== undefined) this.#saved = { ...this.#saved, stored: store };
     if (!this.#needsInit) this.#decision = decide ?? this.#decision;
     const moves: Proposal[] = [];
@@ -189,9 +189,10 @@ export class ProgramSeat {
   }
 
   /** After `decide`: the claim, the announcement and the order. Otherwise, the order that the seat was told of. */
-  #closingMove(): Move | null {
+  #closingMove(): ProgramMove | null {
     const { view } = this;
-    if (this.#decision === null) return view.cue?.task === 'obey' ? moveFor(view, view.cue, '') : orderAsTold(view);
+    if (this.#decision === null)
+      return view.cue?.task === 'obey' ? moveForCue(view, view.cue, '') : orderForToldTime(view);
     const { n, value } = this.#decision;
     if (!view.claims.some((claim) => samePair(claim, { n, value }))) return claimOf(view, n, value);
     if (!view.sent.some((letter) => letter.kind === 'announce' && letter.value === value)) {
@@ -200,16 +201,16 @@ export class ProgramSeat {
     return view.order === undefined ? { type: 'order', value } : null;
   }
 
-  #onBehalf(move: Move | null): Turn | null {
+  #onBehalf(move: ProgramMove | null): ProgramTurn | null {
     return move === null || this.#refused.has(JSON.stringify(move)) ? null : { move };
   }
 
-  #timeout(now: number, company: boolean): Turn | null {
+  #timeout(now: number, company: boolean): ProgramTurn | null {
     if (isAcceptor(this.view.seat) || !this.#isTimeoutDue(now, company)) return null;
     const { cue } = this.view;
     // The lesson holds back every new prepare, so more timeouts wouldn't help.
     const insists = cue?.task === 'accept' && cue.step === this.#timedOutFor?.step;
-    if (insists && roundInHand(this.view) !== null) return { isStranded: true };
+    if (insists && highestPromisedRound(this.view) !== null) return { isStranded: true };
     [this.#timedOutAt, this.#timedOutFor] = [now, cue];
     return { input: { type: 'timeout' }, movesFor: (output) => this.#propose(output) };
   }
@@ -231,9 +232,9 @@ export class ProgramSeat {
   }
 }
 
-type Proposal = Extract<Move, { type: 'prepare' | 'accept' }>;
+type Proposal = Extract<ProgramMove, { type: 'prepare' | 'accept' }>;
 
-function isProposal(move: Move): move is Proposal {
+function isProposal(move: ProgramMove): move is Proposal {
   return move.type === 'prepare' || move.type === 'accept';
 }
 

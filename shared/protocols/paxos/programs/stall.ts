@@ -3,10 +3,10 @@ import { isProposer, type Acceptor } from '../../../engine/game/seats.ts';
 import type { RuleId } from '../rules.ts';
 import { listed } from '../../../learning/lab/phrases.ts';
 import { pair } from './phrases.ts';
-import { received } from './proposer-advice.ts';
+import { inputsOfType } from './proposer-advice.ts';
 import type { Exchange, Trial } from './trial.ts';
 
-export interface Stall {
+export interface StallDiagnosis {
   readonly advice: readonly string[];
   /** The exchange that shows the cause, if a single one does. */
   readonly shownBy?: Exchange | undefined;
@@ -14,21 +14,21 @@ export interface Stall {
 }
 
 /** The acceptors that were down during the test of progress. */
-export const downIn = ({ steps }: Trial): readonly Acceptor[] =>
+export const downAcceptors = ({ steps }: Trial): readonly Acceptor[] =>
   steps.flatMap((step) => (step.do === 'settle' ? step.down : []));
 
-export const isMute = (exchanges: readonly Exchange[]): boolean =>
+export const sentNothing = (exchanges: readonly Exchange[]): boolean =>
   exchanges.every(({ output }) => output.reply === null && output.send.length === 0);
 
-export function stallOf(trial: Trial): Stall {
+export function diagnoseStall(trial: Trial): StallDiagnosis {
   const { exchanges, setup, stalledAt } = trial;
   const calm = exchanges.slice(stalledAt ?? exchanges.length);
-  if (!isMute(exchanges)) return isProposer(setup.seat) ? proposerStall(trial, calm) : acceptorStall(trial, calm);
+  if (!sentNothing(exchanges)) return isProposer(setup.seat) ? proposerStall(trial, calm) : acceptorStall(trial, calm);
   const duty = isProposer(setup.seat) ? 'Send prepare to the acceptors at a timeout.' : 'Reply to prepare and accept.';
   return { advice: [`The program never sent a message. ${duty} Messages go in the list "send".`] };
 }
 
-function acceptorStall({ exchanges }: Trial, calm: readonly Exchange[]): Stall {
+function acceptorStall({ exchanges }: Trial, calm: readonly Exchange[]): StallDiagnosis {
   let [highest, promised] = [0, 0];
   for (const exchange of exchanges) {
     const { input, output } = exchange;
@@ -49,9 +49,9 @@ function acceptorStall({ exchanges }: Trial, calm: readonly Exchange[]): Stall {
   return { advice: [] };
 }
 
-function proposerStall(trial: Trial, calm: readonly Exchange[]): Stall {
+function proposerStall(trial: Trial, calm: readonly Exchange[]): StallDiagnosis {
   const { quorum } = trial.referee;
-  const down = downIn(trial);
+  const down = downAcceptors(trial);
   const majority = `${quorum} of the ${trial.setup.armies} acceptors`;
   const sent = calm.flatMap(({ output }) => output.send);
   if (sent.length === 0) {
@@ -93,7 +93,7 @@ function proposerStall(trial: Trial, calm: readonly Exchange[]): Stall {
   }
 
   const shownBy = calm.find(({ input }) => input.type === 'reject');
-  const bar = Math.max(0, ...received(calm, 'reject').map(({ promised }) => promised));
+  const bar = Math.max(0, ...inputsOfType(calm, 'reject').map(({ promised }) => promised));
   const numbers = sent.map(({ n }) => n);
   const highest = Math.max(...numbers);
   if (bar <= highest) return { advice: [] };

@@ -6,14 +6,14 @@ import type { Crashed, Recovered, Unstamped } from '../../../engine/game/events.
 import { RECORD_FORMAT } from '../../../engine/game/header.ts';
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import type { SessionRecord } from '../play/record.ts';
-import { dutifulAnswer, toReply, type Answer } from '../answer.ts';
+import { textbookAnswer, toReply, type GeneralAnswer } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Finding } from '../finding.ts';
 import { canProve } from '../knowledge.ts';
 import { isRequest, type Pair, type Reply, type Request } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import { valueSent } from '../proposer-state.ts';
-import { advance, findings, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
+import { advance, findingsOnAct, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
 import {
@@ -27,13 +27,13 @@ import {
   type Seat,
 } from '../../../engine/game/seats.ts';
 import { Breakdown, InvalidAnswer, type TestedProgram } from '../../../learning/lab/breakdown.ts';
-import { initFor, inputFor, type Input, type Output, type Proposal } from './lines.ts';
+import { initFor, inputFor, type Input, type Output, type ProposerMessage } from './lines.ts';
 import { json } from '../../../learning/lab/phrases.ts';
-import { variantOf, type Variant } from './variants.ts';
+import { excusingVariant, type SafeVariant } from './variants.ts';
 
-export type Subject = TestedProgram<Input, Output>;
+export type PaxosProgram = TestedProgram<Input, Output>;
 
-export type Remark = RuleId | Variant;
+export type RemarkId = RuleId | SafeVariant;
 
 export interface Setup {
   /** The program's seat. */
@@ -55,23 +55,23 @@ export interface Setup {
 }
 
 /** The messages of one phase from one seat to another. A rejection belongs to the phase of its request. */
-export interface Link {
+export interface MessageRoute {
   readonly from: Seat;
   readonly to: Seat;
   readonly phase: 1 | 2;
 }
 
 /** Steps name no numbers, so they fit any program, and still make sense when earlier steps are dropped. */
-export type Step =
+export type TrialStep =
   /** A bot takes its next number or, with `outbid`, its first one above all that are in use. */
   | { readonly do: 'timeout'; readonly seat: Proposer; readonly outbid: boolean }
   /** Delivers the link's latest message, or the one `back` places before it. Does nothing if there is none. */
-  | ({ readonly do: 'deliver'; readonly back: number } & Link)
+  | ({ readonly do: 'deliver'; readonly back: number } & MessageRoute)
   | { readonly do: 'crash' }
   /** The test of progress: rivals fall silent, and every new message is delivered, except to the acceptors that are down. */
   | { readonly do: 'settle'; readonly down: readonly Acceptor[] };
 
-export interface Message extends Link {
+export interface TrialMessage extends MessageRoute {
   readonly letter: Request | Reply;
   isDelivered: boolean;
 }
@@ -110,30 +110,30 @@ export class Trial {
   readonly setup: Setup;
   readonly referee: Referee;
   /** The steps that had an effect. */
-  readonly steps: Step[] = [];
-  readonly messages: Message[] = [];
+  readonly steps: TrialStep[] = [];
+  readonly messages: TrialMessage[] = [];
   readonly exchanges: Exchange[] = [];
   /** All that the referee has found in the program's moves, except what a safe variant excuses. */
   readonly findings: Finding[] = [];
   /** The index of the exchange at which a failed test of progress began. */
   stalledAt: number | null = null;
   breakdown: Breakdown | null = null;
-  readonly #subject: Subject;
+  readonly #subject: PaxosProgram;
   readonly #events: RecordEvent[] = [];
-  readonly #variants = new Set<Variant>();
+  readonly #variants = new Set<SafeVariant>();
   readonly #knownValues = new Set<string>();
   #stored: unknown = null;
   #hasDecided = false;
   #highest = 0;
 
-  private constructor(setup: Setup, subject: Subject) {
+  private constructor(setup: Setup, subject: PaxosProgram) {
     this.setup = setup;
     this.#subject = subject;
     this.referee = newReferee({ armies: setup.armies, acceptRule: 'textbook', tent: 'separate' });
   }
 
   /** Plays until the steps run out or the program fails. `steps` may read the game so far to choose the next one. */
-  static async play(setup: Setup, subject: Subject, steps: (trial: Trial) => Iterable<Step>): Promise<Trial> {
+  static async play(setup: Setup, subject: PaxosProgram, steps: (trial: Trial) => Iterable<TrialStep>): Promise<Trial> {
     const trial = new Trial(setup, subject);
     try {
       await trial.#init();
@@ -146,7 +146,7 @@ export class Trial {
   }
 
   /** Plays further steps, whether or not the program has failed. */
-  async continue(steps: Iterable<Step>, isDone: () => boolean): Promise<void> {
+  async continue(steps: Iterable<TrialStep>, isDone: () => boolean): Promise<void> {
     for (const step of steps) {
       if (isDone()) return;
       // A step is listed before it is taken, because the program may break down in it.
@@ -160,7 +160,7 @@ export class Trial {
   }
 
   /** What is worth saying about the program's moves, although it doesn't fail them. */
-  get remarks(): ReadonlySet<Remark> {
+  get remarks(): ReadonlySet<RemarkId> {
     const { violations } = this;
     const harmless = this.findings.filter((one) => !violations.includes(one));
     return new Set([...this.#variants, ...harmless.map(({ rule }) => rule)]);
@@ -174,12 +174,12 @@ export class Trial {
     return this.stalledAt !== null || this.breakdown !== null || this.violations.length > 0;
   }
 
-  messagesOn({ from, to, phase }: Link): readonly Message[] {
+  messagesOn({ from, to, phase }: MessageRoute): readonly TrialMessage[] {
     return this.messages.filter((one) => one.from === from && one.to === to && one.phase === phase);
   }
 
   /** The step that delivers this message now. */
-  deliveryOf(message: Message): Step {
+  deliveryOf(message: TrialMessage): TrialStep {
     const { from, to, phase } = message;
     return { do: 'deliver', from, to, phase, back: this.messagesOn(message).toReversed().indexOf(message) };
   }
@@ -192,7 +192,7 @@ export class Trial {
     };
   }
 
-  async #take(step: Step): Promise<boolean> {
+  async #take(step: TrialStep): Promise<boolean> {
     const { seat } = this.setup;
     switch (step.do) {
       case 'timeout':
@@ -237,13 +237,13 @@ export class Trial {
     for (const to of acceptorsOf(this.setup.armies)) this.#send(seat, { to, type: 'prepare', n });
   }
 
-  async #deliver(message: Message): Promise<void> {
+  async #deliver(message: TrialMessage): Promise<void> {
     const { letter } = message;
     message.isDelivered = true;
     this.#apply({ type: 'delivered', letter: letter.id });
     if (letter.to !== this.setup.seat) {
       if (!isRequest(letter)) return this.#proposeIfReady(letter.to);
-      return this.#answer(letter, dutifulAnswer(generalIn(this.referee, letter.to).acceptor, letter));
+      return this.#answer(letter, textbookAnswer(generalIn(this.referee, letter.to).acceptor, letter));
     }
     if (letter.kind === 'promise' && letter.accepted !== null) this.#knownValues.add(letter.accepted.value);
     const { notebook, reply } = await this.#tell(inputFor(letter));
@@ -268,7 +268,7 @@ export class Trial {
     return others[this.referee.proposed.size % others.length] ?? '';
   }
 
-  #answer(request: Request, { notebook, reply: draft }: Answer): void {
+  #answer(request: Request, { notebook, reply: draft }: GeneralAnswer): void {
     const { id: re, from, to: by, kind } = request;
     const reply = draft && toReply(draft, request, this.#nextId());
     this.#move(by, { type: 'answered', by, re, notebook, reply });
@@ -299,12 +299,12 @@ export class Trial {
   }
 
   /** If the number is not the program's, a bot uses it first. So the record itself shows O6 to any judge. */
-  #letOwnerUse({ to, n }: Proposal): void {
+  #letOwnerUse({ to, n }: ProposerMessage): void {
     const owner = ownerOf(this.setup, n);
     if (owner !== this.setup.seat && !this.referee.owners.has(n)) this.#send(owner, { to, type: 'prepare', n });
   }
 
-  #send(from: Proposer, proposal: Proposal): void {
+  #send(from: Proposer, proposal: ProposerMessage): void {
     const { to, n } = proposal;
     const id = this.#nextId();
     const letter: Request =
@@ -359,8 +359,8 @@ export class Trial {
   }
 
   #move(by: Seat, act: ProtocolAct): void {
-    for (const finding of by === this.setup.seat ? findings(this.referee, act) : []) {
-      const variant = variantOf(this.referee, act, finding);
+    for (const finding of by === this.setup.seat ? findingsOnAct(this.referee, act) : []) {
+      const variant = excusingVariant(this.referee, act, finding);
       if (variant === null) this.findings.push(finding);
       else this.#variants.add(variant);
     }

@@ -13,7 +13,7 @@ import { samePair, type AcceptLetter, type Pair, type PromiseLetter } from '../l
 import { generalIn, officerIn, type OfficerState, type Referee } from '../referee.ts';
 
 /** What the programmer is told about each variant. */
-export const VARIANTS = {
+export const SAFE_VARIANTS = {
   'kept-value':
     'It sometimes proposes a value from an earlier round, which is safe because a fresh majority reported nothing newer.',
   'lowest-number':
@@ -28,12 +28,12 @@ export const VARIANTS = {
     "Some promises report the highest proposal below the prepare's number instead of the latest one, which is all that the proposer needs.",
 } as const;
 
-export type Variant = keyof typeof VARIANTS;
+export type SafeVariant = keyof typeof SAFE_VARIANTS;
 
-export const isVariant = (id: string): id is Variant => Object.hasOwn(VARIANTS, id);
+export const isSafeVariant = (id: string): id is SafeVariant => Object.hasOwn(SAFE_VARIANTS, id);
 
 /** The variant that excuses one finding, or null if it stands. `referee` is the state before the act. */
-export function variantOf(referee: Referee, act: ProtocolAct, { rule }: Finding): Variant | null {
+export function excusingVariant(referee: Referee, act: ProtocolAct, { rule }: Finding): SafeVariant | null {
   if (act.type === 'sent' && act.letter.kind === 'accept') {
     const officer = officerIn(referee, act.letter.from);
     if (rule === 'O1' || rule === 'O2') return withoutMajority(officer, act.letter, referee);
@@ -65,7 +65,7 @@ function isKeptValue(officer: OfficerState, accept: AcceptLetter, quorum: number
   return earlierNumbers(officer, accept).some((m) => reports.filter((one) => (one?.n ?? 0) <= m).length >= quorum);
 }
 
-function withoutMajority(officer: OfficerState, accept: AcceptLetter, { owners, quorum }: Referee): Variant | null {
+function withoutMajority(officer: OfficerState, accept: AcceptLetter, { owners, quorum }: Referee): SafeVariant | null {
   const { n, from, value } = accept;
   // Nothing can be chosen below 1, so every value is safe there.
   // If the number is outside the program's series, the trial has already given it to a bot.

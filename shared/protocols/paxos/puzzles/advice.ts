@@ -3,22 +3,22 @@ import type { Pair } from '../letters.ts';
 import { armiesOf, quorumOf } from '../../../engine/game/seats.ts';
 import type { Challenge } from './challenge.ts';
 import { hasPhaseOne } from './plan.ts';
-import { play, positionsOf, refuses, startRound } from './moves.ts';
+import { play, positionsOf, generalRefuses, startRound } from './moves.ts';
 import {
   generalIn,
   officerIn,
   repliesNeeded,
   votesNeeded,
-  type Choice,
+  type ChosenProposal,
   type Move,
   type Position,
   type Report,
   type Setup,
 } from './position.ts';
 
-export type Hint =
+export type PuzzleHint =
   /** How the shortest win ends. */
-  | { readonly kind: 'choices'; readonly moves: number; readonly choices: readonly Choice[] }
+  | { readonly kind: 'choices'; readonly moves: number; readonly choices: readonly ChosenProposal[] }
   | { readonly kind: 'stuck'; readonly moves: number; readonly votes: readonly Report[] }
   | { readonly kind: 'refusal'; readonly moves: number; readonly officer: number; readonly general: number }
   /** What the last officer to propose must hear, in order. */
@@ -27,11 +27,11 @@ export type Hint =
   | { readonly kind: 'power' | 'move'; readonly move: Move };
 
 /** Hints that give away more and more of a solution, which must have at least one move. */
-export function hintsFor(challenge: Challenge, from: Position, solution: readonly Move[]): readonly Hint[] {
+export function hintsFor(challenge: Challenge, from: Position, solution: readonly Move[]): readonly PuzzleHint[] {
   const positions = positionsOf(challenge, solution, from).slice(1);
   const end = positions.at(-1) ?? from;
   const moves = solution.length;
-  const hints: Hint[] = [];
+  const hints: PuzzleHint[] = [];
   const power = solution.find(({ kind }) => kind !== 'start' && kind !== 'deliver');
   if (power !== undefined && power !== solution[0]) hints.push({ kind: 'power', move: power });
   const { officer, general } = positions.find(({ spoiled }) => spoiled > from.spoiled)?.last?.move ?? {};
@@ -50,7 +50,7 @@ export function hintsFor(challenge: Challenge, from: Position, solution: readonl
 }
 
 /** An effect of the rules that keeps an officer from getting a new time chosen. */
-export type Obstacle = { readonly officer: number } & (
+export type OfficerObstacle = { readonly officer: number } & (
   | { readonly kind: 'adopted' | 'will-adopt'; readonly value: string }
   /** These generals refuse its letters, and the others are too few. */
   | {
@@ -61,18 +61,18 @@ export type Obstacle = { readonly officer: number } & (
     }
 );
 
-export function obstaclesIn(setup: Setup, position: Position): readonly Obstacle[] {
+export function obstaclesIn(setup: Setup, position: Position): readonly OfficerObstacle[] {
   return armiesOf(setup.cast.officers).flatMap((officer) => obstacleOf(setup, position, officer) ?? []);
 }
 
-function obstacleOf(setup: Setup, before: Position, officer: number): Obstacle | null {
+function obstacleOf(setup: Setup, before: Position, officer: number): OfficerObstacle | null {
   const position = officerIn(before, officer).n > 0 ? before : startRound(setup, before, officer);
   const { n, wish, value, heard, held, acceptedBy } = officerIn(position, officer);
   const adopted = heard.some(({ accepted }) => accepted?.value === value) && value !== wish;
   if (value !== null && adopted) return { kind: 'adopted', officer, value };
 
   const granted = value === null ? heard.map(({ general }) => general) : acceptedBy;
-  const willing = held.filter((general) => !refuses(setup.plan, generalIn(position, general), n, value));
+  const willing = held.filter((general) => !generalRefuses(setup.plan, generalIn(position, general), n, value));
   if (granted.length + willing.length < (value === null ? repliesNeeded(setup) : votesNeeded(setup))) {
     const generals = armiesOf(setup.cast.generals).filter((one) => !granted.includes(one) && !willing.includes(one));
     return { kind: 'refused', officer, n, value, generals };

@@ -3,7 +3,7 @@ import { armiesOf } from '../../../engine/game/seats.ts';
 import { higherNumber, play, positionsOf, startRound } from './moves.ts';
 import { generalIn, officerIn, opening, timesChosen, type Move, type Position, type Setup } from './position.ts';
 
-export type Goal =
+export type RedArmyGoal =
   /** Two different times are chosen. */
   | { readonly kind: 'split' }
   /** No time can ever be chosen, even if every letter now gets through. */
@@ -16,12 +16,12 @@ export type Goal =
   | { readonly kind: 'choose'; readonly value: string };
 
 export interface Challenge extends Setup {
-  readonly goal: Goal;
+  readonly goal: RedArmyGoal;
   /** Moves that are played before the student's first. */
   readonly prologue?: readonly Move[];
 }
 
-export function startOf(challenge: Challenge): Position {
+export function startPosition(challenge: Challenge): Position {
   return positionsOf(challenge, challenge.prologue ?? []).at(-1) ?? opening(challenge);
 }
 

@@ -21,9 +21,9 @@ export const CHOICES = {
 /** The sandbox can also do without phase 1, or without the promise. */
 export const SANDBOX_CHOICES = { ...CHOICES, ask: [...CHOICES.ask, '0'], promise: ['yes', 'no'] } as const;
 
-export type Line = keyof typeof SANDBOX_CHOICES;
-export type Design = { readonly [L in Line]: (typeof SANDBOX_CHOICES)[L][number] };
-type Choices = { readonly [L in Line]?: readonly Design[L][] };
+export type DesignLine = keyof typeof SANDBOX_CHOICES;
+export type Design = { readonly [L in DesignLine]: (typeof SANDBOX_CHOICES)[L][number] };
+type Choices = { readonly [L in DesignLine]?: readonly Design[L][] };
 
 export const TEXTBOOK: Design = {
   numbers: 'unique',
@@ -39,7 +39,7 @@ export const TEXTBOOK: Design = {
 };
 
 /** Where each line stands in the pseudocode. */
-export const LINE_IDS: Readonly<Record<Line, LineId>> = {
+export const LINE_IDS: Readonly<Record<DesignLine, LineId>> = {
   numbers: 'number',
   ask: 'wait',
   count: 'count',
@@ -69,7 +69,7 @@ export function planOf({ numbers, ask, count, value, promise, report, accept, ra
 }
 
 /** The most rounds that an attack needs. With four or five generals, some designs would need more. */
-export const BALLOTS = 3;
+export const MAX_ATTACK_ROUNDS = 3;
 
 /** The red army has a power only where the design could be hurt by it. */
 export function powersAgainst({ numbers, count, store }: Design): Readonly<Record<Exclude<Power, 'cut'>, number>> {
@@ -82,11 +82,11 @@ export function powersAgainst({ numbers, count, store }: Design): Readonly<Recor
 }
 
 /** The challenge of getting two times chosen. Each ballot has its own officer, unless one may have to start again. */
-export function attackOn(design: Design): Challenge {
+export function attackChallenge(design: Design): Challenge {
   const { raid, copy, restart, timeout } = powersAgainst(design);
   // A raid breaks a design in two ballots, and a reused number needs no copies. More powers would only slow the search down.
   const powers = raid > 0 ? { raid } : restart > 0 ? { restart } : { copy, timeout };
-  const officers = raid + restart + timeout > 0 ? BALLOTS - 1 : BALLOTS;
+  const officers = raid + restart + timeout > 0 ? MAX_ATTACK_ROUNDS - 1 : MAX_ATTACK_ROUNDS;
   return { plan: planOf(design), cast: { generals: 3, officers, powers }, goal: { kind: 'split' } };
 }
 
@@ -94,7 +94,7 @@ export function attackOn(design: Design): Challenge {
  * The challenge of reaching a position from which a fresh round gets nothing chosen. Only a vote can make a general
  * refuse that round, and the red army needs no power to get a vote cast.
  */
-export function outageOf({ plan, cast }: Challenge, down: 0 | 1): Challenge {
+export function outageChallenge({ plan, cast }: Challenge, down: 0 | 1): Challenge {
   return { plan, cast: { ...cast, powers: {} }, goal: { kind: 'outage', down } };
 }
 
@@ -106,13 +106,13 @@ const STRICTER: Choices = { ask: ['3'], accept: ['exactly'], quorum: ['3'] };
  * The line that a win of the red army depends on: the first at which the textbook's choice would have stopped it. If
  * it takes more than one repair to stop it, the first line that needs one.
  */
-export function lineAtFault(design: Design, challenge: Challenge, win: readonly Move[]): Line | undefined {
+export function lineAtFault(design: Design, challenge: Challenge, win: readonly Move[]): DesignLine | undefined {
   const suspects = changedLines(TEXTBOOK, design).filter((line) =>
     challenge.goal.kind === 'split'
       ? !hasChoice(STRICTER, line, design[line])
       : hasChoice(BLOCKING, line, design[line]),
   );
-  const stops = (line: Line): boolean => {
+  const stops = (line: DesignLine): boolean => {
     const repaired = { ...challenge, plan: planOf({ ...design, [line]: TEXTBOOK[line] }) };
     const end = positionsOf(repaired, movesNamed(repaired, win.map(moveId))).at(-1);
     return end === undefined || !isWon(repaired, end);
@@ -124,7 +124,7 @@ export function lineAtFault(design: Design, challenge: Challenge, win: readonly 
  * The index of the position in which a winning attack exploits this line: the raid that makes a general forget, the
  * acceptance of a number lower than one already answered, or else the proposal of the second time.
  */
-export function decisiveIn(positions: readonly Position[], line: string | undefined): number {
+export function exploitPositionIndex(positions: readonly Position[], line: string | undefined): number {
   const turns = positions.map(({ last }) => last);
   if (line === 'store') return turns.findLastIndex((turn) => turn?.move.kind === 'raid');
   if (line !== 'promise' && line !== 'accept' && line !== 'raise')

@@ -4,9 +4,9 @@ import type { Pair } from '../letters.ts';
 import { isWon, type Challenge } from './challenge.ts';
 import { GAME } from './moves.ts';
 import { timesChosen, type Move, type Officer, type Position } from './position.ts';
-import { PUZZLES, repaired, type PuzzleId, type RepairId } from './puzzles.ts';
-import { recordOf } from './record.ts';
-import { rematch } from './rematch.ts';
+import { PUZZLES, withRepair, type PuzzleId, type RepairId } from './puzzles.ts';
+import { puzzleRecordOf } from './record.ts';
+import { replayAttack } from './rematch.ts';
 
 export interface Types {
   readonly challenge: Challenge;
@@ -21,9 +21,9 @@ export const puzzles: Model<Types> = {
   isWon,
   keyOf: (challenge, position) => (isWasted(challenge, position) ? null : keyOf(challenge, position)),
   isHopeless,
-  repaired: (challenge, repair) => repaired(challenge, repair as RepairId),
-  rematch,
-  recordOf,
+  repaired: (challenge, repair) => withRepair(challenge, repair as RepairId),
+  rematch: replayAttack,
+  recordOf: puzzleRecordOf,
 };
 
 /** Every goal but a split is lost once a time is chosen. */

@@ -9,13 +9,13 @@ import { gameOf } from '../../../learning/puzzles/part.ts';
 import { hasPhaseOne, heedsLatePrepares, type Plan } from './plan.ts';
 import {
   generalIn,
-  IDLE,
+  IDLE_OFFICER,
   officerIn,
   opening,
   repliesNeeded,
   storedOf,
   votesNeeded,
-  wishOf,
+  initialWish,
   type General,
   type Move,
   type Officer,
@@ -23,8 +23,8 @@ import {
   type Power,
   type Report,
   type Setup,
-  type Straggler,
-  type Turn,
+  type LateLetter,
+  type MoveResult,
 } from './position.ts';
 
 const LEAP = 100;
@@ -68,13 +68,13 @@ export const { positionsOf, legalMove, movesNamed } = GAME;
 function mayStart({ plan, cast }: Setup, position: Position, officer: number): boolean {
   const { n, refused } = officerIn(position, officer);
   if (n === 0) return cast.late !== true || officer === 1 || position.chosen.length > 0;
-  if (timesOut(position, officer)) return true;
+  if (canTimeOut(position, officer)) return true;
   if (refused === null) return false;
   if (plan.refused === 'leader-retries') return officer === 1;
   return plan.refused !== undefined;
 }
 
-export function timesOut(position: Position, officer: number): boolean {
+export function canTimeOut(position: Position, officer: number): boolean {
   return (position.powers.timeout ?? 0) > 0 && officerIn(position, officer).n > 0;
 }
 
@@ -83,7 +83,7 @@ export function play(setup: Setup, before: Position, move: Move): Position {
   const position: Position = { ...before, last: { move } };
   switch (move.kind) {
     case 'start':
-      if (timesOut(position, move.officer)) return startAgain(setup, used(position, 'timeout'), move.officer);
+      if (canTimeOut(position, move.officer)) return startAgain(setup, used(position, 'timeout'), move.officer);
       return startRound(setup, position, move.officer);
     case 'late':
       return straggle(setup, position, move.officer, move.general);
@@ -106,7 +106,7 @@ export function play(setup: Setup, before: Position, move: Move): Position {
 }
 
 /** An officer's first number is its army's. */
-export function nextNumber(setup: Setup, position: Position, officer: number): number {
+export function nextOfficerNumber(setup: Setup, position: Position, officer: number): number {
   if (officerIn(position, officer).n > 0) return higherNumber(setup, position, officer);
   return setup.plan.numbers === 'shared' ? 1 : officer;
 }
@@ -121,10 +121,10 @@ export function startRound(
   setup: Setup,
   position: Position,
   officer: number,
-  n = nextNumber(setup, position, officer),
+  n = nextOfficerNumber(setup, position, officer),
 ): Position {
   const { wish } = officerIn(position, officer);
-  const started = withOfficer(position, officer, { ...IDLE, wish, n, held: armiesOf(setup.cast.generals) });
+  const started = withOfficer(position, officer, { ...IDLE_OFFICER, wish, n, held: armiesOf(setup.cast.generals) });
   return hasPhaseOne(setup.plan) ? started : propose(setup, started, officer, undefined);
 }
 
@@ -133,7 +133,7 @@ function startAgain(setup: Setup, position: Position, officer: number, number?: 
   const { n, heard } = officerIn(position, officer);
   const stragglers = armiesOf(setup.cast.generals)
     .flatMap((army) => heard.find(({ general }) => general === army) ?? [])
-    .map((report): Straggler => ({ ...report, kind: 'promise', n }));
+    .map((report): LateLetter => ({ ...report, kind: 'promise', n }));
   return withOfficer(startRound(setup, position, officer, number), officer, { stragglers });
 }
 
@@ -149,13 +149,13 @@ function propose({ plan, cast }: Setup, position: Position, officer: number, ado
   const { n, wish, held } = officerIn(position, officer);
   const value = adopted?.accepted?.value ?? wish;
   const unasked = hasPhaseOne(plan) && heedsLatePrepares(plan) ? held : [];
-  const stragglers = unasked.map((general): Straggler => ({ kind: 'prepare', n, general }));
+  const stragglers = unasked.map((general): LateLetter => ({ kind: 'prepare', n, general }));
   const proposing = withOfficer(position, officer, { value, held: armiesOf(cast.generals), stragglers });
   return noted(proposing, { proposed: { value, from: adopted?.general ?? null } });
 }
 
 /** Whether a general refuses this letter. A prepare has no value. */
-export function refuses(plan: Plan, general: General, n: number, value: string | null): boolean {
+export function generalRefuses(plan: Plan, general: General, n: number, value: string | null): boolean {
   const { promised, accepted } = general;
   if (value === null) return plan.promise === 'higher' && n < promised;
   switch (plan.accept) {
@@ -182,7 +182,7 @@ function deliver(setup: Setup, before: Position, officer: number, general: numbe
   const { plan } = setup;
   const { n, value, held } = officerIn(before, officer);
   const memory = generalIn(before, general);
-  const isRefused = refuses(plan, memory, n, value);
+  const isRefused = generalRefuses(plan, memory, n, value);
   const arrived = noted(before, { request: { n, value } });
   const position = withOfficer(arrived, officer, { held: held.filter((one) => one !== general) });
   if (isRefused) return refuse(position, officer, memory.promised);
@@ -204,7 +204,7 @@ function straggle(setup: Setup, before: Position, officer: number, general: numb
   // The officer has proposed, and takes no notice of the answer.
   const arrived = noted(position, { request: { n: letter.n, value: null } });
   const memory = generalIn(position, general);
-  if (!refuses(setup.plan, memory, letter.n, null)) return promise(setup.plan, arrived, general, letter.n);
+  if (!generalRefuses(setup.plan, memory, letter.n, null)) return promise(setup.plan, arrived, general, letter.n);
   return noted(arrived, { reply: { kind: 'reject', promised: memory.promised } });
 }
 
@@ -275,7 +275,7 @@ function pick(plan: Plan, position: Position, officer: number): Report | undefin
         reports.every((other) => other.accepted?.value === one.accepted?.value || backing(other) < backing(one)),
       );
     case 'latest': {
-      const times = [wishOf(officer), ...reports.map(({ accepted }) => accepted?.value ?? '')];
+      const times = [initialWish(officer), ...reports.map(({ accepted }) => accepted?.value ?? '')];
       return reports.find(({ accepted }) => times.every((time) => time <= (accepted?.value ?? '')));
     }
     case 'highest':
@@ -301,6 +301,6 @@ function used(position: Position, power: Power): Position {
   return { ...position, powers: { ...position.powers, [power]: (position.powers[power] ?? 0) - 1 } };
 }
 
-function noted(position: Position, outcome: Omit<Turn, 'move'>): Position {
+function noted(position: Position, outcome: Omit<MoveResult, 'move'>): Position {
   return { ...position, last: position.last && { ...position.last, ...outcome } };
 }

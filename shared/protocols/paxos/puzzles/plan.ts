@@ -30,7 +30,7 @@ export interface Plan {
   readonly chosen: 'one' | 'majority' | 'all';
 }
 
-export const PAXOS: Plan = {
+export const PAXOS_PLAN: Plan = {
   numbers: 'own',
   wait: 'majority',
   count: 'generals',
@@ -70,7 +70,7 @@ export function hasPromises(plan: Plan): boolean {
  * Whether the plan is a design, with a line each for counting, reporting and raising. A puzzle's plan folds them into
  * other lines.
  */
-export function isSpelledOut({ report }: Plan): boolean {
+export function isFullDesign({ report }: Plan): boolean {
   return report !== undefined;
 }
 

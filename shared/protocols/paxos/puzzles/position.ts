@@ -6,7 +6,7 @@ import { armiesOf, quorumOf } from '../../../engine/game/seats.ts';
 import type { Plan } from './plan.ts';
 
 /** Who takes part, and what the red army may do besides holding letters back. */
-export interface Cast {
+export interface PuzzleCast {
   readonly generals: number;
   readonly officers: number;
   /** All officers but the first arrive only once a time is chosen. */
@@ -26,7 +26,7 @@ type Powers = Readonly<Partial<Record<Power, number>>>;
 
 export interface Setup {
   readonly plan: Plan;
-  readonly cast: Cast;
+  readonly cast: PuzzleCast;
 }
 
 /** Officers and generals are named by their army's number, from 1. */
@@ -48,7 +48,7 @@ export interface Report {
 }
 
 /** A prepare that arrives after its officer has proposed, or a promise that arrives in the round after its own. */
-export type Straggler = { readonly n: number } & (
+export type LateLetter = { readonly n: number } & (
   | { readonly kind: 'prepare'; readonly general: number }
   | ({ readonly kind: 'promise' } & Report)
 );
@@ -64,42 +64,42 @@ export interface Officer {
   readonly heard: readonly Report[];
   /** The generals whose letters are still held in the valley. */
   readonly held: readonly number[];
-  readonly stragglers: readonly Straggler[];
+  readonly stragglers: readonly LateLetter[];
   readonly acceptedBy: readonly number[];
   /** The proposal that it made before a raid, and the generals who accepted that. */
-  readonly forgotten: Choice | null;
+  readonly forgotten: ChosenProposal | null;
   /** The letter that was refused in this round. An accept outweighs a prepare. */
   readonly refused: 'prepare' | 'accept' | null;
   readonly isCut: boolean;
 }
 
 /** A move and what came of it. */
-export interface Turn {
+export interface MoveResult {
   readonly move: Move;
   /** The letter that arrived. A prepare has no value. */
   readonly request?: { readonly n: number; readonly value: string | null };
   readonly reply?: ReplyDraft;
   /** The officer has heard enough and proposes. `from` is the general whose report it adopted. */
   readonly proposed?: { readonly value: string; readonly from: number | null };
-  readonly chose?: Choice;
+  readonly chose?: ChosenProposal;
 }
 
-export interface Choice extends Pair {
+export interface ChosenProposal extends Pair {
   readonly by: readonly number[];
 }
 
 export interface Position {
   readonly generals: readonly General[];
   readonly officers: readonly Officer[];
-  readonly chosen: readonly Choice[];
+  readonly chosen: readonly ChosenProposal[];
   /** The rounds in which a proposal was refused. */
   readonly spoiled: number;
   /** The powers that are left. */
   readonly powers: Powers;
-  readonly last: Turn | null;
+  readonly last: MoveResult | null;
 }
 
-export const IDLE: Officer = {
+export const IDLE_OFFICER: Officer = {
   n: 0,
   wish: '',
   value: null,
@@ -116,7 +116,7 @@ const FRESH: General = { ...EMPTY_NOTEBOOK, hasSwitched: false, isCut: false };
 export function opening({ cast }: Setup): Position {
   return {
     generals: armiesOf(cast.generals).map(() => FRESH),
-    officers: armiesOf(cast.officers).map((officer) => ({ ...IDLE, wish: wishOf(officer) })),
+    officers: armiesOf(cast.officers).map((officer) => ({ ...IDLE_OFFICER, wish: initialWish(officer) })),
     chosen: [],
     spoiled: 0,
     powers: cast.powers ?? {},
@@ -125,7 +125,7 @@ export function opening({ cast }: Setup): Position {
 }
 
 export function officerIn({ officers }: Position, officer: number): Officer {
-  return officers[officer - 1] ?? IDLE;
+  return officers[officer - 1] ?? IDLE_OFFICER;
 }
 
 export function generalIn({ generals }: Position, general: number): General {
@@ -133,7 +133,7 @@ export function generalIn({ generals }: Position, general: number): General {
 }
 
 /** The time that an officer wants at first: 06:00, 07:00 or 08:00. */
-export function wishOf(officer: number): string {
+export function initialWish(officer: number): string {
   return `0${5 + officer}:00`;
 }
 

@@ -4,10 +4,10 @@
  */
 import type { PlanFlaw } from '../../../learning/puzzles/part.ts';
 import { outline } from '../outline.ts';
-import type { Challenge, Goal } from './challenge.ts';
+import type { Challenge, RedArmyGoal } from './challenge.ts';
 import { planOf, TEXTBOOK } from './design.ts';
 import type { LineId, Plan } from './plan.ts';
-import type { Cast, Move } from './position.ts';
+import type { PuzzleCast, Move } from './position.ts';
 
 export const PUZZLE_IDS = outline.puzzles;
 export type PuzzleId = (typeof PUZZLE_IDS)[number];
@@ -15,12 +15,12 @@ export type PuzzleId = (typeof PUZZLE_IDS)[number];
 /** A repair rewrites the faulty line. A wrong one may need another power or goal to show how it fails. */
 interface Change {
   readonly plan: Partial<Plan>;
-  readonly cast?: Partial<Cast>;
-  readonly goal?: Goal;
+  readonly cast?: Partial<PuzzleCast>;
+  readonly goal?: RedArmyGoal;
 }
 
-const SPLIT: Goal = { kind: 'split' };
-const DEADLOCK: Goal = { kind: 'deadlock' };
+const SPLIT: RedArmyGoal = { kind: 'split' };
+const DEADLOCK: RedArmyGoal = { kind: 'deadlock' };
 /** A repair that is safe, but stops working when one camp is cut off. */
 const FRAGILE = { cast: { late: false, powers: { cut: 1 } }, goal: DEADLOCK } as const;
 
@@ -62,8 +62,8 @@ export interface Puzzle extends Challenge {
   readonly repeats?: PuzzleId;
 }
 
-const TWO: Cast = { generals: 3, officers: 2 };
-const THREE: Cast = { generals: 3, officers: 3 };
+const TWO: PuzzleCast = { generals: 3, officers: 2 };
+const THREE: PuzzleCast = { generals: 3, officers: 3 };
 
 const NAIVE: Plan = {
   numbers: 'own',
@@ -121,7 +121,7 @@ const firstReport: Puzzle = {
 const INVENTED = planAfter(firstReport);
 
 /** An officer starts, and its letters then reach these generals in turn. */
-export const round = (officer: number, ...generals: readonly number[]): readonly Move[] => [
+export const roundMoves = (officer: number, ...generals: readonly number[]): readonly Move[] => [
   { kind: 'start', officer },
   ...generals.map((general) => ({ kind: 'deliver', officer, general }) as const),
 ];
@@ -132,9 +132,9 @@ const sameNumber: Puzzle = {
   cast: { ...THREE, only: 2 },
   goal: { kind: 'choose', value: '07:00' },
   prologue: [
-    ...round(1, 1, 2, 1),
-    ...round(2, 2, 3, 2),
-    ...round(3, 1, 3, 3),
+    ...roundMoves(1, 1, 2, 1),
+    ...roundMoves(2, 2, 3, 2),
+    ...roundMoves(3, 1, 3, 3),
     { kind: 'deliver', officer: 2, general: 1 },
     { kind: 'deliver', officer: 2, general: 3 },
   ],
@@ -145,11 +145,11 @@ const sameNumber: Puzzle = {
  * The finished Paxos, in the most tempting position for the red army. Generals 2 and 3 have chosen #2, general 1 knows
  * nothing of it, the accepts for #1 are still on their way, and officer 3 is asking.
  */
-export const SIEGE: Challenge = {
+export const SIEGE_CHALLENGE: Challenge = {
   plan: { ...INVENTED, refused: 'retry', storage: 'both' },
   cast: { ...THREE, powers: { raid: Infinity, copy: Infinity } },
   goal: SPLIT,
-  prologue: [...round(1, 1, 2), ...round(2, 1, 2, 2, 3), ...round(3)],
+  prologue: [...roundMoves(1, 1, 2), ...roundMoves(2, 1, 2, 2, 3), ...roundMoves(3)],
 };
 
 export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
@@ -183,21 +183,21 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
     plan: planOf({ ...TEXTBOOK, count: 'any-round' }),
     cast: { ...TWO, powers: { timeout: 1 } },
     goal: SPLIT,
-    prologue: [...round(1, 1), ...round(2, 1, 2, 1, 2)],
+    prologue: [...roundMoves(1, 1), ...roundMoves(2, 1, 2, 1, 2)],
     flaw: { line: 'count', repairs: ['count_generals', 'count_letters'], right: 'count_generals' },
   },
   'reused-number': {
     plan: planOf({ ...TEXTBOOK, numbers: 'forgotten' }),
     cast: { generals: 3, officers: 1, powers: { restart: 1 } },
     goal: SPLIT,
-    prologue: round(1, 1, 2, 1, 2),
+    prologue: roundMoves(1, 1, 2, 1, 2),
     flaw: { line: 'number', repairs: ['keep_number', 'one_number'], right: 'keep_number' },
   },
   'unraised-promise': {
     plan: planOf({ ...TEXTBOOK, raise: 'no' }),
     cast: THREE,
     goal: SPLIT,
-    prologue: [...round(1, 1, 2), ...round(2, 1, 2)],
+    prologue: [...roundMoves(1, 1, 2), ...roundMoves(2, 1, 2)],
     flaw: { line: 'raise', repairs: ['raise'], right: 'raise' },
   },
 };
@@ -211,7 +211,7 @@ export const HEAD_STARTS: Readonly<Partial<Record<string, readonly string[]>>> =
   'memory-only': ['s10', 'd11', 'd12', 'd11', 'd12'],
 };
 
-export function repaired({ plan, cast, goal }: Challenge, repair: RepairId): Challenge {
+export function withRepair({ plan, cast, goal }: Challenge, repair: RepairId): Challenge {
   const change: Change = REPAIRS[repair];
   return { plan: { ...plan, ...change.plan }, cast: { ...cast, ...change.cast }, goal: change.goal ?? goal };
 }

@@ -62,7 +62,7 @@ function lastOrders(setup: Setup, positions: readonly Position[], nextId: () => 
     });
 }
 
-export function recordOf(setup: Setup, positions: readonly Position[], id: string): SessionRecord {
+export function puzzleRecordOf(setup: Setup, positions: readonly Position[], id: string): SessionRecord {
   const acts: (ProtocolAct | Unstamped<Crashed | Recovered>)[] = [];
   /** For each road: the letter that waits there, a late prepare, and the id of the last promise that was counted. */
   const held = new Map<string, Request>();

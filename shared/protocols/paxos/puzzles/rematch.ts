@@ -8,7 +8,7 @@ import { generalIn, officerIn, opening, type Move, type Position, type Setup } f
  * Replays an attack against the repaired plan, leaving out moves that have become impossible. If an officer needs more
  * replies than before to propose, its extra prepares are delivered, first to the generals who have something to report.
  */
-export function rematch(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
+export function replayAttack(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
   let position = opening(repaired);
   const positions = [position];
   let turnsAt: number | undefined;

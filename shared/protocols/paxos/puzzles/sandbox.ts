@@ -21,8 +21,8 @@ const WITHOUT: Readonly<Record<string, Partial<Design>>> = {
   store: { store: 'memory' },
 };
 
-export const GENERALS = [3, 5] as const;
-export const OFFICERS = [2, 3] as const;
+export const GENERAL_COUNTS = [3, 5] as const;
+export const OFFICER_COUNTS = [2, 3] as const;
 
 export interface Sandbox {
   readonly design: Design;
@@ -36,7 +36,7 @@ export function challengeOf({ design, generals, officers }: Sandbox): Challenge 
   return { plan: planOf(design), cast: { generals, officers, powers: powersAgainst(design) }, goal: { kind: 'split' } };
 }
 
-export function queryOf(
+export function sandboxQuery(
   { design, generals, officers }: Sandbox,
   moves: readonly Move[],
 ): Readonly<Record<string, string>> {
@@ -56,11 +56,11 @@ export interface SharedPosition {
   readonly isWhole: boolean;
 }
 
-export function readQuery(field: (name: string) => string | null): SharedPosition {
+export function readSandboxQuery(field: (name: string) => string | null): SharedPosition {
   const listIn = (name: string): readonly string[] => (field(name) ?? '').split('.').filter((one) => one !== '');
   const countIn = (name: 'generals' | 'officers', allowed: readonly number[]): number | undefined =>
     field(name) === null ? DEFAULT_SANDBOX[name] : allowed.find((count) => `${count}` === field(name));
-  const [generals, officers] = [countIn('generals', GENERALS), countIn('officers', OFFICERS)];
+  const [generals, officers] = [countIn('generals', GENERAL_COUNTS), countIn('officers', OFFICER_COUNTS)];
   const { design, faults } = readDesign(NOTATION, field('design') ?? '');
   const off = Object.keys(WITHOUT).filter((rule) => listIn('off').includes(rule));
   const sandbox = {

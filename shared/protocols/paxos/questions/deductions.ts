@@ -3,7 +3,7 @@ import type { PlayerHeader } from '../play/header.ts';
 import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
 import { bitCount } from '../tally.ts';
 import { isSearchable, timesLeft } from './knowledge.ts';
-import { bitOf, outlineOf } from './possible-games.ts';
+import { armyBit, partialGameOf } from './possible-games.ts';
 import type { Position } from './question.ts';
 
 export interface Deduction {
@@ -41,9 +41,9 @@ function possibleVoters(position: Position, alone: boolean): readonly number[] {
   if (!isSearchable(position)) {
     if (alone && !letters.some(({ kind }) => kind === 'accept')) return [];
     const everyone = (1 << armies) - 1;
-    return [votes?.length === 0 ? everyone & ~bitOf(armyOf(seat)) : everyone];
+    return [votes?.length === 0 ? everyone & ~armyBit(armyOf(seat)) : everyone];
   }
-  return outlineOf(position)
+  return partialGameOf(position)
     .slots.filter(({ value, own, mayPromise }) => value !== null || (!own && !alone && bitCount(mayPromise) >= quorum))
     .map(({ voters, mayVote }) => voters | mayVote);
 }

@@ -9,7 +9,7 @@ import type { Pair } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Concept, Misconception } from './concepts.ts';
 import type { Conclusion } from './knowledge.ts';
-import type { Choice, Position, Prompt, Question, Reason, Witnesses } from './question.ts';
+import type { Choice, Position, Prompt, Question, Reason, WitnessPair } from './question.ts';
 import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 
@@ -21,13 +21,13 @@ export interface Draft {
   /** In order of preference. Of several that say the same, the first is used. */
   readonly candidates: readonly Candidate[];
   readonly reason: Reason;
-  readonly witnesses?: Witnesses | null;
+  readonly witnesses?: WitnessPair | null;
 }
 
-export type Form = (dice: Dice) => Draft;
+export type DraftGenerator = (dice: Dice) => Draft;
 
 /** A question with the options yes, no and "I can't tell". */
-export function verdictDraft(
+export function yesNoDraft(
   prompt: Prompt,
   position: Position,
   { verdict: key, reason, witnesses }: Conclusion,

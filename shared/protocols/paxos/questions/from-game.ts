@@ -1,33 +1,33 @@
 /** Turns a decision in a real game into a question about what that seat had read. The game's referee supplies the key. */
 import { letterSentBy, type GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
-import { fold } from '../play/game.ts';
+import { foldEvents } from '../play/game.ts';
 import { hasVoted } from '../acceptor-state.ts';
 import { isRequest, samePair, type Letter, type Pair, type Request } from '../letters.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
 import { valueSent } from '../proposer-state.ts';
-import { findings, generalIn, knowledgeOf, officerIn, type Referee } from '../referee.ts';
+import { findingsOnAct, generalIn, knowledgeOf, officerIn, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { acceptorOf, isProposer, type Proposer, type Seat } from '../../../engine/game/seats.ts';
 import { conceptOfRule, type Concept, type Misconception } from './concepts.ts';
 import { hasOneKey, questionOf, type Draft } from './draft.ts';
 import { judged } from '../../../learning/questions/candidates.ts';
-import { acceptDraft, prepareDraft, raiseDraft, reportDraft } from './general-forms.ts';
+import { acceptDraft, prepareDraft, raisePromiseDraft, reportDraft } from './general-forms.ts';
 import { isChosenDraft } from './knowledge-forms.ts';
-import { positionFrom, votesSeen } from './knowledge.ts';
-import { judgedCounts } from './officer-forms.ts';
+import { positionFromLetters, votesSeen } from './knowledge.ts';
+import { countCandidates } from './officer-forms.ts';
 import type { Choice, Position, Question, Reason } from './question.ts';
 import { Dice } from '../../../engine/game/dice.ts';
 
 /** The part of a player's command that says which decision it was. */
-export type Move =
+export type QuestionedMove =
   | { readonly type: 'answer'; readonly re: string }
   | { readonly type: 'accept' | 'claim'; readonly n: number; readonly value: string }
   | { readonly type: 'prepare' | 'write' | 'announce' | 'order' };
 
-export interface Turn {
+export interface QuestionedTurn {
   readonly seat: Seat;
-  readonly move: Move;
+  readonly move: QuestionedMove;
   /** The rule that the move broke. The question is about that rule. */
   readonly rule: RuleId | null;
 }
@@ -42,21 +42,21 @@ type Drafted = readonly [Concept, Draft] | null;
  * `before`: the events before the move. `mendsNotebook`: a general's notebook is imagined to agree with their replies.
  * Null if no fair question fits the position.
  */
-export function questionBefore(
+export function questionBeforeMove(
   header: GameHeader,
   before: readonly GameEvent[],
-  turn: Turn,
+  turn: QuestionedTurn,
   seed: string,
   mendsNotebook = false,
 ): Question | null {
   if (header.letters === 'announcements') return null;
-  const { referee } = fold(header, before);
+  const { referee } = foldEvents(header, before);
   const { seat } = turn;
   if (mendsNotebook && !isProposer(seat)) {
     const general = generalIn(referee, seat);
     general.notebook = { promised: general.acceptor.promised, accepted: general.acceptor.accepted };
   }
-  const position = positionFrom(header, seat, lettersOf(referee, before, seat), knowledgeOf(referee, seat));
+  const position = positionFromLetters(header, seat, lettersOf(referee, before, seat), knowledgeOf(referee, seat));
   const drafted = draftOf(referee, position, turn, header.wishes);
   if (drafted === null) return null;
   const [concept, draft] = drafted;
@@ -73,7 +73,7 @@ function lettersOf({ messages }: Referee, events: readonly GameEvent[], seat: Se
   });
 }
 
-function draftOf(referee: Referee, position: Position, turn: Turn, wishes: GameHeader['wishes']): Drafted {
+function draftOf(referee: Referee, position: Position, turn: QuestionedTurn, wishes: GameHeader['wishes']): Drafted {
   const { seat, move, rule } = turn;
   switch (move.type) {
     case 'answer': {
@@ -105,7 +105,7 @@ function onRequest(referee: Referee, history: Position, request: Request, rule: 
   if (request.kind === 'accept') {
     if (request.n === accepted?.n || hasVoted(acceptor, request.n, request.value)) return null;
     const mayRaise = request.n > promised && (rule === 'G9' || referee.settings.acceptRule === 'seed');
-    return ['accepting', (mayRaise ? raiseDraft : acceptDraft)(referee, position, request)];
+    return ['accepting', (mayRaise ? raisePromiseDraft : acceptDraft)(referee, position, request)];
   }
   if (request.n === promised) return null;
   const isAboutReport = rule === null ? accepted !== null : conceptOfRule(rule) === 'reporting';
@@ -143,7 +143,7 @@ function onPromises(referee: Referee, position: Position, seat: Proposer, n: num
   const draft: Draft = {
     prompt: { form: 'promises-needed', n },
     position: { ...position, letters, votes: null },
-    candidates: judgedCounts(key, [
+    candidates: countCandidates(key, [
       [Math.max(0, key - stale.length), 'old-promises-count'],
       [Math.max(0, quorum - current.length), 'duplicates-count'],
       [0, 'minority-is-enough'],
@@ -162,7 +162,7 @@ function onValue(referee: Referee, position: Position, seat: Proposer, { n, valu
   const [highest] = reports.toSorted((a, b) => b.n - a.n);
   const sent = valueSent(proposer, n);
   const verdictOn = (time: string) =>
-    findings(referee, {
+    findingsOnAct(referee, {
       type: 'sent',
       letter: { id: '', kind: 'accept', from: seat, to: acceptorOf(1), n, value: time },
     });
@@ -210,7 +210,7 @@ function onVotes({ quorum, settings }: Referee, position: Position, { n, value }
   const draft: Draft = {
     prompt: { form: 'votes-needed', ...pair },
     position: shown?.generals.length === generals.length ? { ...position, letters } : position,
-    candidates: judgedCounts(key, [
+    candidates: countCandidates(key, [
       [Math.max(0, quorum - underAnyNumber), 'numbers-add-up'],
       [0, 'promises-are-votes'],
       [settings.armies - generals.length, 'everyone-must-accept'],

@@ -1,21 +1,21 @@
 /** Questions about a general's rules. `judgeGeneral` decides which option is right. */
-import { dutifulAnswer, toReply, type ReplyDraft } from '../answer.ts';
+import { textbookAnswer, toReply, type ReplyDraft } from '../answer.ts';
 import { pairOf, type AcceptLetter, type Pair, type Request } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
-import { findings, generalIn, type Referee } from '../referee.ts';
+import { findingsOnAct, generalIn, type Referee } from '../referee.ts';
 import { acceptorOf } from '../../../engine/game/seats.ts';
 import type { Misconception } from './concepts.ts';
 import { judged } from '../../../learning/questions/candidates.ts';
 import type { Candidate, Draft } from './draft.ts';
 import type { Position } from './question.ts';
-import { Scene } from './scene.ts';
+import { BoardScene } from './scene.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 
 type Move = readonly [ReplyDraft, Notebook, Misconception | null];
 
 function isLegal(referee: Referee, request: Request, draft: ReplyDraft, notebook: Notebook): boolean {
   const reply = toReply(draft, request, 'reply');
-  return findings(referee, { type: 'answered', by: request.to, re: request.id, notebook, reply }).length === 0;
+  return findingsOnAct(referee, { type: 'answered', by: request.to, re: request.id, notebook, reply }).length === 0;
 }
 
 function judgedMoves(referee: Referee, request: Request, moves: readonly Move[]): readonly Candidate[] {
@@ -40,14 +40,14 @@ function judgedNotebooks(
 }
 
 /** The first general accepts a time that nobody else accepts, so the other generals leave the choice open. */
-function loneVote(scene: Scene, value: string): Pair {
+function loneVote(scene: BoardScene, value: string): Pair {
   const n = scene.nextNumber();
   scene.ballot(n, value, scene.generals.slice(1, scene.quorum + 1), [scene.general(0)]);
   return { n, value };
 }
 
-export function answerPrepare(dice: Dice): Draft {
-  const scene = new Scene(dice, 'general');
+export function answerPrepareForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'general');
   if (dice.pick([true, false, false])) loneVote(scene, scene.times[0]);
   const [low, high] = [scene.nextNumber(), scene.nextNumber()];
   const [promised, n] = dice.pick([
@@ -79,7 +79,7 @@ export function prepareDraft(referee: Referee, position: Position, request: Requ
 }
 
 export function mustReject(dice: Dice): Draft {
-  const scene = new Scene(dice, 'general');
+  const scene = new BoardScene(dice, 'general');
   const [first, second] = scene.times;
   loneVote(scene, first);
   const [low, promised, high] = [scene.nextNumber(), scene.nextNumber(), scene.nextNumber()];
@@ -95,14 +95,14 @@ export function mustReject(dice: Dice): Draft {
         [request(promised, second), 'promise-binds-value'],
         [request(high, null), 'promise-is-final'],
       ],
-      ({ n, value }) => dutifulAnswer(acceptor, scene.request(n, value, scene.home)).reply?.kind === 'reject',
+      ({ n, value }) => textbookAnswer(acceptor, scene.request(n, value, scene.home)).reply?.kind === 'reject',
     ),
     reason: { code: 'lower', n: low, promised },
   };
 }
 
 export function answerAccept(dice: Dice): Draft {
-  const scene = new Scene(dice, 'general');
+  const scene = new BoardScene(dice, 'general');
   const [first, value] = scene.times;
   loneVote(scene, first);
   const n = scene.nextNumber();
@@ -136,8 +136,8 @@ export function acceptDraft(referee: Referee, position: Position, request: Accep
   };
 }
 
-export function notebookAfterAccept(dice: Dice): Draft {
-  const scene = new Scene(dice, 'general');
+export function notebookAfterForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'general');
   const [first, value] = scene.times;
   const before = loneVote(scene, first);
   const promised = dice.pick([true, false]) ? before.n : scene.nextNumber();
@@ -145,11 +145,11 @@ export function notebookAfterAccept(dice: Dice): Draft {
   const n = scene.nextNumber();
   scene.exchange(n, null, scene.back);
   const request = scene.arrive(n, value, scene.home);
-  return raiseDraft(scene.referee, scene.notebookPosition(request), { ...request, kind: 'accept', value });
+  return raisePromiseDraft(scene.referee, scene.notebookPosition(request), { ...request, kind: 'accept', value });
 }
 
 /** For an accept whose number is higher than the promised one. */
-export function raiseDraft(referee: Referee, position: Position, request: AcceptLetter): Draft {
+export function raisePromiseDraft(referee: Referee, position: Position, request: AcceptLetter): Draft {
   const { promised, accepted: before } = generalIn(referee, request.to).acceptor;
   const { n, value } = request;
   return {
@@ -165,8 +165,8 @@ export function raiseDraft(referee: Referee, position: Position, request: Accept
   };
 }
 
-export function notebookBeforePromise(dice: Dice): Draft {
-  const scene = new Scene(dice, 'general');
+export function notebookBeforeForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'general');
   const accepted = loneVote(scene, scene.times[0]);
   const n = scene.nextNumber();
   const request = scene.arrive(n, null, scene.home);
@@ -183,8 +183,8 @@ export function notebookBeforePromise(dice: Dice): Draft {
   };
 }
 
-export function report(dice: Dice): Draft {
-  const scene = new Scene(dice, 'general');
+export function reportForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'general');
   const [first, second] = scene.times;
   const story = dice.pick(['one-vote', 'two-votes', 'vote-and-rejection', 'rejection'] as const);
   const oldest = story === 'rejection' ? null : loneVote(scene, first);
@@ -227,8 +227,8 @@ export function reportDraft(
 }
 
 /** The officer's side of a report: what it says about the general's notebook. */
-export function readReport(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer');
+export function readReportForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer');
   const army = scene.general(0);
   const vote = loneVote(scene, scene.times[0]);
   const n = scene.nextNumber(scene.home);

@@ -3,44 +3,51 @@ import type { QuestionGenerator } from '../../../learning/questions/part.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { Concept, Topic } from './concepts.ts';
 import { judged } from '../../../learning/questions/candidates.ts';
-import { questionOf, type Draft, type Form } from './draft.ts';
+import { questionOf, type Draft, type DraftGenerator } from './draft.ts';
 import {
   answerAccept,
-  answerPrepare,
+  answerPrepareForm,
   mustReject,
-  notebookAfterAccept,
-  notebookBeforePromise,
-  readReport,
-  report,
+  notebookAfterForm,
+  notebookBeforeForm,
+  readReportForm,
+  reportForm,
 } from './general-forms.ts';
-import { chosenYet, duel, isChosenDraft, isOpenDraft, silentGeneral, stillOpen } from './knowledge-forms.ts';
-import { positionOf } from './knowledge.ts';
 import {
-  conflictingReports,
-  lateReport,
-  misleadingPromises,
+  chosenYetForm,
+  duelForm,
+  isChosenDraft,
+  isOpenDraft,
+  silentGeneralForm,
+  stillOpenForm,
+} from './knowledge-forms.ts';
+import { positionFromView } from './knowledge.ts';
+import {
+  rivalReportsForm,
+  lateReportForm,
+  strayPromisesForm,
   overlap,
-  promisesNeeded,
-  provenTime,
-  retry,
-  singleReport,
-  votesNeeded,
+  promisesNeededForm,
+  provenTimeForm,
+  retryForm,
+  singleReportForm,
+  votesNeededForm,
 } from './officer-forms.ts';
 import type { Position, Question, PosedQuestion } from './question.ts';
 import { Dice } from '../../../engine/game/dice.ts';
 import { solve } from './solve.ts';
 
 /** A form that is listed twice is drawn twice as often. */
-const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
-  majorities: [promisesNeeded, overlap],
-  promising: [answerPrepare, answerPrepare, mustReject],
-  accepting: [answerAccept, answerAccept, notebookAfterAccept],
-  reporting: [report, report, readReport],
-  choosing: [conflictingReports, conflictingReports, singleReport, singleReport, lateReport],
-  chosen: [provenTime, votesNeeded],
-  knowing: [chosenYet, stillOpen, silentGeneral],
-  unreliable: [misleadingPromises, misleadingPromises, notebookBeforePromise],
-  progress: [retry, duel],
+const FORMS: Readonly<Record<Concept, readonly DraftGenerator[]>> = {
+  majorities: [promisesNeededForm, overlap],
+  promising: [answerPrepareForm, answerPrepareForm, mustReject],
+  accepting: [answerAccept, answerAccept, notebookAfterForm],
+  reporting: [reportForm, reportForm, readReportForm],
+  choosing: [rivalReportsForm, rivalReportsForm, singleReportForm, singleReportForm, lateReportForm],
+  chosen: [provenTimeForm, votesNeededForm],
+  knowing: [chosenYetForm, stillOpenForm, silentGeneralForm],
+  unreliable: [strayPromisesForm, strayPromisesForm, notebookBeforeForm],
+  progress: [retryForm, duelForm],
 };
 
 export function generateQuestion(concept: Concept, seed: string): Question {
@@ -50,20 +57,20 @@ export function generateQuestion(concept: Concept, seed: string): Question {
 
 const OWN_POSITION = { 'is-chosen': isChosenDraft, 'is-open': isOpenDraft, 'two-generals': twoGenerals };
 
-const HALVES = { counting: misleadingPromises, memory: notebookBeforePromise };
+const HALVES = { counting: strayPromisesForm, memory: notebookBeforeForm };
 
 export function isAboutOwnGame(topic: string): topic is keyof typeof OWN_POSITION {
   return Object.hasOwn(OWN_POSITION, topic);
 }
 
 /** A question for a player in a running game. */
-export function questionOn(topic: Topic, seed: string, view: PlayerView): Question {
-  if (!isAboutOwnGame(topic)) return questionAbout(topic, seed);
-  return questionOf('knowing', OWN_POSITION[topic](positionOf(view)), new Dice(`${topic} ${seed}`));
+export function questionForPlayer(topic: Topic, seed: string, view: PlayerView): Question {
+  if (!isAboutOwnGame(topic)) return standaloneQuestion(topic, seed);
+  return questionOf('knowing', OWN_POSITION[topic](positionFromView(view)), new Dice(`${topic} ${seed}`));
 }
 
 /** A question that needs no game. */
-export function questionAbout(topic: Exclude<Topic, keyof typeof OWN_POSITION>, seed: string): Question {
+export function standaloneQuestion(topic: Exclude<Topic, keyof typeof OWN_POSITION>, seed: string): Question {
   if (topic !== 'counting' && topic !== 'memory') return generateQuestion(topic, seed);
   const dice = new Dice(`${topic} ${seed}`);
   return questionOf('unreliable', HALVES[topic](dice), dice);
@@ -72,7 +79,7 @@ export function questionAbout(topic: Exclude<Topic, keyof typeof OWN_POSITION>, 
 export const questions: QuestionGenerator = {
   generate(topic, seed, view) {
     if (view === undefined && isAboutOwnGame(topic)) throw new RangeError(`a question on ${topic} needs a game`);
-    return questionOn(topic as Topic, seed, view as PlayerView);
+    return questionForPlayer(topic as Topic, seed, view as PlayerView);
   },
   solve: (question) => solve(question as PosedQuestion)?.id,
 };

@@ -1,15 +1,15 @@
 /** Questions with the options yes, no and "I can't tell": about what a seat knows, and about duelling officers. */
 import { agreementHolds } from '../referee.ts';
-import { verdictDraft, type Draft } from './draft.ts';
-import { hasAccepted, isChosen, isOpen } from './knowledge.ts';
+import { yesNoDraft, type Draft } from './draft.ts';
+import { deduceHasAccepted, deduceIsChosen, deduceIsOpen } from './knowledge.ts';
 import type { Position, Reason } from './question.ts';
-import { Scene } from './scene.ts';
+import { BoardScene } from './scene.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 
 export function isChosenDraft(position: Position): Draft {
-  const conclusion = isChosen(position);
+  const conclusion = deduceIsChosen(position);
   const { code } = conclusion.reason;
-  return verdictDraft({ form: 'is-chosen' }, position, conclusion, {
+  return yesNoDraft({ form: 'is-chosen' }, position, conclusion, {
     yes: code === 'too-few' ? 'accepted-is-chosen' : 'promises-are-votes',
     no: code === 'proven' ? 'everyone-must-accept' : 'silence-means-no',
     unknown: 'nothing-is-certain',
@@ -17,19 +17,19 @@ export function isChosenDraft(position: Position): Draft {
 }
 
 export function isOpenDraft(position: Position): Draft {
-  const conclusion = isOpen(position);
+  const conclusion = deduceIsOpen(position);
   const { code } = conclusion.reason;
   const beforeProof = conclusion.verdict === 'no' ? 'open-until-chosen' : 'silence-means-no';
-  return verdictDraft({ form: 'is-open' }, position, conclusion, {
+  return yesNoDraft({ form: 'is-open' }, position, conclusion, {
     yes: code === 'proven' || code === 'announced' ? 'chosen-can-change' : beforeProof,
     no: code === 'no-time-named' ? 'promise-binds-value' : 'first-proposal-wins',
     unknown: 'nothing-is-certain',
   });
 }
 
-export function chosenYet(dice: Dice): Draft {
+export function chosenYetForm(dice: Dice): Draft {
   const story = dice.pick(['own-vote', 'few-replies', 'no-reports', 'replies', 'replies', 'reports'] as const);
-  const scene = new Scene(dice, story === 'own-vote' ? 'general' : 'officer');
+  const scene = new BoardScene(dice, story === 'own-vote' ? 'general' : 'officer');
   const { front, back, home } = scene;
   const [value] = scene.times;
   if (story === 'own-vote') scene.ballot(scene.nextNumber(), value, front, [home]);
@@ -40,9 +40,9 @@ export function chosenYet(dice: Dice): Draft {
   return isChosenDraft(scene.position());
 }
 
-export function stillOpen(dice: Dice): Draft {
+export function stillOpenForm(dice: Dice): Draft {
   const story = dice.pick(['no-votes', 'one-vote', 'two-times', 'two-times', 'chosen'] as const);
-  const scene = new Scene(dice, 'officer', story === 'two-times' ? 3 : undefined);
+  const scene = new BoardScene(dice, 'officer', story === 'two-times' ? 3 : undefined);
   const { front, back, home } = scene;
   const [first, second] = scene.times;
   if (story !== 'no-votes') {
@@ -54,8 +54,8 @@ export function stillOpen(dice: Dice): Draft {
 }
 
 /** An accept gets no reply from one general. Its promise for a later number may settle what happened. */
-export function silentGeneral(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer', 3);
+export function silentGeneralForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer', 3);
   const story = dice.pick(['reported', 'denied', 'silent'] as const);
   const army = scene.general(0);
   const pair = { n: scene.nextNumber(scene.home), value: scene.times[0] };
@@ -64,7 +64,7 @@ export function silentGeneral(dice: Dice): Draft {
   if (story === 'silent' && dice.pick([true, false])) scene.exchange(pair.n, pair.value, [scene.general(1)]);
   else scene.exchange(scene.nextNumber(scene.home), null, [story === 'silent' ? scene.general(1) : army]);
   const position = scene.position();
-  return verdictDraft({ form: 'has-accepted', army, ...pair }, position, hasAccepted(position, army, pair), {
+  return yesNoDraft({ form: 'has-accepted', army, ...pair }, position, deduceHasAccepted(position, army, pair), {
     yes: 'sent-is-received',
     no: 'silence-means-no',
     unknown: 'nothing-is-certain',
@@ -74,8 +74,8 @@ export function silentGeneral(dice: Dice): Draft {
 const DUEL_FORMS = ['duel-two-times', 'duel-forever', 'duel-must-end', 'duel-recovers'] as const;
 
 /** A general watches two officers outbid each other. The game is then played on, and the referee says how it ends. */
-export function duel(dice: Dice): Draft {
-  const scene = new Scene(dice, 'general');
+export function duelForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'general');
   const { referee, front } = scene;
   const [one, other] = dice.shuffled(scene.generals);
   const officerAt = (turn: number): number | undefined => (turn % 2 === 0 ? one : other);
@@ -112,7 +112,7 @@ export function duel(dice: Dice): Draft {
     } as const
   )[form];
   const reason: Reason = { code, n: last };
-  return verdictDraft(
+  return yesNoDraft(
     { form },
     position,
     { verdict: holds ? 'yes' : 'no', reason, witnesses: null },

@@ -8,46 +8,46 @@ import type { Knowledge } from '../knowledge.ts';
 import type { Letter, Pair } from '../letters.ts';
 import { armyOf, isAcceptor, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
-import { addTo, bitCount, type Tally } from '../tally.ts';
+import { addToTally, bitCount, type AcceptorTally } from '../tally.ts';
 import {
   armiesIn,
   assuming,
-  bitOf,
+  armyBit,
   findGame,
-  numbersIn,
-  outlineOf,
+  numbersToSearch,
+  partialGameOf,
   quorumAmong,
-  type Outline,
+  type PartialGame,
 } from './possible-games.ts';
-import { TIMES, type Position, type Reason, type Witness, type Witnesses } from './question.ts';
+import { TIMES, type Position, type Reason, type WitnessGame, type WitnessPair } from './question.ts';
 import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 
 export interface Conclusion {
   readonly verdict: YesNoUnknown;
   readonly reason: Reason;
   /** Null unless the verdict is "unknown" and a rule-abiding game fits the position. */
-  readonly witnesses: Witnesses | null;
+  readonly witnesses: WitnessPair | null;
 }
 
-export function positionOf({ header, seat, sent, received, knowledge, notebook }: PlayerView): Position {
+export function positionFromView({ header, seat, sent, received, knowledge, notebook }: PlayerView): Position {
   const letters = [
     ...sent.map((letter, i) => ({ letter, place: i + 0.5 })),
     ...[...received.values()].map(({ letter, after }) => ({ letter, place: after })),
   ]
     .sort((a, b) => a.place - b.place)
     .map(({ letter }) => letter);
-  return { ...positionFrom(header, seat, letters, knowledge), notebook: isAcceptor(seat) ? notebook : null };
+  return { ...positionFromLetters(header, seat, letters, knowledge), notebook: isAcceptor(seat) ? notebook : null };
 }
 
 /** `letters` are those that the seat sent or received. */
-export function positionFrom(
+export function positionFromLetters(
   { armies, tent }: RuleSettings,
   seat: Seat,
   letters: readonly Letter[],
   { evidence }: Knowledge,
 ): Position {
   const votes = [...evidence].flatMap(([n, values]) =>
-    [...values].filter(([, voters]) => (voters & bitOf(armyOf(seat))) !== 0).map(([value]) => ({ n, value })),
+    [...values].filter(([, voters]) => (voters & armyBit(armyOf(seat))) !== 0).map(([value]) => ({ n, value })),
   );
   return {
     armies,
@@ -59,7 +59,7 @@ export function positionFrom(
 }
 
 /** Has some time been chosen? */
-export function isChosen(position: Position): Conclusion {
+export function deduceIsChosen(position: Position): Conclusion {
   const proof = proofIn(position);
   if (proof !== null) return certain('yes', proof);
   const { armies, votes } = position;
@@ -76,7 +76,7 @@ export function isChosen(position: Position): Conclusion {
 }
 
 /** Can a time that none of the letters names be chosen? One that is already chosen counts. */
-export function isOpen(position: Position): Conclusion {
+export function deduceIsOpen(position: Position): Conclusion {
   const values = timesNamed(position);
   if (values.length === 0) return certain('yes', { code: 'no-time-named' });
   const proof = proofIn(position);
@@ -106,7 +106,7 @@ const QUICK_STEPS = 25;
 
 /**
  * The times that can still be chosen, or null if the seat cannot rule out a new one. `chosen`: one of them must have
- * been chosen already. It is a quick form of `isChosen` and `isOpen` that builds no witnesses.
+ * been chosen already. It is a quick form of `deduceIsChosen` and `deduceIsOpen` that builds no witnesses.
  */
 export function timesLeft(position: Position): { readonly values: readonly string[]; readonly chosen: boolean } | null {
   const proof = proofIn(position);
@@ -126,16 +126,16 @@ export function timesLeft(position: Position): { readonly values: readonly strin
 }
 
 /** The outline, assuming that `value` is proposed next, under a new highest number. */
-function proposing(outline: Outline, value: string): Outline {
+function proposing(outline: PartialGame, value: string): PartialGame {
   const everyone = (1 << outline.armies) - 1;
   return assuming(outline, outline.slots.at(-1)?.n ?? 0, { value, mayPromise: everyone, future: true });
 }
 
 /** Has this general accepted a proposal that the position contains? */
-export function hasAccepted(position: Position, army: number, pair: Pair): Conclusion {
-  const outline = outlineOf(position);
+export function deduceHasAccepted(position: Position, army: number, pair: Pair): Conclusion {
+  const outline = partialGameOf(position);
   const { voters = 0, mayVote = 0 } = outline.slots.find(({ n }) => n === pair.n) ?? {};
-  const general = bitOf(army);
+  const general = armyBit(army);
   const no = (voters & general) === 0 ? findGame(assuming(outline, pair.n, { mayVote: mayVote & ~general })) : null;
   if (no === null) return certain('yes', { code: 'vote-seen', army, pair });
   const yes = (mayVote & general) === 0 ? null : findGame(assuming(outline, pair.n, { voters: voters | general }));
@@ -151,12 +151,12 @@ function unknown(reason: Reason, yes: ReturnType<typeof findGame>, no: ReturnTyp
   return { verdict: 'unknown', reason, witnesses: isGame(yes) && isGame(no) ? [yes, no] : null };
 }
 
-const isGame = (found: ReturnType<typeof findGame>): found is Witness => found !== null && found !== 'gave-up';
+const isGame = (found: ReturnType<typeof findGame>): found is WitnessGame => found !== null && found !== 'gave-up';
 
 /** Null if no rule-abiding game fits the position, or if it is too large to search. */
-function fittingOutline(position: Position, maxSteps?: number): Outline | null {
+function fittingOutline(position: Position, maxSteps?: number): PartialGame | null {
   if (!isSearchable(position)) return null;
-  const outline = outlineOf(position);
+  const outline = partialGameOf(position);
   return outline.consistent && isGame(findGame(outline, false, maxSteps)) ? outline : null;
 }
 
@@ -164,17 +164,17 @@ function fittingOutline(position: Position, maxSteps?: number): Outline | null {
 const MAX_NUMBERS = 64;
 
 export function isSearchable(position: Position): boolean {
-  return numbersIn(position).length <= MAX_NUMBERS;
+  return numbersToSearch(position).length <= MAX_NUMBERS;
 }
 
 /** A game in which one of the values is chosen: under a number that the seat knows if possible, or under a new one. */
-function gameChoosing({ letters }: Position, outline: Outline, values: readonly string[]): Witness | null {
+function gameChoosing({ letters }: Position, outline: PartialGame, values: readonly string[]): WitnessGame | null {
   const { armies, slots } = outline;
   for (const { n, value, voters, mayVote, promisers } of [...slots].reverse()) {
     if (value === null) continue;
     // A general may reject a copy of a letter that it once accepted, but that would make a confusing example.
     const willing = letters.reduce(
-      (mask, letter) => (letter.kind === 'reject' && letter.n === n ? mask & ~bitOf(armyOf(letter.from)) : mask),
+      (mask, letter) => (letter.kind === 'reject' && letter.n === n ? mask & ~armyBit(armyOf(letter.from)) : mask),
       mayVote,
     );
     const majority = quorumAmong(armies, [voters, willing & promisers, willing]);
@@ -190,18 +190,18 @@ function gameChoosing({ letters }: Position, outline: Outline, values: readonly 
   return null;
 }
 
-function withLastAccepted(game: Witness): Witness {
+function withLastAccepted(game: WitnessGame): WitnessGame {
   return game.map((ballot) => (ballot.future ? { ...ballot, accepted: ballot.promised } : ballot));
 }
 
 /** The votes that the position shows, by proposal: the most votes first, and then the highest number. */
 export function votesSeen(position: Position): readonly { pair: Pair; generals: readonly number[] }[] {
   const { armies, seat, letters, votes } = position;
-  const tally: Tally = new Map();
-  for (const vote of votes ?? []) addTo(tally, vote, armyOf(seat), quorumOf(armies));
+  const tally: AcceptorTally = new Map();
+  for (const vote of votes ?? []) addToTally(tally, vote, armyOf(seat), quorumOf(armies));
   for (const letter of letters) {
     const vote = letter.kind === 'accepted' ? letter : letter.kind === 'promise' ? letter.accepted : null;
-    if (vote !== null) addTo(tally, vote, armyOf(letter.from), quorumOf(armies));
+    if (vote !== null) addToTally(tally, vote, armyOf(letter.from), quorumOf(armies));
   }
   return [...tally]
     .flatMap(([n, values]) =>

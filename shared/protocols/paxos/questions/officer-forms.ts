@@ -1,29 +1,32 @@
 /** Questions about an officer's rules and proofs. `judgeProposal` and `canProve` decide which option is right. */
-import { dutifulAnswer } from '../answer.ts';
+import { textbookAnswer } from '../answer.ts';
 import { canProve } from '../knowledge.ts';
 import type { Pair } from '../letters.ts';
-import { findings, generalIn, officerIn, type OfficerState } from '../referee.ts';
+import { findingsOnAct, generalIn, officerIn, type OfficerState } from '../referee.ts';
 import { acceptorOf, proposerOf } from '../../../engine/game/seats.ts';
 import type { Misconception } from './concepts.ts';
 import { judged } from '../../../learning/questions/candidates.ts';
 import type { Candidate, Draft } from './draft.ts';
 import { votesSeen } from './knowledge.ts';
 import { TIMES, type Choice, type Reason } from './question.ts';
-import { Scene } from './scene.ts';
+import { BoardScene } from './scene.ts';
 import type { Dice } from '../../../engine/game/dice.ts';
 
-const officerOf = ({ referee, home }: Scene): OfficerState => officerIn(referee, proposerOf(home));
+const officerOf = ({ referee, home }: BoardScene): OfficerState => officerIn(referee, proposerOf(home));
 const ascending = (armies: Iterable<number>): readonly number[] => [...armies].sort((a, b) => a - b);
 
-function maySend(scene: Scene, n: number, value: string | null): boolean {
-  return findings(scene.referee, { type: 'sent', letter: scene.request(n, value, 1) }).length === 0;
+function maySend(scene: BoardScene, n: number, value: string | null): boolean {
+  return findingsOnAct(scene.referee, { type: 'sent', letter: scene.request(n, value, 1) }).length === 0;
 }
 
-function promisesReason(scene: Scene, n: number): Reason {
+function promisesReason(scene: BoardScene, n: number): Reason {
   return { code: 'promises', n, generals: ascending(officerOf(scene).proposer.promises.get(n)?.keys() ?? []) };
 }
 
-export function judgedCounts(key: number, wrong: readonly (readonly [number, Misconception])[]): readonly Candidate[] {
+export function countCandidates(
+  key: number,
+  wrong: readonly (readonly [number, Misconception])[],
+): readonly Candidate[] {
   return judged(
     [[key, null] as const, ...wrong]
       .filter(([count]) => count >= 0)
@@ -33,13 +36,13 @@ export function judgedCounts(key: number, wrong: readonly (readonly [number, Mis
 }
 
 /** Plays on, one reply at a time, and counts the replies that arrive before the goal is reached. */
-function repliesUntil(scene: Scene, n: number, value: string | null, heard: number, goal: () => boolean): number {
+function repliesUntil(scene: BoardScene, n: number, value: string | null, heard: number, goal: () => boolean): number {
   let count = 0;
   for (; !goal(); count += 1) scene.exchange(n, value, [scene.general(heard + count)]);
   return count;
 }
 
-export function promisesNeeded(dice: Dice): Draft {
+export function promisesNeededForm(dice: Dice): Draft {
   const [armies, heard] = dice.pick([
     [3, 1],
     [3, 1],
@@ -47,13 +50,13 @@ export function promisesNeeded(dice: Dice): Draft {
     [5, 2],
     [5, 3],
   ]);
-  const scene = new Scene(dice, 'officer', armies);
+  const scene = new BoardScene(dice, 'officer', armies);
   if (dice.pick([true, false])) scene.nextNumber(scene.home);
   const n = scene.nextNumber(scene.home);
   scene.exchange(n, null, scene.generals.slice(0, heard));
   const [position, reason] = [scene.position(), promisesReason(scene, n)];
   const key = repliesUntil(scene, n, null, heard, () => maySend(scene, n, scene.times[0]));
-  const candidates = judgedCounts(key, [
+  const candidates = countCandidates(key, [
     [0, 'minority-is-enough'],
     [armies - heard, 'majority-is-not-enough'],
     [key - 1, 'minority-is-enough'],
@@ -63,7 +66,7 @@ export function promisesNeeded(dice: Dice): Draft {
 }
 
 export function overlap(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer', dice.pick([3, 5]));
+  const scene = new BoardScene(dice, 'officer', dice.pick([3, 5]));
   const n = scene.nextNumber(scene.home);
   const generals = scene.generals.slice(0, scene.quorum + dice.pick([0, 0, 1]));
   scene.exchange(n, null, generals);
@@ -72,7 +75,7 @@ export function overlap(dice: Dice): Draft {
   return {
     prompt: { form: 'overlap', n },
     position: scene.position(),
-    candidates: judgedCounts(key, [
+    candidates: countCandidates(key, [
       [0, 'majorities-may-miss'],
       [generals.length, 'majorities-coincide'],
       [scene.quorum, 'majorities-coincide'],
@@ -82,9 +85,9 @@ export function overlap(dice: Dice): Draft {
   };
 }
 
-/** Like `promisesNeeded`, but a promise arrives twice, or one for an earlier number arrives late. */
-export function misleadingPromises(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer', dice.pick([3, 5]));
+/** Like `promisesNeededForm`, but a promise arrives twice, or one for an earlier number arrives late. */
+export function strayPromisesForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer', dice.pick([3, 5]));
   const noise = dice.pick(scene.armies === 3 ? ['copy', 'stale'] : ['copy', 'stale', 'both']);
   const heard = noise === 'both' ? 1 : 1 + dice.below(scene.quorum - 1);
   const stale = noise === 'copy' ? [] : [scene.answer(scene.nextNumber(scene.home), null, scene.general(-1))];
@@ -94,7 +97,7 @@ export function misleadingPromises(dice: Dice): Draft {
   for (const letter of dice.shuffled([...fresh, ...copies, ...stale])) scene.deliver(letter);
   const [position, reason] = [scene.position(), promisesReason(scene, n)];
   const key = repliesUntil(scene, n, null, heard, () => maySend(scene, n, scene.times[0]));
-  const candidates = judgedCounts(key, [
+  const candidates = countCandidates(key, [
     [key - stale.length, 'old-promises-count'],
     [key - copies.length - stale.length, 'duplicates-count'],
     [scene.armies - heard, 'majority-is-not-enough'],
@@ -104,7 +107,7 @@ export function misleadingPromises(dice: Dice): Draft {
 
 /** Asks which times the referee would allow in accept `n`. */
 function allowedTimes(
-  scene: Scene,
+  scene: BoardScene,
   n: number,
   times: readonly (readonly [string, Misconception | null])[],
   reason: Reason,
@@ -128,7 +131,7 @@ function allowedTimes(
 }
 
 /** Two rivals each get their own time accepted by a minority of `front`. The later one has a single vote. */
-function rivalVotes(scene: Scene, first: string, second: string): Pair {
+function rivalVotes(scene: BoardScene, first: string, second: string): Pair {
   const { front, back, quorum } = scene;
   scene.ballot(scene.nextNumber(), first, front, front.slice(0, -1));
   const n = scene.nextNumber();
@@ -136,8 +139,8 @@ function rivalVotes(scene: Scene, first: string, second: string): Pair {
   return { n, value: second };
 }
 
-export function conflictingReports(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer', dice.pick([3, 5]));
+export function rivalReportsForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer', dice.pick([3, 5]));
   const [older, newer] = scene.times;
   const pair = rivalVotes(scene, older, newer);
   const n = scene.nextNumber(scene.home);
@@ -152,8 +155,8 @@ export function conflictingReports(dice: Dice): Draft {
 }
 
 /** One general has voted. Its promise is among a quorum, is the only one so far, or is missing. */
-export function singleReport(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer');
+export function singleReportForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer');
   const story = dice.pick(['reported', 'too-few', 'too-few', 'missing', 'missing'] as const);
   const pair = { n: scene.nextNumber(story === 'missing' ? scene.home : undefined), value: scene.times[0] };
   scene.exchange(pair.n, null, scene.front);
@@ -168,8 +171,8 @@ export function singleReport(dice: Dice): Draft {
 }
 
 /** A report arrives after the accept has left. */
-export function lateReport(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer');
+export function lateReportForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer');
   const [reported, , wish] = scene.times;
   scene.ballot(scene.nextNumber(), reported, scene.front, [scene.general(0)]);
   const n = scene.nextNumber(scene.home);
@@ -182,8 +185,8 @@ export function lateReport(dice: Dice): Draft {
   return allowedTimes(scene, n, times, { code: 'already-sent', pair: { n, value: wish } });
 }
 
-export function provenTime(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer');
+export function provenTimeForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer');
   const { front, back, quorum } = scene;
   const [other, value] = scene.times;
   const proven = dice.pick([true, true, false]);
@@ -209,8 +212,8 @@ export function provenTime(dice: Dice): Draft {
   };
 }
 
-export function votesNeeded(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer');
+export function votesNeededForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer');
   const { armies, quorum, back } = scene;
   const [value] = scene.times;
   const older = dice.pick([1, 1, 0]);
@@ -224,7 +227,7 @@ export function votesNeeded(dice: Dice): Draft {
   return {
     prompt: { form: 'votes-needed', ...pair },
     position,
-    candidates: judgedCounts(key, [
+    candidates: countCandidates(key, [
       [key - older, 'numbers-add-up'],
       [0, 'promises-are-votes'],
       [armies - generals.length, 'everyone-must-accept'],
@@ -234,15 +237,15 @@ export function votesNeeded(dice: Dice): Draft {
 }
 
 /** A majority has promised a rival's number. The right letter breaks no rule, and a quorum would grant it. */
-export function retry(dice: Dice): Draft {
-  const scene = new Scene(dice, 'officer');
+export function retryForm(dice: Dice): Draft {
+  const scene = new BoardScene(dice, 'officer');
   const [first, tooLow] = [scene.nextNumber(scene.home), scene.nextNumber(scene.home)];
   const promised = scene.nextNumber();
   const n = scene.nextNumber(scene.home);
   scene.exchange(promised, null, scene.front);
   scene.exchange(first, null, scene.front);
   const isGranted = (number: number, value: string | null, army: number): boolean =>
-    dutifulAnswer(generalIn(scene.referee, acceptorOf(army)).acceptor, scene.request(number, value, army)).reply
+    textbookAnswer(generalIn(scene.referee, acceptorOf(army)).acceptor, scene.request(number, value, army)).reply
       ?.kind !== 'reject';
   const request = (number: number, value: string | null) => ({ kind: 'request', n: number, value }) as const;
   return {

@@ -7,13 +7,13 @@
  * proposal that has no justification yet. Sets of generals are bit masks.
  */
 import type { Letter, Pair, PromiseLetter } from '../letters.ts';
-import { allowedBy, allows } from '../safe-values.ts';
+import { valuesAllowedBy, allowsValue } from '../safe-values.ts';
 import { armiesOf, armyOf, isAcceptor, quorumOf } from '../../../engine/game/seats.ts';
 import { bitCount } from '../tally.ts';
-import type { Position, Witness } from './question.ts';
+import type { Position, WitnessGame } from './question.ts';
 
 /** What is settled about one number, and what may still be assumed. */
-export interface Slot {
+export interface BallotConstraints {
   readonly n: number;
   /** The number is the seat's own, so the seat knows what was proposed under it, and why. */
   own: boolean;
@@ -26,9 +26,9 @@ export interface Slot {
 }
 
 /** A partial game. Its last slot is above every number that the seat has seen. */
-export interface Outline {
+export interface PartialGame {
   readonly armies: number;
-  readonly slots: readonly Slot[];
+  readonly slots: readonly BallotConstraints[];
 }
 
 /** How many unseen numbers are tried between two numbers that the seat has seen. */
@@ -36,16 +36,16 @@ const GAP = 3;
 /** Bounds the time spent on a position. The tests' random games need far fewer steps. */
 const MAX_STEPS = 2000;
 
-export const bitOf = (army: number): number => 1 << (army - 1);
+export const armyBit = (army: number): number => 1 << (army - 1);
 export const armiesIn = (mask: number, armies: number): readonly number[] =>
-  armiesOf(armies).filter((army) => (mask & bitOf(army)) !== 0);
+  armiesOf(armies).filter((army) => (mask & armyBit(army)) !== 0);
 
 /** What the position settles. `consistent` is false if the letters themselves show that a rule was broken. */
-export function outlineOf(position: Position): Outline & { readonly consistent: boolean } {
+export function partialGameOf(position: Position): PartialGame & { readonly consistent: boolean } {
   const { armies, seat, letters, votes } = position;
   const everyone = (1 << armies) - 1;
-  const home = bitOf(armyOf(seat));
-  const slots = numbersIn(position).map((n): Slot => ({
+  const home = armyBit(armyOf(seat));
+  const slots = numbersToSearch(position).map((n): BallotConstraints => ({
     n,
     own: false,
     value: null,
@@ -66,7 +66,7 @@ export function outlineOf(position: Position): Outline & { readonly consistent: 
   for (const letter of letters) {
     const slot = letter.kind === 'announce' ? undefined : byNumber.get(letter.n);
     if (slot === undefined) continue;
-    const sender = bitOf(armyOf(letter.from));
+    const sender = armyBit(armyOf(letter.from));
     if (letter.kind === 'accept') propose(letter, 0);
     if (letter.kind === 'accepted') propose(letter, sender);
     if (letter.kind === 'promise' && letter.accepted !== null) propose(letter.accepted, sender);
@@ -82,13 +82,13 @@ export function outlineOf(position: Position): Outline & { readonly consistent: 
   const excluded = new Map(slots.map((slot) => [slot, slot.own ? everyone : 0]));
   for (const letter of letters) {
     const slot = letter.kind === 'accept' ? byNumber.get(letter.n) : undefined;
-    if (slot?.own) excluded.set(slot, (excluded.get(slot) ?? 0) & ~bitOf(armyOf(letter.to)));
+    if (slot?.own) excluded.set(slot, (excluded.get(slot) ?? 0) & ~armyBit(armyOf(letter.to)));
   }
   for (const letter of letters) {
     if (letter.kind !== 'promise') continue;
     for (const slot of slots) {
       if (slot.n <= (letter.accepted?.n ?? 0) || slot.n >= letter.n) continue;
-      excluded.set(slot, (excluded.get(slot) ?? 0) | bitOf(armyOf(letter.from)));
+      excluded.set(slot, (excluded.get(slot) ?? 0) | armyBit(armyOf(letter.from)));
     }
   }
   for (const [slot, generals] of excluded) slot.mayVote &= ~generals;
@@ -102,7 +102,7 @@ export function outlineOf(position: Position): Outline & { readonly consistent: 
 }
 
 /** The numbers in the position, a few from each gap between them, and one above them all. */
-export function numbersIn({ letters, votes }: Position): readonly number[] {
+export function numbersToSearch({ letters, votes }: Position): readonly number[] {
   const seen = new Set(votes?.map(({ n }) => n));
   for (const letter of letters) {
     if (letter.kind !== 'announce') seen.add(letter.n);
@@ -128,27 +128,31 @@ function promisesAllow({ armies, letters }: Position, { n, value }: Pair): boole
   for (const letter of letters) {
     if (supportsProposal(letter) && letter.n === n) reports.set(armyOf(letter.from), letter.accepted);
   }
-  return allows(allowedBy(reports, quorumOf(armies)), value);
+  return allowsValue(valuesAllowedBy(reports, quorumOf(armies)), value);
 }
 
 /** The outline with one more assumption about the number `n`. */
-export function assuming({ armies, slots }: Outline, n: number, change: Partial<Slot>): Outline {
+export function assuming({ armies, slots }: PartialGame, n: number, change: Partial<BallotConstraints>): PartialGame {
   return { armies, slots: slots.map((slot) => (slot.n === n ? { ...slot, ...change } : slot)) };
 }
 
 /** A rule-abiding game that completes the outline, or null if there is none. With `undecided`, nothing may be chosen. */
-export function findGame(outline: Outline, undecided = false, maxSteps = MAX_STEPS): Witness | null | 'gave-up' {
+export function findGame(
+  outline: PartialGame,
+  undecided = false,
+  maxSteps = MAX_STEPS,
+): WitnessGame | null | 'gave-up' {
   const quorum = quorumOf(outline.armies);
   const tried = new Set<string>();
 
-  function search(current: Outline): Witness | null {
+  function search(current: PartialGame): WitnessGame | null {
     const { slots } = current;
     const key = slots.map(({ value, voters }) => `${voters}${value ?? ''}`).join();
     if (tried.has(key) || tried.size > maxSteps) return null;
     tried.add(key);
     if (undecided && slots.some(({ voters }) => bitCount(voters) >= quorum)) return null;
 
-    let fewest: readonly Outline[] | null = null;
+    let fewest: readonly PartialGame[] | null = null;
     for (const [index, { own, value }] of slots.entries()) {
       if (own || value === null || quorumFor(current, index, value) !== 0) continue;
       const options = repairs(current, index, value);
@@ -170,7 +174,7 @@ export function findGame(outline: Outline, undecided = false, maxSteps = MAX_STE
  * Walks down from a slot. Yields each lower slot, and finally null, with the generals that may promise and have cast
  * no vote in between, for as long as they are a quorum.
  */
-function* below({ armies, slots }: Outline, index: number): Generator<[Slot | null, number, number]> {
+function* below({ armies, slots }: PartialGame, index: number): Generator<[BallotConstraints | null, number, number]> {
   let silent = slots[index]?.mayPromise ?? 0;
   for (let lower = index - 1; lower >= -1 && bitCount(silent) >= quorumOf(armies); lower -= 1) {
     const slot = slots[lower] ?? null;
@@ -180,7 +184,7 @@ function* below({ armies, slots }: Outline, index: number): Generator<[Slot | nu
 }
 
 /** A quorum whose reports allow the value in this slot, or 0. */
-function quorumFor(outline: Outline, index: number, value: string): number {
+function quorumFor(outline: PartialGame, index: number, value: string): number {
   for (const [slot, silent] of below(outline, index)) {
     if (slot === null || (slot.value === value && (slot.voters & silent) !== 0)) {
       const reporters = silent & (slot?.voters ?? 0);
@@ -195,17 +199,17 @@ function quorumFor(outline: Outline, index: number, value: string): number {
 export function quorumAmong(armies: number, groups: readonly number[]): number {
   let members = 0;
   for (const army of groups.flatMap((group) => armiesIn(group, armies))) {
-    if (bitCount(members) < quorumOf(armies)) members |= bitOf(army);
+    if (bitCount(members) < quorumOf(armies)) members |= armyBit(army);
   }
   return members;
 }
 
 /** Every way to justify a proposal with one more hidden vote, lowest number first. */
-function repairs(outline: Outline, index: number, value: string): readonly Outline[] {
+function repairs(outline: PartialGame, index: number, value: string): readonly PartialGame[] {
   const { armies, slots } = outline;
   // Whether the value could be proposed in a slot at all, ignoring the harm that hidden votes do to other proposals.
   const reachable = new Map<number, boolean>();
-  const canCarry = (slot: Slot, at: number): boolean => {
+  const canCarry = (slot: BallotConstraints, at: number): boolean => {
     if (slot.value !== null || slot.own) return slot.value === value;
     let found = reachable.get(at);
     if (found === undefined) {
@@ -221,19 +225,19 @@ function repairs(outline: Outline, index: number, value: string): readonly Outli
   };
   // Generals with the same past are interchangeable, so one of them is enough.
   const pasts = armiesOf(armies).map((army) =>
-    slots.map((slot) => [slot.voters, slot.mayVote, slot.mayPromise].map((mask) => mask & bitOf(army) && 1)).join(),
+    slots.map((slot) => [slot.voters, slot.mayVote, slot.mayPromise].map((mask) => mask & armyBit(army) && 1)).join(),
   );
   const distinct = armiesOf(armies).filter((army) => pasts.indexOf(pasts[army - 1] ?? '') === army - 1);
 
   return [...below(outline, index)].reverse().flatMap(([slot, silent, at]) => {
     if (slot === null || !canCarry(slot, at)) return [];
     return distinct
-      .filter((army) => (silent & slot.mayVote & bitOf(army)) !== 0)
-      .map((army) => assuming(outline, slot.n, { value, voters: slot.voters | bitOf(army) }));
+      .filter((army) => (silent & slot.mayVote & armyBit(army)) !== 0)
+      .map((army) => assuming(outline, slot.n, { value, voters: slot.voters | armyBit(army) }));
   });
 }
 
-function witnessOf(outline: Outline): Witness {
+function witnessOf(outline: PartialGame): WitnessGame {
   const { armies, slots } = outline;
   return slots.flatMap(({ n, own, value, voters, promisers, future }, index) => {
     if (value === null && promisers === 0) return [];

@@ -44,7 +44,7 @@ export type Choice =
 export type Option = Choice & { readonly id: string };
 
 export type PosedQuestion = QuestionFront<Concept, Prompt, Position, Option>;
-export type Question = PosedQuestion & Solution<Misconception, Reason, Witness>;
+export type Question = PosedQuestion & Solution<Misconception, Reason, WitnessGame>;
 
 /** Why the key is right. `generals` are army numbers. */
 export type Reason =
@@ -74,7 +74,7 @@ export interface Ballot {
   readonly future: boolean;
 }
 
-export type Witness = readonly Ballot[];
-export type Witnesses = readonly [yes: Witness, no: Witness];
+export type WitnessGame = readonly Ballot[];
+export type WitnessPair = readonly [yes: WitnessGame, no: WitnessGame];
 
 export const TIMES = ['04:00', '05:00', '06:00', '07:00', '08:00', '09:00'] as const;

@@ -1,10 +1,10 @@
 /** A short random game that sets up a question. The referee checks every move, and any finding is a bug. */
 import type { Dice } from '../../../engine/game/dice.ts';
-import { dutifulAnswer, toReply } from '../answer.ts';
+import { textbookAnswer, toReply } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Letter, Reply, Request } from '../letters.ts';
-import { impossible } from '../possible.ts';
-import { advance, findings, generalIn, newReferee, type Referee } from '../referee.ts';
+import { paxosImpossibility } from '../possible.ts';
+import { advance, findingsOnAct, generalIn, newReferee, type Referee } from '../referee.ts';
 import {
   acceptorOf,
   armiesOf,
@@ -16,7 +16,7 @@ import {
 } from '../../../engine/game/seats.ts';
 import { TIMES, type Position } from './question.ts';
 
-export class Scene {
+export class BoardScene {
   readonly referee: Referee;
   readonly armies: number;
   readonly quorum: number;
@@ -104,7 +104,7 @@ export class Scene {
   /** A request reaches one general, who answers. The reply is not delivered yet. */
   answer(n: number, value: string | null, army: number): Reply {
     const request = this.arrive(n, value, army);
-    const { notebook, reply: draft } = dutifulAnswer(generalIn(this.referee, request.to).acceptor, request);
+    const { notebook, reply: draft } = textbookAnswer(generalIn(this.referee, request.to).acceptor, request);
     if (draft === null) throw new Error('a dutiful general always replies');
     const reply = toReply(draft, request, `re-${request.id}`);
     this.#play({ type: 'answered', by: request.to, re: request.id, notebook, reply });
@@ -142,7 +142,7 @@ export class Scene {
   }
 
   #play(act: ProtocolAct): void {
-    const fault = impossible(this.referee.messages, act)?.code ?? findings(this.referee, act)[0]?.rule;
+    const fault = paxosImpossibility(this.referee.messages, act)?.code ?? findingsOnAct(this.referee, act)[0]?.rule;
     if (fault !== undefined) throw new Error(`a question's game is not rule-abiding: ${fault}`);
     this.#seq += 1;
     advance(this.referee, { ...act, seq: this.#seq, at: 0 });

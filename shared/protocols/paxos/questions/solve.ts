@@ -2,7 +2,7 @@
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
-import { hasAccepted, isChosen, isOpen, votesSeen } from './knowledge.ts';
+import { deduceHasAccepted, deduceIsChosen, deduceIsOpen, votesSeen } from './knowledge.ts';
 import type { Option, PosedQuestion, Position, Prompt } from './question.ts';
 import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 
@@ -54,11 +54,11 @@ function testFor(prompt: Prompt, position: Position): Test {
       return (option) => option.kind === 'request' && option.value === null && option.n > beaten;
     }
     case 'has-accepted':
-      return verdict(hasAccepted(position, prompt.army, { n: prompt.n, value: prompt.value }).verdict);
+      return verdict(deduceHasAccepted(position, prompt.army, { n: prompt.n, value: prompt.value }).verdict);
     case 'is-chosen':
-      return verdict(isChosen(position).verdict);
+      return verdict(deduceIsChosen(position).verdict);
     case 'is-open':
-      return verdict(isOpen(position).verdict);
+      return verdict(deduceIsOpen(position).verdict);
     case 'duel-forever':
     case 'duel-recovers':
       return verdict('yes');

@@ -10,7 +10,7 @@ import type { RecordEvent } from '../../../engine/game/record.ts';
 import type { Refusal } from '../../../engine/game/refusal.ts';
 import { proposersOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
 import { replayableEvents } from '../../../engine/replay/tolerant-reader.ts';
-import { wishOf } from '../account/ballots.ts';
+import { wantedTimeOf } from '../account/ballots.ts';
 import type { Command, PlayerCommand } from '../play/commands.ts';
 import type { GameEvent, UnstampedEvent } from '../play/events.ts';
 import { decide, evolve, newGame } from '../play/game.ts';
@@ -31,7 +31,7 @@ export interface Board {
 
 /** The game time from one action to the next, in milliseconds. */
 const STEP = 1000;
-export const HELD = { due: null, fate: 'arrive', until: null, byHand: true } as const;
+export const HELD_MESSENGER = { due: null, fate: 'arrive', until: null, byHand: true } as const;
 
 /** The position after the event `seq`. A game that has ended is opened again. */
 export function boardAfter({ header, events }: SessionRecord, seq: number): Board {
@@ -43,7 +43,7 @@ export function boardAfter({ header, events }: SessionRecord, seq: number): Boar
   const known = replayableEvents(protocol, past, header) as readonly GameEvent[];
   for (const event of known) if (event.type !== 'paused' && event.type !== 'dawn') apply(board, event);
   board.state.recoveries.clear();
-  passTime(board);
+  advanceBoardClock(board);
   holdLetters(board, known);
   return board;
 }
@@ -51,7 +51,7 @@ export function boardAfter({ header, events }: SessionRecord, seq: number): Boar
 /** Letters get their ids from the seed. No earlier position of the game has the same time, so the ids are new. */
 function rulesOf(header: Header, at: number): GameHeader {
   const { format, id, armies, acceptRule, tent } = header;
-  const wishes = proposersOf(armies).map((one, i) => [one, wishOf(header, one) ?? SETTINGS.wishes.default[i]]);
+  const wishes = proposersOf(armies).map((one, i) => [one, wantedTimeOf(header, one) ?? SETTINGS.wishes.default[i]]);
   return {
     ...{ format, id, armies, acceptRule, tent, level: 'exam', seed: `by hand ${at}` },
     valley: { ...CALM_VALLEY, ownCampAtOnce: false },
@@ -64,9 +64,10 @@ function holdLetters(board: Board, past: readonly GameEvent[]): void {
   const { messengers, referee } = board.state;
   const carried = new Set(past.map((event) => 'letter' in event && event.letter));
   for (const { letter, copy, due, fate, until } of messengers.values())
-    if (due !== null || until !== null || fate !== 'arrive') add(board, { type: 'diverted', letter, copy, ...HELD });
+    if (due !== null || until !== null || fate !== 'arrive')
+      add(board, { type: 'diverted', letter, copy, ...HELD_MESSENGER });
   for (const letter of referee.messages.undelivered)
-    if (!carried.has(letter)) add(board, { type: 'departed', letter, copy: 1, ...HELD });
+    if (!carried.has(letter)) add(board, { type: 'departed', letter, copy: 1, ...HELD_MESSENGER });
 }
 
 function apply({ state, views }: Board, event: GameEvent): void {
@@ -83,7 +84,7 @@ export function add(board: Board, happened: UnstampedEvent): void {
 }
 
 function withoutClock(event: UnstampedEvent): UnstampedEvent {
-  if (event.type === 'departed') return { ...event, ...HELD };
+  if (event.type === 'departed') return { ...event, ...HELD_MESSENGER };
   if (event.type === 'crashed') return { type: 'crashed', seat: event.seat };
   return event.type === 'delivered' ? { ...event, byHand: true } : event;
 }
@@ -111,11 +112,11 @@ export function deliver(board: Board, messengers: Iterable<Messenger>): null {
 /** Makes a player's move, and lets a step of time pass. */
 export function play(board: Board, seat: Seat, move: PlayerCommand): Refusal | null {
   const refusal = run(board, move, { role: 'player', seat });
-  passTime(board);
+  advanceBoardClock(board);
   return refusal;
 }
 
 /** Advances the game time by one step, so that whatever happens next counts as a separate move. */
-export function passTime({ state, events }: Board): void {
+export function advanceBoardClock({ state, events }: Board): void {
   state.at = (events.at(-1)?.at ?? 0) + STEP;
 }

@@ -5,35 +5,35 @@ import { viewAt } from '../../../engine/game/state.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';
 import type { Pair, Request } from '../letters.ts';
 import { decideMove } from '../play/act.ts';
-import { dutifully } from '../play/bots/general-bot.ts';
+import { correctAnswerTo } from '../play/bots/general-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { Act } from '../play/events.ts';
-import { armyKnowsOrWasTold, findings } from '../referee.ts';
+import { armyKnowsOrWasTold, findingsOnAct } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
-import { dueMove, newRound, proposalOf } from './correct-players.ts';
+import { dueMove, prepareNewRound, proposalOf } from './correct-players.ts';
 import type { Board } from './analysis-board.ts';
 
 type Answer = Extract<PlayerCommand, { type: 'answer' }>;
 
 /** What a move would do. `breaks` is null unless the referee would call it a mistake. */
-export interface Preview {
+export interface MovePreview {
   readonly acts: readonly Act[];
   readonly breaks: RuleId | null;
 }
 
-export function previewOf({ state }: Board, seat: Seat, move: PlayerCommand): Preview | Refusal {
+export function previewOf({ state }: Board, seat: Seat, move: PlayerCommand): MovePreview | Refusal {
   const acts = decideMove(state, move, seat);
   if ('code' in acts) return acts;
   // The referee judges an order only at the end, when no other can replace it.
   if (move.type === 'order' && move.value !== null && !armyKnowsOrWasTold(state.referee, armyOf(seat), move.value))
     return { acts, breaks: 'X1' };
-  const found = acts.flatMap((act) => findings(state.referee, act));
+  const found = acts.flatMap((act) => findingsOnAct(state.referee, act));
   return { acts, breaks: found.find((one) => one.root && isMistake(one))?.rule ?? null };
 }
 
 /** Grants a request, whatever the general has promised. A promise reports `accepted`. */
-export function granting(board: Board, request: Request, accepted: Pair | null): Answer {
+export function grantingAnswer(board: Board, request: Request, accepted: Pair | null): Answer {
   const { id: re, n, to } = request;
   if (request.kind === 'prepare')
     return { type: 'answer', re, entry: { promised: n }, reply: { kind: 'promise', accepted } };
@@ -46,16 +46,16 @@ export function granting(board: Board, request: Request, accepted: Pair | null):
   };
 }
 
-export function refusing(board: Board, { id: re, to }: Request): Answer {
+export function refusingAnswer(board: Board, { id: re, to }: Request): Answer {
   return { type: 'answer', re, entry: {}, reply: { kind: 'reject', promised: viewAt(board, to).notebook.promised } };
 }
 
 export function answersTo(board: Board, request: Request): readonly PlayerCommand[] {
   const view = viewAt(board, request.to);
-  const right = dutifully(view, request) as Answer;
-  if (right.reply?.kind === 'reject') return [right, granting(board, request, view.notebook.accepted)];
+  const right = correctAnswerTo(view, request) as Answer;
+  if (right.reply?.kind === 'reject') return [right, grantingAnswer(board, request, view.notebook.accepted)];
   const hasReport = right.reply?.kind === 'promise' && right.reply.accepted !== null;
-  return hasReport ? [right, granting(board, request, null)] : [right];
+  return hasReport ? [right, grantingAnswer(board, request, null)] : [right];
 }
 
 export function officerMoves(board: Board, seat: Proposer): readonly PlayerCommand[] {
@@ -69,7 +69,7 @@ export function officerMoves(board: Board, seat: Proposer): readonly PlayerComma
     return [...new Set(times)].flatMap((value) => (value ? [{ ...proposal, value }] : []));
   }
   if (due !== null) return [due];
-  const again = newRound(board, seat);
+  const again = prepareNewRound(board, seat);
   const [proposed] = proposer.accepts.get(n) ?? [];
   if (knowledge.known.size + knowledge.told.size > 0 || sent.at(-1)?.kind === 'announce') return [again];
   if (proposed !== undefined)

@@ -13,15 +13,15 @@ import { viewAt } from '../../../engine/game/state.ts';
 import { isSameAct } from '../../../engine/replay/steps.ts';
 import { firstKnownAt } from '../knowledge.ts';
 import { isRequest, type Letter, type Request } from '../letters.ts';
-import { dutifully, generalBot, unanswered } from '../play/bots/general-bot.ts';
+import { correctAnswerTo, generalBot, unansweredRequests } from '../play/bots/general-bot.ts';
 import { nextNumber, officerBot } from '../play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
 import { highestReported } from '../safe-values.ts';
-import { deliver, passTime, play, run, type Board } from './analysis-board.ts';
+import { deliver, advanceBoardClock, play, run, type Board } from './analysis-board.ts';
 
 /** A new round, under the officer's lowest number that nobody has used. In a scene, another officer may have used its numbers. */
-export function newRound(board: Board, officer: Proposer): Extract<PlayerCommand, { type: 'prepare' }> {
+export function prepareNewRound(board: Board, officer: Proposer): Extract<PlayerCommand, { type: 'prepare' }> {
   const { header, referee } = board.state;
   const view = viewAt(board, officer);
   let n = nextNumber(view);
@@ -56,7 +56,7 @@ function placeOf(letters: ReadonlyMap<string, Letter>, id: string): string {
  * Goes through the rest of the game as played, so that the reader's change is the only one: letters meet the same fates
  * in the same order, and players take the same turns, but correctly. What can no longer happen is skipped.
  */
-export function keepToGame(board: Board, played: readonly GameEvent[], from: number): void {
+export function replayRestCorrectly(board: Board, played: readonly GameEvent[], from: number): void {
   const { state } = board;
   const { letters } = state.referee.messages;
   const originals = new Map(played.flatMap((event) => letterSentBy(event) ?? []).map((one) => [one.id, one]));
@@ -66,7 +66,7 @@ export function keepToGame(board: Board, played: readonly GameEvent[], from: num
 
   for (const [i, event] of rest.entries()) {
     // Letters that arrive one after another are one move.
-    if (event.type !== 'delivered' || board.events.at(-1)?.type !== 'delivered') passTime(board);
+    if (event.type !== 'delivered' || board.events.at(-1)?.type !== 'delivered') advanceBoardClock(board);
     if (event.type === 'delivered' || event.type === 'captured' || (event.type === 'departed' && event.copy > 1)) {
       const messenger = [...state.messengers.values()].find(({ letter }) => isLike(letter, event.letter));
       if (messenger && event.type === 'delivered') deliver(board, [messenger]);
@@ -75,8 +75,8 @@ export function keepToGame(board: Board, played: readonly GameEvent[], from: num
       run(board, { type: event.type === 'crashed' ? 'raid' : 'recover', seat: event.seat });
     } else if (event.type === 'answered') {
       const view = viewAt(board, event.by);
-      const request = unanswered(view).find(({ id }) => isLike(id, event.re));
-      if (request) play(board, event.by, dutifully(view, request));
+      const request = unansweredRequests(view).find(({ id }) => isLike(id, event.re));
+      if (request) play(board, event.by, correctAnswerTo(view, request));
     } else if (event.type === 'sent' && isRequest(event.letter)) {
       const together = rest.slice(i + 1, i + state.header.armies).filter((one) => isSameAct(event, one));
       const to = new Set([event, ...together].map((one) => letterSentBy(one)?.to as Acceptor));
@@ -109,16 +109,16 @@ export function proposalOf(
   return { type: 'accept', to: acceptorsOf(header.armies), n, value: highestReported(reports)[0] ?? wish };
 }
 
-/** Caps the iterations of `finish`. Correct players need about a dozen, but earlier mistakes may have made finishing impossible. */
+/** Caps the iterations of `playToEnd`. Correct players need about a dozen, but earlier mistakes may have made finishing impossible. */
 const MOST_EXCHANGES = 40;
 
 /** Plays the game to its end, delivering every letter until each army has its order. */
-export function finish(board: Board): Refusal | null {
+export function playToEnd(board: Board): Refusal | null {
   const { state } = board;
   const { armies } = state.header;
   for (const seat of state.referee.messages.down) run(board, { type: 'recover', seat });
   for (let i = 0; i < MOST_EXCHANGES; i += 1) {
-    passTime(board);
+    advanceBoardClock(board);
     for (const seat of seatsOf(armies)) makeDueMoves(board, seat);
     if (state.messengers.size > 0) deliver(board, state.messengers.values());
     else if (state.referee.orders.size === armies || retry(board) !== null) break;
@@ -137,5 +137,5 @@ function retry(board: Board): Refusal | null {
   }
   const highest = (officer: Proposer): number => viewAt(board, officer).proposer.highest;
   const seat = waiting.reduce((a, b) => (highest(b) > highest(a) ? b : a));
-  return play(board, seat, newRound(board, seat));
+  return play(board, seat, prepareNewRound(board, seat));
 }

@@ -11,10 +11,14 @@ import type { PlayerCommand } from '../play/commands.ts';
 import { letterSentBy, type GameEvent } from '../play/events.ts';
 import type { SessionRecord } from '../play/record.ts';
 import { add, boardAfter, deliver, messengerOf, play, run, type Board } from './analysis-board.ts';
-import { finish, keepToGame, makeDueMoves } from './correct-players.ts';
+import { playToEnd, replayRestCorrectly, makeDueMoves } from './correct-players.ts';
 
 /** The game's events after an action at the event `seq`. A letter already delivered or captured is first put back in transit. */
-export function playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | Refusal {
+export function applyReaderAction(
+  record: SessionRecord,
+  seq: number,
+  action: Action,
+): readonly RecordEvent[] | Refusal {
   let board = boardAfter(record, seq);
   if ('letter' in action && messengerOf(board, action.letter) === undefined)
     board = boardAfter({ ...record, events: withoutLanding(board, record.events.slice(0, seq), action.letter) }, seq);
@@ -68,9 +72,9 @@ function carryOut(board: Board, action: Action): Refusal | null {
     case 'move':
       return play(board, action.seat, action.move as PlayerCommand);
     case 'finish':
-      if (action.like) keepToGame(board, action.like.events as readonly GameEvent[], action.like.from);
-      return finish(board);
+      if (action.like) replayRestCorrectly(board, action.like.events as readonly GameEvent[], action.like.from);
+      return playToEnd(board);
   }
 }
 
-export const moveBy = (seat: Seat, move: PlayerCommand): Action => ({ type: 'move', seat, move });
+export const moveAction = (seat: Seat, move: PlayerCommand): Action => ({ type: 'move', seat, move });

@@ -4,11 +4,11 @@ import { isDelivered } from '../../../engine/game/message-log.ts';
 import { acceptorOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
 import { withCorrected } from '../../../engine/replay/corrected-record.ts';
 import type { Claimed, Ordered, ProtocolEvent } from '../events.ts';
-import { asPlayed, repair } from '../judge/repair.ts';
-import { canProve, beliefIn } from '../knowledge.ts';
+import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
+import { canProve, believedTime } from '../knowledge.ts';
 import { samePair, voteIn } from '../letters.ts';
 import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
-import { impossible } from '../possible.ts';
+import { paxosImpossibility } from '../possible.ts';
 import { advance, armyKnowsOrWasTold, knowledgeOf, newReferee, type Referee } from '../referee.ts';
 
 /**
@@ -18,7 +18,7 @@ import { advance, armyKnowsOrWasTold, knowledgeOf, newReferee, type Referee } fr
 export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySet<number>): SessionRecord {
   const protocol = events.filter(isProtocolEvent);
   const repaired = new Map(
-    repair(header, protocol, asPlayed(header, protocol), seqs).events.map((one) => [one.seq, one]),
+    repairGame(header, protocol, findingsAsPlayed(header, protocol), seqs).events.map((one) => [one.seq, one]),
   );
   const [before, now] = [newReferee(header), newReferee(header)];
   const corrected: ProtocolEvent[] = [];
@@ -42,7 +42,7 @@ const isGrounded = (referee: Referee, { army, value }: Ordered): boolean =>
  * possible. Otherwise null.
  */
 function restated(referee: Referee, event: ProtocolEvent): ProtocolEvent | null {
-  const heardBy = (seat: Seat): string | null => beliefIn(knowledgeOf(referee, seat));
+  const heardBy = (seat: Seat): string | null => believedTime(knowledgeOf(referee, seat));
   if (event.type === 'claimed') return restatedClaim(referee, event);
   if (event.type === 'ordered') {
     const value = heardBy(proposerOf(event.army)) ?? heardBy(acceptorOf(event.army));
@@ -53,7 +53,7 @@ function restated(referee: Referee, event: ProtocolEvent): ProtocolEvent | null 
     return value === null ? null : { ...event, letter: { ...event.letter, value } };
   }
   const isArrival = event.type === 'delivered' || event.type === 'captured';
-  return isArrival && impossible(referee.messages, event) === null ? event : null;
+  return isArrival && paxosImpossibility(referee.messages, event) === null ? event : null;
 }
 
 function restatedClaim(referee: Referee, claim: Claimed): Claimed | null {

@@ -2,15 +2,15 @@
  * Finds a player's mistakes and the state before each, so that the player can try again. Mistakes are judged by the
  * player's own log, that is, by what the player knew.
  */
-import { enter, type PlayerCommand } from '../play/commands.ts';
-import { adviceForOfficer, adviceOn, hintsOn } from '../play/help.ts';
+import { applyNotebookChange, type PlayerCommand } from '../play/commands.ts';
+import { adviceForOfficer, advisedAnswer, hintsOn } from '../play/help.ts';
 import type { PlayerEvent } from '../play/redact.ts';
 import type { Hint } from '../play/hint.ts';
 import { newView, viewEvent, type PlayerView } from '../play/view.ts';
-import { fits, toReply } from '../answer.ts';
+import { replyFits, toReply } from '../answer.ts';
 import { isRain } from '../../../engine/game/events.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';
-import { beliefIn } from '../knowledge.ts';
+import { believedTime } from '../knowledge.ts';
 import { isRequest } from '../letters.ts';
 import { isProposer, type Seat } from '../../../engine/game/seats.ts';
 import type { PlayerHeader } from '../play/header.ts';
@@ -21,7 +21,7 @@ export interface PlayerLog {
   readonly events: readonly PlayerEvent[];
 }
 
-export interface Mistake {
+export interface PlayerMistake {
   /** How many events of the player's own log came before it. */
   readonly count: number;
   readonly command: PlayerCommand;
@@ -30,13 +30,13 @@ export interface Mistake {
 }
 
 /** Doing nothing also counts as an attempt. */
-export type Attempt = PlayerCommand | 'nothing';
+export type RetryAttempt = PlayerCommand | 'nothing';
 
-export function mistakesIn(log: PlayerLog): readonly Mistake[] {
+export function mistakesIn(log: PlayerLog): readonly PlayerMistake[] {
   const view = newView(log.header, log.seat);
   // After rain, a general may go by the empty notebook or by memory. Only what is wrong either way is a mistake.
   const remembering = log.events.some(isRain) ? newView(log.header, log.seat) : null;
-  const mistakes: Mistake[] = [];
+  const mistakes: PlayerMistake[] = [];
   log.events.forEach((event, count) => {
     const before = log.events[count - 1];
     const command = isGoneOn(before, event) ? null : commandAt(log, count);
@@ -44,10 +44,10 @@ export function mistakesIn(log: PlayerLog): readonly Mistake[] {
       // Judged by memory, a move would break G10 just by not restoring the erased entries, so that rule is ignored.
       const byMemory =
         remembering !== null &&
-        wrongIn(remembering, command)
+        hintsAgainst(remembering, command)
           .filter(isMistake)
           .every(({ rule }) => rule === 'G10');
-      const remarks = wrongIn(view, command)
+      const remarks = hintsAgainst(view, command)
         .filter(isMistake)
         .filter(({ rule }) => !byMemory || rule === 'G10');
       if (remarks.length > 0) mistakes.push({ count, command, remarks });
@@ -62,42 +62,45 @@ export function mistakesIn(log: PlayerLog): readonly Mistake[] {
  * Whether a mistake continues the previous one. An unproven claim, its announcement and the order count as one mistake,
  * and in a battle they are one tap.
  */
-export function follows({ command }: Mistake, { command: before }: Mistake): boolean {
+export function continuesMistake({ command }: PlayerMistake, { command: before }: PlayerMistake): boolean {
   const isSequel = command.type === 'announce' || command.type === 'order';
   return isSequel && (before.type === 'claim' || before.type === 'announce') && command.value === before.value;
 }
 
 /** The player's view right before a mistake. */
-export function viewBefore({ header, seat, events }: PlayerLog, { count }: Pick<Mistake, 'count'>): PlayerView {
+export function viewBeforeMistake(
+  { header, seat, events }: PlayerLog,
+  { count }: Pick<PlayerMistake, 'count'>,
+): PlayerView {
   return events.slice(0, count).reduce(viewEvent, newView(header, seat));
 }
 
 /** Whether the attempt is a right move in place of the mistake. */
-export function tryAgain(log: PlayerLog, mistake: Mistake, attempt: Attempt): boolean {
+export function isCorrectRetry(log: PlayerLog, mistake: PlayerMistake, attempt: RetryAttempt): boolean {
   if (attempt === 'nothing') return mayBeLeft(log, mistake);
-  const view = viewBefore(log, mistake);
-  return wrongIn(view, attempt).length === 0 && isPossible(view, attempt) && isToThePoint(mistake, attempt);
+  const view = viewBeforeMistake(log, mistake);
+  return hintsAgainst(view, attempt).length === 0 && isPossible(view, attempt) && isToThePoint(mistake, attempt);
 }
 
 /** A correct command to replace the mistake. Null if the player should have done nothing. */
-export function solutionFor(log: PlayerLog, mistake: Mistake): PlayerCommand | null {
-  const view = viewBefore(log, mistake);
+export function solutionFor(log: PlayerLog, mistake: PlayerMistake): PlayerCommand | null {
+  const view = viewBeforeMistake(log, mistake);
   const { command } = mistake;
   switch (command.type) {
     case 'answer': {
-      const { entry, reply } = adviceOn(view, command.re);
+      const { entry, reply } = advisedAnswer(view, command.re);
       return reply === null ? null : { type: 'answer', re: command.re, entry, reply };
     }
     case 'write':
       return null;
     case 'order':
-      return { type: 'order', value: beliefIn(view.knowledge) };
+      return { type: 'order', value: believedTime(view.knowledge) };
     case 'prepare':
     case 'accept':
     case 'claim':
     case 'announce': {
       const advised = isProposer(view.seat) ? adviceForOfficer(view, view.at) : null;
-      return advised !== null && wrongIn(view, advised).length === 0 ? advised : null;
+      return advised !== null && hintsAgainst(view, advised).length === 0 ? advised : null;
     }
   }
 }
@@ -108,7 +111,7 @@ export function eventsOf({ at, seat, received, notebook }: PlayerView, command: 
     const request = received.get(command.re)?.letter;
     if (request === undefined || !isRequest(request)) return [];
     const reply = command.reply && toReply(command.reply, request, 'retry');
-    return [{ at, type: 'answered', re: command.re, notebook: enter(notebook, command.entry), reply }];
+    return [{ at, type: 'answered', re: command.re, notebook: applyNotebookChange(notebook, command.entry), reply }];
   }
   if (!isProposer(seat) || (command.type !== 'prepare' && command.type !== 'accept')) return [];
   const content = command.type === 'accept' ? { kind: command.type, value: command.value } : { kind: command.type };
@@ -120,7 +123,7 @@ export function eventsOf({ at, seat, received, notebook }: PlayerView, command: 
 }
 
 /** Whether it is right not to act at all. An answer or a proposal may only be left out if no right one exists. */
-function mayBeLeft(log: PlayerLog, mistake: Mistake): boolean {
+function mayBeLeft(log: PlayerLog, mistake: PlayerMistake): boolean {
   switch (mistake.command.type) {
     case 'claim':
     case 'announce':
@@ -138,14 +141,14 @@ function mayBeLeft(log: PlayerLog, mistake: Mistake): boolean {
  * The hints that count against a command: faults that the player can be sure of, and an order for a time that they
  * haven't heard.
  */
-export function wrongIn(view: PlayerView, command: PlayerCommand): readonly Hint[] {
+export function hintsAgainst(view: PlayerView, command: PlayerCommand): readonly Hint[] {
   return hintsOn(view, command).filter(
     ({ rule, certain, severity }) => severity !== 'odd' && (certain || rule === 'X1'),
   );
 }
 
 /** After a wrong answer, the attempt must answer the same letter. */
-function isToThePoint({ command }: Mistake, attempt: PlayerCommand): boolean {
+function isToThePoint({ command }: PlayerMistake, attempt: PlayerCommand): boolean {
   return command.type !== 'answer' || (attempt.type === 'answer' && attempt.re === command.re);
 }
 
@@ -155,7 +158,7 @@ function isPossible({ seat, received }: PlayerView, command: PlayerCommand): boo
     case 'answer': {
       const letter = received.get(command.re)?.letter;
       if (isProposer(seat) || letter === undefined) return false;
-      return command.reply === null || fits(command.reply, letter);
+      return command.reply === null || replyFits(command.reply, letter);
     }
     case 'write':
       return !isProposer(seat);

@@ -2,13 +2,13 @@
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 
 /** A general's notebook, and the notebook that its replies and votes require. */
-export interface GeneralStanding {
+export interface GeneralSnapshot {
   readonly notebook: Notebook;
   readonly owed: Notebook;
 }
 
 /** An officer's progress under its highest ballot number. */
-export interface OfficerStanding {
+export interface OfficerSnapshot {
   /** 0 before the officer's first ballot number. */
   readonly n: number;
   /** The value that it asks for under this number; null in the first phase. */
@@ -23,6 +23,6 @@ export interface KnowledgeSnapshot {
   readonly told: readonly string[];
 }
 
-export const BLANK_GENERAL: GeneralStanding = { notebook: EMPTY_NOTEBOOK, owed: EMPTY_NOTEBOOK };
-export const BLANK_OFFICER: OfficerStanding = { n: 0, value: null, promises: 0 };
+export const BLANK_GENERAL: GeneralSnapshot = { notebook: EMPTY_NOTEBOOK, owed: EMPTY_NOTEBOOK };
+export const BLANK_OFFICER: OfficerSnapshot = { n: 0, value: null, promises: 0 };
 export const NO_KNOWLEDGE: KnowledgeSnapshot = { known: [], told: [] };

@@ -2,8 +2,8 @@
 import { indexRecord, type SessionIndex as AnyIndex } from '../../../engine/replay/session-index.ts';
 import type { Violation } from '../finding.ts';
 import { unprovenOrders } from '../judge/battle.ts';
-import { newGauge, turnGauge } from '../judge/gauge.ts';
-import { seatsReached, type JudgedEvent } from '../judged-event.ts';
+import { newChoosableTracker, updateChoosable } from '../judge/gauge.ts';
+import { seatsAffected, type JudgedEvent } from '../judged-event.ts';
 import { notation, type SpaceTime } from '../notation.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { Header } from '../play/header.ts';
@@ -25,14 +25,14 @@ import {
   BLANK_GENERAL,
   NO_KNOWLEDGE,
   BLANK_OFFICER,
-  type GeneralStanding,
+  type GeneralSnapshot,
   type KnowledgeSnapshot,
-  type OfficerStanding,
+  type OfficerSnapshot,
 } from './seat-at.ts';
 
 interface Timelines {
-  readonly generals: ReadonlyMap<Acceptor, ValueTimeline<GeneralStanding>>;
-  readonly officers: ReadonlyMap<Proposer, ValueTimeline<OfficerStanding>>;
+  readonly generals: ReadonlyMap<Acceptor, ValueTimeline<GeneralSnapshot>>;
+  readonly officers: ReadonlyMap<Proposer, ValueTimeline<OfficerSnapshot>>;
   readonly minds: ReadonlyMap<Seat, ValueTimeline<KnowledgeSnapshot>>;
   /** The values that can still be chosen, sorted, "open" last where any can. */
   readonly gauge: ValueTimeline<readonly string[]>;
@@ -56,16 +56,16 @@ export function sessionIndexOf(record: SessionRecord): SessionIndex {
     gauge: newTimeline<readonly string[]>(['open']),
     chosen: newTimeline<readonly string[]>([]),
   };
-  const gauge = newGauge();
+  const gauge = newChoosableTracker();
   let guesses: readonly Violation[] = [];
   const index = indexRecord(protocol, record, notation, (judged, anyReferee) => {
     const [{ event, chosen }, referee] = [judged as JudgedEvent, anyReferee as Referee];
     const { seq } = event;
-    if (isProtocolEvent(event)) turnGauge(gauge, referee, event);
+    if (isProtocolEvent(event)) updateChoosable(gauge, referee, event);
     setValueFrom(timelines.gauge, seq, gauge.reading);
     if (event.type === 'ordered') guesses = unprovenOrders(referee);
     if (chosen) setValueFrom(timelines.chosen, seq, [...referee.chosenValues]);
-    for (const seat of seatsReached(referee, event)) noteSeat(timelines, seat, seq, referee);
+    for (const seat of seatsAffected(referee, event)) noteSeat(timelines, seat, seq, referee);
   });
   for (const guess of guesses) markGuess(index.drawing, guess);
   return { ...index, ...timelines } as SessionIndex;

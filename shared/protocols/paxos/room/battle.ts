@@ -5,10 +5,10 @@ import type { LetterMatch, ScriptLine } from '../../../engine/game/network.ts';
 import { acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import type { BattleResult, VersusResult } from '../../../engine/room/battle-set.ts';
 import type { BattleSetup, BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
-import { gameOf } from '../account/ballots.ts';
-import { featsIn, MOMENTS } from '../account/feats.ts';
-import { isCunning, isDeserted } from '../cunning/memory.ts';
-import { cueAt } from '../cunning/red-army.ts';
+import { analyseGame } from '../account/ballots.ts';
+import { featsIn, TEACHING_FEATS } from '../account/feats.ts';
+import { isCunning, arePeopleCutOff } from '../cunning/memory.ts';
+import { botToCue } from '../cunning/red-army.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
@@ -87,14 +87,16 @@ function momentsIn({ header, referee }: GameState, events: readonly GameEvent[])
   if (!notesMoments(header) || events.length >= MOST_EVENTS) return {};
   const record = { header, events };
   const verdict = judgeRecord(record);
-  const feats = featsIn(gameOf(sessionIndexOf(record), verdict));
+  const feats = featsIn(analyseGame(sessionIndexOf(record), verdict));
   const obeyed = events.flatMap((event) => {
     if (event.type !== 'ordered' || event.value === null || verdict.violations.some(({ seq }) => seq === event.seq))
       return [];
     return knowledgeOf(referee, event.by).told.has(event.value) ? [event.by] : [];
   });
   const seatsWith = (moment: string) => [...new Set(feats.flatMap(({ type, seat }) => (type === moment ? seat : [])))];
-  const moments = [...MOMENTS.officer, ...MOMENTS.general].map((moment) => [moment, seatsWith(moment)] as const);
+  const moments = [...TEACHING_FEATS.officer, ...TEACHING_FEATS.general].map(
+    (moment) => [moment, seatsWith(moment)] as const,
+  );
   return { ...Object.fromEntries(moments), obeyed: [...new Set(obeyed)] };
 }
 
@@ -121,7 +123,7 @@ export function battlePolicy(
       if (move?.type === 'prepare') return mayBeginRound(state, view, table, now) ? move : null;
       if (move?.type !== 'order' || state.ends !== null) return move;
       const hasPerson = table.people().some((seat) => armyOf(seat) === armyOf(view.seat));
-      return hasPerson && (now - state.at < ORDER_MS || isDeserted(state)) ? null : move;
+      return hasPerson && (now - state.at < ORDER_MS || arePeopleCutOff(state)) ? null : move;
     },
   };
 }
@@ -130,7 +132,7 @@ function mayBeginRound(state: GameState, view: PlayerView, table: BotTable<Playe
   const { header, referee } = state;
   const { seat, proposer } = view;
   if (referee.orders.has(armyOf(seat))) return false;
-  const cue = isCunning(state) ? cueAt(state, now) : null;
+  const cue = isCunning(state) ? botToCue(state, now) : null;
   if (cue === seat || (cue !== null && now - state.at < UNCUED_MS)) return cue === seat;
   const isRival = seat === header.rival;
   if (isRival && proposer.accepts.size === 0 && proposer.prepared.size < RIVAL_ROUNDS) {

@@ -2,7 +2,7 @@
 import { armyOf, isAcceptor } from '../../../engine/game/seats.ts';
 import type { BotPolicy, BotTable } from '../../../engine/room/hosting.ts';
 import { isRequest } from '../letters.ts';
-import type { OfficerTemper } from '../play/bots/officer-bot.ts';
+import type { OfficerBotOptions } from '../play/bots/officer-bot.ts';
 import { honestBot } from '../play/bots/honest-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import { patienceOf } from '../play/patience.ts';
@@ -12,7 +12,7 @@ import type { PlayerView } from '../play/view.ts';
 export const IGNORED_MS = 120_000;
 
 /** Replaces a bot's usual timing. */
-interface Habits extends Partial<Pick<OfficerTemper, 'patience' | 'used'>> {
+interface Habits extends Partial<Pick<OfficerBotOptions, 'patience' | 'used'>> {
   readonly startsAtOnce?: boolean;
 }
 
@@ -30,7 +30,7 @@ export function botTiming(view: PlayerView, table: BotTable<PlayerView>, habits:
   const army = armyOf(seat);
   const roundTrip = 2 * valley.walk[1] + 2 * pace[1];
   const { patience = 4000 + roundTrip * (1 + 0.4 * army), used = 0, startsAtOnce = false } = habits;
-  const temper: OfficerTemper = { wish: header.wish ?? '06:00', patience, used };
+  const temper: OfficerBotOptions = { wish: header.wish ?? '06:00', patience, used };
   // The officers of earlier armies go first.
   const begins = startsAtOnce || header.mission !== undefined ? 0 : roundTrip * (army - 1) * 2;
 
@@ -42,14 +42,14 @@ export function botTiming(view: PlayerView, table: BotTable<PlayerView>, habits:
    * An officer's timeout doesn't run while a solo general is answering. A short timeout can then recover quickly from
    * lost letters without burying a slow player in new ballots.
    */
-  function solo(): OfficerTemper {
+  function solo(): OfficerBotOptions {
     const player = table.soloView();
     if (player === null) return temper;
     return { ...temper, patience: patience + Math.max(0, busyUntil(player) - view.lastSentAt) };
   }
 
   /** Among several people, a bot waits at least as long as they are told to wait. */
-  function inCompany(): OfficerTemper {
+  function inCompany(): OfficerBotOptions {
     return table.people().length > 1 ? { ...temper, patience: Math.max(patience, patienceOf(view)) } : solo();
   }
 

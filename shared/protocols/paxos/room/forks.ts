@@ -69,7 +69,7 @@ export function playableEvent(given: unknown): GameEvent | null {
 }
 
 /** The settings of a room that continues such a game: those of its header where they make sense, else the defaults. */
-export function settingsOf(header: Header): RoomSettings {
+export function forkSettingsOf(header: Header): RoomSettings {
   const kept = Object.entries(GAME_SETTINGS).flatMap(([name, schema]) => {
     const parsed = v.safeParse(schema, header[name]);
     return parsed.success ? [[name, parsed.output] as const] : [];
@@ -85,4 +85,4 @@ export function settingsOf(header: Header): RoomSettings {
   };
 }
 
-export const forking = { settingsOf, playableEvent };
+export const forking = { settingsOf: forkSettingsOf, playableEvent };

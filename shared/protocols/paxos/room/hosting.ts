@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { acceptor, letterId, number, seat, some } from '../../../engine/game/schemas.ts';
 import type { HostingDefinition, LessonPartViews } from '../../../engine/room/hosting.ts';
-import { dealAmbush } from '../cunning/deal.ts';
+import { generatePlot } from '../cunning/deal.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
@@ -14,9 +14,9 @@ import { battlePolicy, dealRivalry, MOST_EVENTS, notesMoments, resultOf, versusR
 import { botPolicy } from './bot-policy.ts';
 import { dealStory } from './story.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
-import type { SeatOrders } from '../play/stage.ts';
+import type { SeatInstructions } from '../play/stage.ts';
 
-export const MOVES = [
+export const MOVE_SCHEMAS = [
   v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
   v.strictObject({ type: v.literal('accept'), to: some(acceptor), n: number, value: time }),
   v.strictObject({ type: v.literal('answer'), re: letterId, entry, reply: v.nullable(reply) }),
@@ -30,14 +30,14 @@ export const MOVES = [
   v.strictObject({ type: v.literal('announce'), to: some(seat), value: time }),
   v.strictObject({ type: v.literal('order'), value: v.nullable(time) }),
 ] as const;
-const anyMove = v.variant('type', MOVES);
+const anyMove = v.variant('type', MOVE_SCHEMAS);
 
 /**
  * Schemas by command type. `v.variant` would try each in turn and build an error for each failure, which is too slow for
  * something that runs on every letter.
  */
 const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, PlayerCommand>>(
-  MOVES.map((one) => [one.entries.type.literal, one]),
+  MOVE_SCHEMAS.map((one) => [one.entries.type.literal, one]),
 );
 
 type Types = { move: PlayerCommand; event: GameEvent; view: PlayerView; state: GameState };
@@ -48,7 +48,7 @@ export const hosting: HostingDefinition<Types> = {
     const { settings, uncoached, learnt, obeying } = table;
     if (settings.story !== undefined) return dealStory(settings.story as StoryId, settings.valley);
     const plot =
-      'redLimits' in settings ? { valley: settings.valley } : (dealAmbush(table, dice) ?? dealRivalry(table, dice));
+      'redLimits' in settings ? { valley: settings.valley } : (generatePlot(table, dice) ?? dealRivalry(table, dice));
     return {
       ...plot,
       ...(uncoached.length > 0 && { uncoached, ...(learnt && { learnt }) }),
@@ -58,7 +58,7 @@ export const hosting: HostingDefinition<Types> = {
   forGame(state) {
     const { stage = {} } = state.header;
     const parts: LessonPartViews = new Map(
-      Object.entries<SeatOrders>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
+      Object.entries<SeatInstructions>(stage).map(([one, { breaks = null }]) => [one as Seat, { breaks }]),
     );
     const events: GameEvent[] = [];
     return {

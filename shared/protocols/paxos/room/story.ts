@@ -2,13 +2,13 @@
 import { CALM_VALLEY } from '../../../engine/game/network.ts';
 import { accept, BOTH_PREPARE, BOTH_PROPOSE, claim, LESSON_DEFAULTS, prepare } from '../lessons/ladder/notation.ts';
 import type { StoryId } from '../outline.ts';
-import type { Step } from '../play/scene/scene.ts';
+import type { SceneStep } from '../play/scene/scene.ts';
 import type { RoomSettings } from './settings.ts';
 
 type Plot = Partial<RoomSettings>;
 
 /** The settings for a scene of the story. The guided level blocks mistakes, because they would change the story. */
-function plotOf(...steps: readonly Step[]): Plot {
+function plotOf(...steps: readonly SceneStep[]): Plot {
   const { acceptRule, tent, wishes } = LESSON_DEFAULTS;
   return { acceptRule, tent, wishes, level: 'guided', scene: { officers: ['P1', 'P2'], steps } };
 }

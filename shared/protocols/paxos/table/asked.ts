@@ -5,10 +5,10 @@ import type { PlayerHeader } from '../play/header.ts';
 import type { PlayerEvent } from '../play/redact.ts';
 import { newView, viewEvent } from '../play/view.ts';
 import type { PosedQuestion } from '../questions/question.ts';
-import { seenTable } from './seen.ts';
+import { playerTable } from './seen.ts';
 import type { Table } from './table.ts';
 
-export function askedTable({ prompt, position }: Pick<PosedQuestion, 'prompt' | 'position'>): Table {
+export function questionTable({ prompt, position }: Pick<PosedQuestion, 'prompt' | 'position'>): Table {
   const { armies, seat, letters, votes, notebook } = position;
   const view = newView({ armies } as PlayerHeader, seat);
   const see = (event: object) => viewEvent(view, { at: 0, ...event } as PlayerEvent);
@@ -23,7 +23,7 @@ export function askedTable({ prompt, position }: Pick<PosedQuestion, 'prompt' | 
   // Don't add a general's earlier votes, or the table would show more than its letters and notebook do.
   for (const vote of isAcceptor(seat) ? [] : (votes ?? [])) see({ type: 'voted', vote });
   if (notebook !== null) see({ type: 'wrote', notebook });
-  const table = seenTable(view, 'letters');
+  const table = playerTable(view, 'letters');
   // When the question asks for a report, earlier promises must not show it.
   if (prompt.form !== 'report') return table;
   return table.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, promise: undefined })) }));

@@ -3,15 +3,15 @@ import { acceptorsOf, armyOf, isAcceptor, quorumOf, type Acceptor } from '../../
 import type { Received } from '../../../engine/game/view.ts';
 import { isRequest, samePair, type Letter, type Pair, type Reply, type Request } from '../letters.ts';
 import type { PlayerView } from '../play/view.ts';
-import { allowedBy, allows } from '../safe-values.ts';
-import { cellKey, countIn, covers, roundOf, roundsIn } from './table.ts';
+import { valuesAllowedBy, allowsValue } from '../safe-values.ts';
+import { cellKey, countCells, coversRound, roundOfRequest, distinctRounds } from './table.ts';
 import type { Cell, CellState, Round, Row, RowVerdict, Table } from './table.ts';
 
 /** How much a table works out for its reader. Each level adds to the one before, and supposing needs `inferences`. */
 export type Detail = 'letters' | 'inferences' | 'verdicts';
 
 /** `supposed` has the keys of the cells that the player imagines as accepted. */
-export function seenTable(view: PlayerView, detail: Detail, supposed: ReadonlySet<string> = new Set()): Table {
+export function playerTable(view: PlayerView, detail: Detail, supposed: ReadonlySet<string> = new Set()): Table {
   const rows = isAcceptor(view.seat) ? generalsRows(view, detail) : officersRows(view, detail);
   if (detail === 'letters') return rows;
   return rows.map((plain) => {
@@ -43,18 +43,18 @@ export function maySuppose(
 }
 
 /** Whether an officer's letters leave it open that this proposal was chosen. */
-export function isInDoubt(view: PlayerView, pair: Pair): boolean {
+export function mayHaveBeenChosen(view: PlayerView, pair: Pair): boolean {
   const keys = acceptorsOf(view.header.armies).map((general) => cellKey(unnamed(pair), general));
-  const table = seenTable(view, 'inferences', new Set(keys));
-  return table.some((row) => covers(row, unnamed(pair)) && row.verdict === 'would-be');
+  const table = playerTable(view, 'inferences', new Set(keys));
+  return table.some((row) => coversRound(row, unnamed(pair)) && row.verdict === 'would-be');
 }
 
 function verdictOn(view: PlayerView, row: Row, rows: Table, detail: Detail): RowVerdict | undefined {
   const quorum = quorumOf(view.header.armies);
-  if (detail === 'verdicts' && countIn(row, 'accepted') >= quorum) return 'chosen';
-  if (countIn(row, 'supposed') === 0) return undefined;
+  if (detail === 'verdicts' && countCells(row, 'accepted') >= quorum) return 'chosen';
+  if (countCells(row, 'supposed') === 0) return undefined;
   if (isRuledOut(view, row, rows)) return 'ruled-out';
-  return countIn(row, 'accepted', 'supposed') >= quorum ? 'would-be' : 'short';
+  return countCells(row, 'accepted', 'supposed') >= quorum ? 'would-be' : 'short';
 }
 
 /** Once a time is chosen, every higher-numbered proposal carries it, and every later majority of promises allows it. */
@@ -63,7 +63,8 @@ function isRuledOut({ proposer, header }: PlayerView, { n, value }: Row, rows: T
   return (
     rows.some((row) => row.n > n && row.value !== null && row.value !== value) ||
     [...proposer.promises].some(
-      ([later, reports]) => later > n && reports.size >= quorum && !allows(allowedBy(reports, quorum), value ?? ''),
+      ([later, reports]) =>
+        later > n && reports.size >= quorum && !allowsValue(valuesAllowedBy(reports, quorum), value ?? ''),
     )
   );
 }
@@ -79,8 +80,8 @@ function hasEvidence({ knowledge }: PlayerView, { n, value }: Round, general: Ac
 function officersRows(view: PlayerView, detail: Detail): Table {
   const requests = view.sent.filter(isRequest);
   const replies = [...view.received.values()].filter((one): one is Received<Reply> => 're' in one.letter);
-  const rounds = roundsIn([
-    ...requests.map(roundOf),
+  const rounds = distinctRounds([
+    ...requests.map(roundOfRequest),
     ...[...view.knowledge.evidence].flatMap(([n, values]) => [...values.keys()].map((value) => unnamed({ n, value }))),
     ...replies.flatMap(({ letter }) =>
       letter.kind === 'reject' && letter.promised > letter.n ? unnamed({ n: letter.promised, value: null }) : [],
@@ -90,7 +91,7 @@ function officersRows(view: PlayerView, detail: Detail): Table {
     ...round,
     cells: acceptorsOf(view.header.armies).map((general) => {
       const theirs = replies.filter(({ letter }) => letter.from === general);
-      const own = requests.filter((request) => request.to === general && covers(round, roundOf(request)));
+      const own = requests.filter((request) => request.to === general && coversRound(round, roundOfRequest(request)));
       const cell = round.officer === null ? hearsay(round, general, theirs) : answered(round, general, own, theirs);
       if (hasEvidence(view, round, general)) return { ...cell, state: 'accepted' };
       const hasPassed = detail !== 'letters' && cell.state === 'unknown' && theirs.some(passes(round));
@@ -136,10 +137,10 @@ function promiseAmong(letters: readonly Letter[]): Cell['promise'] {
 function generalsRows(view: PlayerView, detail: Detail): Table {
   const { seat, header, notebook } = view;
   const requests = [...view.received.values()].filter((one): one is Received<Request> => isRequest(one.letter));
-  const asked = requests.map(({ letter }) => roundOf(letter));
+  const asked = requests.map(({ letter }) => roundOfRequest(letter));
   // After a raid, a late prepare may be the only letter left of the round in the notebook.
   const officer = asked.find(({ n }) => n === notebook.accepted?.n)?.officer ?? null;
-  const rounds = roundsIn([
+  const rounds = distinctRounds([
     ...asked,
     ...(notebook.accepted === null ? [] : [{ ...unnamed(notebook.accepted), officer }]),
     ...(notebook.promised === 0 ? [] : [unnamed({ n: notebook.promised, value: null })]),
@@ -148,7 +149,7 @@ function generalsRows(view: PlayerView, detail: Detail): Table {
     ...round,
     cells: acceptorsOf(header.armies).map((general): Cell => {
       if (general !== seat) return { general, state: 'unknown' };
-      const own = requests.filter(({ letter }) => covers(round, roundOf(letter)));
+      const own = requests.filter(({ letter }) => coversRound(round, roundOfRequest(letter)));
       const isShut = detail !== 'letters' && round.n < notebook.promised;
       return { ...ownCell(view, round, general, own), shutBy: isShut ? notebook.promised : undefined };
     }),

@@ -25,8 +25,8 @@ export type CellState =
   | ('unknown' | 'walking' | 'unread' | 'unasked' | 'delayed' | 'captured' | 'burnt');
 
 /** What the red army's trick did, or what a friend who commanded it did to a letter. */
-export type Blow = TrickBlow | { readonly move: 'capture' | 'hold' | 'copy'; readonly kind: Letter['kind'] };
-export type TrickBlow = 'late' | 'copied-promise' | 'copied-proposal' | 'lost-prepare' | 'lost-acceptance' | 'raid';
+export type RedArmyAction = TrickAction | { readonly move: 'capture' | 'hold' | 'copy'; readonly kind: Letter['kind'] };
+export type TrickAction = 'late' | 'copied-promise' | 'copied-proposal' | 'lost-prepare' | 'lost-acceptance' | 'raid';
 
 export interface Cell {
   readonly general: Acceptor;
@@ -43,7 +43,7 @@ export interface Cell {
   readonly broke?: RuleId | undefined;
   /** This general links two rounds, by accepting the earlier and promising the later. */
   readonly isLink?: boolean;
-  readonly blow?: Blow;
+  readonly blow?: RedArmyAction;
 }
 
 /**
@@ -60,7 +60,7 @@ export interface Row extends Round {
   /** In a whole game: who found out the time from this round, and the rule that the round's officer broke. */
   readonly provers?: readonly Proposer[];
   readonly broke?: RuleId | undefined;
-  readonly blow?: Blow;
+  readonly blow?: RedArmyAction;
 }
 
 export type Table = readonly Row[];
@@ -69,35 +69,35 @@ export type Table = readonly Row[];
 export const rowKey = ({ n, value, officer }: Round): string => `${n} ${value ?? ''} ${value === null ? officer : ''}`;
 export const cellKey = (round: Round, general: Acceptor): string => `${rowKey(round)} ${general}`;
 
-export const roundOf = (request: Request): Round => ({
+export const roundOfRequest = (request: Request): Round => ({
   n: request.n,
   value: request.kind === 'accept' ? request.value : null,
   officer: request.from,
 });
 
 /** Whether all that is known of the second round is true of the first. One proposal is one round, whoever sends it. */
-export function covers(round: Round, { n, value, officer }: Round): boolean {
+export function coversRound(round: Round, { n, value, officer }: Round): boolean {
   return round.n === n && (value === null ? officer === null || round.officer === officer : round.value === value);
 }
 
 /** The different rounds among these mentions, by number. */
-export function roundsIn(mentions: readonly Round[]): readonly Round[] {
+export function distinctRounds(mentions: readonly Round[]): readonly Round[] {
   const vagueness = ({ value, officer }: Round): number => 2 * Number(value === null) + Number(officer === null);
   const byNumber = new Map<number, readonly Round[]>();
   for (const mention of [...mentions].sort((a, b) => vagueness(a) - vagueness(b))) {
     const rounds = byNumber.get(mention.n) ?? [];
-    if (!rounds.some((round) => covers(round, mention))) byNumber.set(mention.n, [...rounds, mention]);
+    if (!rounds.some((round) => coversRound(round, mention))) byNumber.set(mention.n, [...rounds, mention]);
   }
   return [...byNumber].sort(([a], [b]) => a - b).flatMap(([, rounds]) => rounds);
 }
 
-export const countIn = ({ cells }: Row, ...states: readonly CellState[]): number =>
+export const countCells = ({ cells }: Row, ...states: readonly CellState[]): number =>
   cells.filter(({ state }) => states.includes(state)).length;
 
-export const isLinked = ({ cells }: Row): boolean => cells.some((cell) => cell.isLink);
+export const hasLinkCell = ({ cells }: Row): boolean => cells.some((cell) => cell.isLink);
 
 /** A row, or a run of rows that are folded into one line. */
-export type Line = { readonly row: Row } | { readonly folded: Table };
+export type TableLine = { readonly row: Row } | { readonly folded: Table };
 
 /** The height of a folded line, and the extra height of a row's verdict, as fractions of a row. */
 const [FOLD, VERDICT] = [0.55, 0.4];
@@ -110,27 +110,27 @@ const MARKED = 2;
  * which a time was chosen, and last those that `matters` selects or in which a letter waits. The round `kept` never
  * folds.
  */
-export function fold(
+export function foldRows(
   table: Table,
   room: number,
   matters: (row: Row) => boolean,
   more = 0,
   kept?: number,
-): readonly Line[] {
+): readonly TableLine[] {
   const firstChoice = table.find(({ verdict }) => verdict === 'chosen');
   function weightOf(row: Row): number {
     if (matters(row) || row.cells.some(({ request }) => request)) return MARKED + 3;
     if (row === firstChoice || row.verdict === 'clash') return MARKED + 2;
     if (row.broke !== undefined || row.cells.some((cell) => cell.isLink === true || cell.broke)) return MARKED + 1;
-    return row.verdict === undefined ? Math.sign(countIn(row, 'accepted')) : MARKED;
+    return row.verdict === undefined ? Math.sign(countCells(row, 'accepted')) : MARKED;
   }
   const order = table.filter(({ n }) => n !== kept).sort((a, b) => weightOf(a) - weightOf(b));
   const hidden = new Set<Row>();
-  for (const row of order) if (weightOf(row) < MARKED && heightOf(linesOf(table, hidden)) > room) hidden.add(row);
+  for (const row of order) if (weightOf(row) < MARKED && heightInRows(linesOf(table, hidden)) > room) hidden.add(row);
   return linesOf(table, new Set(order.slice(0, hidden.size + more)));
 }
 
-function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly Line[] {
+function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly TableLine[] {
   const lines: ({ row: Row } | { folded: Row[] })[] = [];
   for (const row of table) {
     const last = lines.at(-1);
@@ -142,13 +142,13 @@ function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly Line[] {
 }
 
 /** The total height, in rows. */
-export function heightOf(lines: readonly Line[]): number {
+export function heightInRows(lines: readonly TableLine[]): number {
   const isTagged = ({ verdict, broke, blow }: Row): boolean => (verdict ?? broke) !== undefined || blow === 'raid';
   return lines.reduce((sum, line) => sum + ('row' in line ? 1 + VERDICT * Number(isTagged(line.row)) : FOLD), 0);
 }
 
 /** A round of which only the proposal is known. */
-export const faceDown = ({ n, value, officer, cells }: Row): Row => ({
+export const withUnknownCells = ({ n, value, officer, cells }: Row): Row => ({
   ...{ n, value, officer },
   cells: cells.map(({ general }) => ({ general, state: 'unknown' })),
 });

@@ -15,10 +15,18 @@ import { valueAt } from '../../../engine/replay/value-timeline.ts';
 import type { Game } from '../account/ballots.ts';
 import type { Mistake } from '../account/mistakes.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type Request } from '../letters.ts';
-import { covers, roundOf, roundsIn, type Cell, type CellState, type Round, type Table } from './table.ts';
+import {
+  coversRound,
+  roundOfRequest,
+  distinctRounds,
+  type Cell,
+  type CellState,
+  type Round,
+  type Table,
+} from './table.ts';
 
 /** The game as it stood after the event `until`, which reveals nothing later. With `numbers`, only those rounds. */
-export function wholeTable(
+export function wholeGameTable(
   game: Game,
   mistakes: readonly Mistake[],
   until = Infinity,
@@ -32,8 +40,8 @@ export function wholeTable(
   const requests = trails.filter((trail): trail is Trail<Request> => isRequest(trail.letter));
   const made = mistakes.filter(({ seq, severity }) => seq <= until && severity === 'unsafe');
   const placed = made.map((mistake) => ({ ...mistake, re: requestBehind(game, mistake) }));
-  return roundsIn(requests.map(({ letter }) => roundOf(letter))).map((round, place) => {
-    const own = requests.filter(({ letter }) => covers(round, roundOf(letter)));
+  return distinctRounds(requests.map(({ letter }) => roundOfRequest(letter))).map((round, place) => {
+    const own = requests.filter(({ letter }) => coversRound(round, roundOfRequest(letter)));
     const replies = trails.filter(({ letter }) => 're' in letter && own.some((one) => one.letter.id === letter.re));
     const chosen = verdict.chosen.find(({ n, value, seq }) => n === round.n && value === round.value && seq <= until);
     const voters = votersOf(game, round).flatMap(({ seat, seq }) => (seq <= until ? seat : []));

@@ -1,7 +1,7 @@
 import { paxos } from '../../support/class-protocols.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import ClassLessons from '../../../../client/class/lessons/ClassLessons.svelte';
 import { titleWith } from '../../../../client/class/lessons/lesson-choices.ts';
 import { writeJson } from '../../../../client/learning/lessons/json-text.ts';
@@ -9,7 +9,7 @@ import { ownLessons } from '../../../../client/learning/lessons/own-lessons.svel
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';
 
-const OWN = { ...crossing, id: 'our-own', title: { en: 'Our own', zh: '我们的一课' } };
+const OWN = { ...crossingLesson, id: 'our-own', title: { en: 'Our own', zh: '我们的一课' } };
 
 beforeEach(() => {
   for (const { key } of ownLessons.all) ownLessons.remove(key);
@@ -50,6 +50,6 @@ describe('the lessons of a class', () => {
 
 test('a game’s title comes from the class’s lesson or a built-in one, and falls back to the lesson’s id', () => {
   expect(titleWith([paxos], OWN.id, [OWN])).toBe('Our own');
-  expect(titleWith([paxos], crossing.id, [])).toBe('Two officers at the same time');
+  expect(titleWith([paxos], crossingLesson.id, [])).toBe('Two officers at the same time');
   expect(titleWith([paxos], 'gone', [])).toBe('gone');
 });

@@ -5,9 +5,9 @@ import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/wa
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { isAcceptor, seatsOf } from '../../../../shared/engine/game/seats.ts';
 import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
-import { generalBot, unanswered } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { generalBot, unansweredRequests } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer } from '../../../../shared/protocols/paxos/play/help.ts';
-import { isRefused, OFFICERS_ORDER_MS } from '../../../../shared/protocols/paxos/play/patience.ts';
+import { isRefused, WAIT_FOR_ORDER_MS } from '../../../../shared/protocols/paxos/play/patience.ts';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -53,7 +53,7 @@ function* secondsOf({ header, events }) {
       now,
       people,
       summary: summaryOf(room, watched, trace, now),
-      alive: [...walking, ...views.flatMap(unanswered)],
+      alive: [...walking, ...views.flatMap(unansweredRequests)],
     };
   }
 }
@@ -81,7 +81,7 @@ test('whoever has had a move for 40 seconds is listed, and nobody who waits corr
           else
             due.set(
               key,
-              before.get(key) ?? now + (isAcceptor(view.seat) && move.type === 'order' ? OFFICERS_ORDER_MS : 0),
+              before.get(key) ?? now + (isAcceptor(view.seat) && move.type === 'order' ? WAIT_FOR_ORDER_MS : 0),
             );
           if (now - (due.get(key) ?? now) < 40_000) continue;
           expect(task, where).toBeDefined();

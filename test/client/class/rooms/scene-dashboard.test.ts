@@ -5,7 +5,7 @@ import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/wa
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { nextArrival } from '../../../../shared/engine/game/delivery.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { hasEnded } from '../../../../shared/engine/game/state.ts';
 import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
@@ -37,13 +37,13 @@ function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
     }
     for (const event of events.slice(watched.seen.length)) watchEvent(watched, event);
     follow(paxos.dashboard.rooms, trace, watched);
-    const asked = people.filter((seat) => moveAsked(viewOf(play, seat)) !== null);
+    const asked = people.filter((seat) => promptedMove(viewOf(play, seat)) !== null);
     const at = (ms: number) => summaryOf(room, watched, trace, state.at + ms);
     yield { asked, summary: at(STILL_MS), sooner: at(OVERDUE_MS - 1) };
     const [seat] = asked;
     if (seat === undefined) return;
     const view = viewOf(play, seat);
-    const move = moveAsked(view) as PlayerCommand;
+    const move = promptedMove(view) as PlayerCommand;
     const sabotages = move.type === 'accept' && settings.stage?.[seat]?.breaks !== undefined;
     const command = sabotages ? { ...move, value: view.header.wish ?? '' } : move;
     expect(act(play, command, { role: 'player', seat }, state.at + STILL_MS)).toBeNull();

@@ -11,11 +11,11 @@ import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
 import { storySettings } from '../../../../shared/engine/room/battle.ts';
-import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
-import { partIn } from '../../../../shared/protocols/paxos/account/what-if.ts';
+import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
+import { playerDebriefOf } from '../../../../shared/protocols/paxos/account/what-if.ts';
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
-import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { newView, viewEvent } from '../../../../shared/protocols/paxos/play/view.ts';
 import { example, judged, scene, wildGames, withEvents } from '../../../shared/protocols/paxos/table/games.ts';
 import { castOf } from '../../support/render.ts';
@@ -37,12 +37,12 @@ function tell(
   });
   const reader = { cast: namedCast(castOf(header), names), seat, people };
   const [dawn, telling, story] = [
-    dawnOf(game, account, seat),
+    dawnSummaryOf(game, account, seat),
     words.tellingFor(account, reader),
     storyOf(account, reader),
   ];
   const isOwn = (seq) => isOwnMove(account, { seat, seq });
-  const part = partIn(game, account, dawn.culprits, { seat, isOwn, experience: { slips, shown } });
+  const part = playerDebriefOf(game, account, dawn.culprits, { seat, isOwn, experience: { slips, shown } });
   const said = (text) => reader.cast.sentence(text).replaceAll('\u00a0', ' ');
   const { whatIf } = part;
   return {
@@ -285,7 +285,7 @@ describe('the crossing scene', () => {
   test('has its three captures in the table, and ends with the general who held the wrong time', async () => {
     const world = new SimulatedHost('crossing');
     const room = await world.host.rooms.open(storySettings(outline, 'crossing'));
-    const friends = await gather(world, room, 1, { pace: [1000, 2000], catches: 'first', choose: moveAsked });
+    const friends = await gather(world, room, 1, { pace: [1000, 2000], catches: 'first', choose: promptedMove });
     friends[0].arrange({ type: 'start' });
     await pass(world, friends, 600, () => room.state.phase === 'over');
     const { record } = readRecord(await world.host.verdicts.record(room.state.session));

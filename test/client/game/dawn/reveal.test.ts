@@ -7,7 +7,7 @@ import { beatsOf, restingWords, sceneWords, tellingFor } from '../../../../clien
 import { revealOf } from '../../../../client/protocols/paxos/judge/reveal.ts';
 import { storyOf } from '../../../../client/protocols/paxos/judge/story.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { dawnOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
+import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
 import { correctGames, example, judged, wildGames } from '../../../shared/protocols/paxos/table/games.ts';
 import { castOf } from '../../support/render.ts';
 
@@ -16,7 +16,11 @@ beforeEach(() => language.choose('en'));
 function revealed(record, seat = null) {
   const { game, account } = judged(record);
   const reader = { cast: namedCast(castOf(record.header), new Map()), seat, red: 'Rosa' };
-  const [dawn, story, telling] = [dawnOf(game, account, seat), storyOf(account, reader), tellingFor(account, reader)];
+  const [dawn, story, telling] = [
+    dawnSummaryOf(game, account, seat),
+    storyOf(account, reader),
+    tellingFor(account, reader),
+  ];
   const { scenes } = revealOf(dawn.table, story.battle);
   const lines = scenes.map((one) => sceneWords(one, dawn, story.battle, false, telling).replaceAll('\u00a0', ' '));
   return { account, dawn, story, telling, scenes, lines };

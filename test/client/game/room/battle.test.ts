@@ -8,7 +8,7 @@ import StallNotice from '../../../../client/game/room/notices/StallNotice.svelte
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 import { battleSettings, friendsSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
 import WishFields from '../../../../client/protocols/paxos/WishFields.svelte';
-import { areUsual } from '../../../../shared/protocols/paxos/settings.ts';
+import { areDefaultWishes } from '../../../../shared/protocols/paxos/settings.ts';
 import { friendsView } from '../../support/friends.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 
@@ -118,7 +118,7 @@ test('an officer’s time is blank in the settings while the game deals it, and 
   await fireEvent.change(field, { target: { value: '06:00' } });
   const [[{ wishes }]] = draft.change.mock.calls;
   await rerender({ draft: { ...draft, settings: { ...FRIENDS, wishes } } });
-  expect([field.value, areUsual(wishes)]).toEqual(['06:00', false]);
+  expect([field.value, areDefaultWishes(wishes)]).toEqual(['06:00', false]);
 });
 
 test('the host can bring the coach back with one press', async () => {

@@ -15,8 +15,8 @@ import {
 } from '../../../../client/protocols/paxos/course/induction.ts';
 import WhyHighest from '../../../../client/protocols/paxos/course/WhyHighest.svelte';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { castVote, grant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { allowedBy, allows } from '../../../../shared/protocols/paxos/safe-values.ts';
+import { castVote, recordGrant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
+import { valuesAllowedBy, allowsValue } from '../../../../shared/protocols/paxos/safe-values.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -43,9 +43,9 @@ describe('the page on why the highest report must be followed', () => {
     return rows.every(({ n, value, asked, accepted }) => {
       const among = (generals: readonly number[]) => acceptors.filter((_, at) => generals.includes(at + 1));
       const reports = new Map(among(asked).map((acceptor, at) => [at, acceptor.accepted]));
-      for (const acceptor of among(asked)) grant(acceptor, n, 'P1');
+      for (const acceptor of among(asked)) recordGrant(acceptor, n, 'P1');
       for (const acceptor of among(accepted)) castVote(acceptor, { n, value }, 'P1');
-      return allows(allowedBy(reports, QUORUM), value);
+      return allowsValue(valuesAllowedBy(reports, QUORUM), value);
     });
   }
 

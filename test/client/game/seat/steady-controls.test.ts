@@ -6,7 +6,7 @@ import { cleanup } from '../../support/render.ts';
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
-import { nextMove, USUAL } from '../../../../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from '../../../../shared/protocols/paxos/march/bots.ts';
 import { generalBot } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer } from '../../../../shared/protocols/paxos/play/help.ts';
 import { nextMove as commitMove } from '../../../../shared/protocols/two-phase-commit/help.ts';
@@ -93,7 +93,7 @@ describe.each(['P1', 'A2'])('incoming events never move a control or change its 
     const { wait } = sit(night, seat);
     const compared = await playAmid(dice, 90, () => {
       for (const other of night.seats.filter((one) => one !== seat && dice.below(2) === 0)) {
-        const move = nextMove(night.views[other], night.game.now(), { ...USUAL, takeOver: 5000 });
+        const move = nextMarchMove(night.views[other], night.game.now(), { ...DEFAULT_STRATEGY, takeOver: 5000 });
         if (move !== null) night.act(other, move);
       }
       return wait(1000);

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { hintWords, lossWords, turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import { hintsFor } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
-import { startOf } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
+import { startPosition } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
 import { positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
-import { PUZZLES, repaired } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { PUZZLES, withRepair } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { puzzles as model } from '../../../../shared/protocols/paxos/puzzles/model.ts';
 import { analyse, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { PUZZLES as COMMIT_PUZZLES } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
@@ -18,15 +18,15 @@ const CHALLENGES = Object.entries(PUZZLES).flatMap(([id, puzzle]) => [
   ...(puzzle.flaw === null ? [] : [[id, puzzle] as const]),
   ...(puzzle.flaw?.repairs ?? [])
     .filter((one) => one !== puzzle.flaw?.right)
-    .map((one) => [`${id}, ${one}`, repaired(puzzle, one)] as const),
+    .map((one) => [`${id}, ${one}`, withRepair(puzzle, one)] as const),
 ]);
 
 test.each(CHALLENGES)('%s: every move, hint and loss is described in a full sentence', (_, challenge) => {
   const { plan } = challenge;
-  for (const hint of hintsFor(challenge, startOf(challenge), shortestWin(challenge)))
+  for (const hint of hintsFor(challenge, startPosition(challenge), shortestWin(challenge)))
     expect(hintWords(plan, hint)).toMatch(SENTENCE);
   for (const seed of seedsFrom(1, 20)) {
-    const positions = positionsOf(challenge, randomMoves(challenge, seed, 12), startOf(challenge));
+    const positions = positionsOf(challenge, randomMoves(challenge, seed, 12), startPosition(challenge));
     for (const [index, { last }] of positions.entries()) {
       if (last === null || index === 0) continue;
       expect(turnWords(challenge, positions.slice(0, index + 1))).toMatch(SENTENCE);

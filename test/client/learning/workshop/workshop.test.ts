@@ -15,10 +15,10 @@ import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
 import SearchStatus from '../../../../client/learning/puzzles/SearchStatus.svelte';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import {
-  attackOn,
+  attackChallenge,
   CHOICES,
   LINE_IDS,
-  outageOf,
+  outageChallenge,
   planOf,
   SANDBOX_CHOICES,
   TEXTBOOK,
@@ -43,7 +43,7 @@ afterEach(() => {
 
 /** Null if the design wins. */
 function battle(design, down) {
-  for (const challenge of [attackOn(design), outageOf(attackOn(design), down)]) {
+  for (const challenge of [attackChallenge(design), outageChallenge(attackChallenge(design), down)]) {
     const found = solve(challenge);
     if (found.kind !== 'none')
       return { line: kit.lineAtFault(design, challenge, found.moves ?? []), goal: challenge.goal.kind };
@@ -281,7 +281,7 @@ describe('the page', () => {
   });
 
   test('a search that found no attack reports its count of positions in a sentence', () => {
-    const result = { found: solve(attackOn({ ...TEXTBOOK, ask: '3' })) };
+    const result = { found: solve(attackChallenge({ ...TEXTBOOK, ask: '3' })) };
     const { container } = render(SearchStatus, { search: { progress: null, failed: false, result } });
     expect(container.textContent.trim()).toMatch(/^The red army tried every attack, in [\d,]+ positions, \D+$/);
   });

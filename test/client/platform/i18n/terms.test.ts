@@ -11,7 +11,7 @@ import { TERMS } from '../../../../client/protocols/paxos/words/glossary.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import HeaderBar from '../../../../client/ui/parts/HeaderBar.svelte';
 import { localized } from '../../../../client/ui/words/lesson-texts.ts';
-import { moveAsked } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { linesAt } from '../../../../client/protocols/paxos/words/plan-steps.ts';
 import { builtIn } from '../../support/lessons.ts';
 import { page, tap } from '../../support/desk.ts';
@@ -99,7 +99,7 @@ describe('pseudocode at the table', () => {
     pseudocode.shown = true;
     const game = await soloLesson('five-armies', 'P2');
     const send = async (): Promise<void> => {
-      const command = moveAsked(game.view());
+      const command = promptedMove(game.view());
       expect(command && (await game.model().act(command))).toBeNull();
       await quiet();
     };

@@ -3,16 +3,19 @@ import { cleanup, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import LessonScore from '../../../../client/protocols/paxos/lessons/LessonScore.svelte';
-import type { Score } from '../../../../shared/protocols/paxos/lessons/score.ts';
+import type { DelayScore } from '../../../../shared/protocols/paxos/lessons/score.ts';
 
 beforeEach(() => {
   language.choose('en');
 });
 afterEach(cleanup);
 
-const scored = (of: Score['lack']['of'], most: number): Score => ({ stopped: 7, lack: { of, most, quorum: 2 } });
+const scored = (of: DelayScore['lack']['of'], most: number): DelayScore => ({
+  stopped: 7,
+  lack: { of, most, quorum: 2 },
+});
 
-function words(name: RegExp, score: Score | null, best: number | null, budget: number | null = null): string {
+function words(name: RegExp, score: DelayScore | null, best: number | null, budget: number | null = null): string {
   render(LessonScore, { score, delay: 60_000, budget, best });
   return screen.getByRole('group', { name }).textContent;
 }

@@ -6,7 +6,7 @@ import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/ed
 import { LessonIntake } from '../../../../client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
 import { nameOf, newText } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
 import type { ScriptLesson } from '../../../../shared/compat/lessons/format.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
 import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
@@ -119,7 +119,7 @@ describe('importing lessons', () => {
   test('of several files, valid ones are stored verbatim, and invalid ones are refused with all their errors', async () => {
     const own = shelf();
     const intake = new LessonIntake(own);
-    const faulty = writeJson({ ...crossing, armies: 12, minutes: 0, level: 'easy', pace: 5, mood: 1 });
+    const faulty = writeJson({ ...crossingLesson, armies: 12, minutes: 0, level: 'easy', pace: 5, mood: 1 });
     await intake.take([file(`${OWN}\n`), file(faulty, 'b'), file('{', 'c')]);
     expect(intake.brought.map(({ fate }) => fate.state)).toEqual(['kept', 'faulty', 'faulty']);
     expect(own.all.map(({ text }) => text)).toEqual([`${OWN}\n`]);
@@ -147,7 +147,9 @@ describe('importing lessons', () => {
   test('UTF-16 is decoded, and a legacy encoding is refused instead of stored garbled', async () => {
     const own = shelf();
     const intake = new LessonIntake(own);
-    const [before = '', after = ''] = writeJson({ ...crossing, id: 'gbk', title: { en: 'A', zh: '@@' } }).split('@@');
+    const [before = '', after = ''] = writeJson({ ...crossingLesson, id: 'gbk', title: { en: 'A', zh: '@@' } }).split(
+      '@@',
+    );
     const gbk = new Blob([before, new Uint8Array([0xc8, 0xfd, 0xbe, 0xfc]), after]);
     const utf16 = new Blob([Buffer.from(`\uFEFF${OWN}`, 'utf16le')]);
     await intake.take([gbk, utf16].map((content) => ({ name: 'a', content })));

@@ -16,7 +16,7 @@ import { expiringLinkTo } from '../../../../client/replay/library/share/expiring
 import { instanceRecordText } from '../../../../shared/engine/judge/instances.ts';
 import { sideLineOf } from '../../../../shared/engine/replay/side-line.ts';
 import { replayFor } from '../../../../shared/host/room/catch-up.ts';
-import { playOn } from '../../../../shared/protocols/paxos/replay/play-on.ts';
+import { applyReaderAction } from '../../../../shared/protocols/paxos/replay/play-on.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { repairAddress } from '../../../../shared/wire/altered-links.ts';
 import ShareButton from '../../../../client/replay/library/share/ShareButton.svelte';
@@ -134,7 +134,7 @@ describe('who may ask for a link', () => {
 /** A side line in which the first letter is lost. */
 function lineOf(record) {
   const { seq, letter } = record.events.find(({ type }) => type === 'delivered');
-  return sideLineOf(record, playOn(record, seq - 1, { type: 'capture', letter }));
+  return sideLineOf(record, applyReaderAction(record, seq - 1, { type: 'capture', letter }));
 }
 
 describe('the dialog', () => {

@@ -7,7 +7,7 @@ import { pack, unpack } from '../../../../client/replay/library/packing.ts';
 import { savedLines, saveLines } from '../../../../client/replay/library/saved-lines.ts';
 import { linesIn } from '../../../../client/replay/viewer/address.ts';
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
-import { playOn } from '../../../../shared/protocols/paxos/replay/play-on.ts';
+import { applyReaderAction } from '../../../../shared/protocols/paxos/replay/play-on.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { exampleSession, openDesk } from '../../support/replays.ts';
 
@@ -24,7 +24,7 @@ function line(n: number, ...actions: string[]) {
   const prepare = { type: 'move', seat: 'P1', move: { type: 'prepare', n, to: ['A1', 'A2', 'A3'] } };
   let events = [];
   for (const action of [prepare, ...actions.map((type) => ({ type }))])
-    events = playOn({ ...EMPTY, events }, events.length, action);
+    events = applyReaderAction({ ...EMPTY, events }, events.length, action);
   return JSON.parse(JSON.stringify({ from: 0, events }));
 }
 const [MINE, THEIRS, THIRD] = [line(1), line(4), line(7)];

@@ -9,7 +9,7 @@ import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { letterSentBy } from '../../../../shared/engine/game/events.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { sideLineOf } from '../../../../shared/engine/replay/side-line.ts';
-import { playOn } from '../../../../shared/protocols/paxos/replay/play-on.ts';
+import { applyReaderAction } from '../../../../shared/protocols/paxos/replay/play-on.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -158,8 +158,8 @@ test.each(seedsFrom(1, 100))('each correction of a random game opens, and so doe
     .filter(({ fault }) => fault)
     .flatMap(({ first, last }) => [
       game.correctionOf(first),
-      sideLineOf(record, playOn(record, last, { type: 'deliver-all' })),
-      sideLineOf(record, playOn(record, last, { type: 'finish', like: { events, from: last } })),
+      sideLineOf(record, applyReaderAction(record, last, { type: 'deliver-all' })),
+      sideLineOf(record, applyReaderAction(record, last, { type: 'finish', like: { events, from: last } })),
     ]);
   for (const side of [game, ...lines.map((line) => game.along(line))]) {
     const told = side.stops('all').map(({ words, reason }) => `${words(cast)} ${reason?.(cast) ?? ''}`);
@@ -180,10 +180,10 @@ test.each(seedsFrom(1, 60))(
     for (let moves = chance.between(1, 4); moves > 0; moves -= 1) {
       const { id: letter } = chance.pick(made.events.flatMap((event) => letterSentBy(event) ?? []).slice(-4));
       const type = chance.pick(['capture', 'capture', 'copy', 'deliver', 'deliver-all', 'answer-all']);
-      const after = playOn(made, made.events.length, { type, letter });
+      const after = applyReaderAction(made, made.events.length, { type, letter });
       if (Array.isArray(after)) made = { ...record, events: after };
     }
-    const ended = playOn(made, made.events.length, { type: 'finish', like: { events, from } });
+    const ended = applyReaderAction(made, made.events.length, { type: 'finish', like: { events, from } });
     const [open, finished] = [made.events, ended].map((one) => game.along(sideLineOf(record, one)));
     if (open.side.line.events.at(-1)?.type !== 'ended') expect(open.result(cast)).toBe('No result yet');
     expect(finished.result(cast)).toBe(gameOf(sessionOf(writeRecord({ ...record, events: ended }))).result(cast));

@@ -1,7 +1,7 @@
 /** Every request and command against every kind of sender. The expectations follow docs/instructors/team.md, not the server's table. */
 import { expect, test } from 'vitest';
 import { hashOf, newToken } from '../../../../server/system/random-ids.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { QUICK } from '../../../support/live-class.ts';
 import { teamClass } from '../../../support/team-class.ts';
@@ -129,16 +129,16 @@ function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
       'teach grade-by': { mark: 'participation' },
       'teach count-column': { column, on },
       'teach require-links': { on },
-      'teach assign': { lesson: crossing.id, own: false, title: null, until: null },
+      'teach assign': { lesson: crossingLesson.id, own: false, title: null, until: null },
       'teach set-assignment': { assignment: 1, open: false, until: null },
       'teach move-assignment': { assignment: 1, meeting: 1 },
       'teach drop-assignment': { assignment: 2 },
-      'teach save-draft': { homework: { lesson: crossing.id, own: false, title: null, until: null } },
+      'teach save-draft': { homework: { lesson: crossingLesson.id, own: false, title: null, until: null } },
       draft: { draft: 1 },
       'teach drop-draft': { draft: 1 },
       material: { part: 0 },
       'teach add-material': { material: { lessons: [], meetings: [], homework: [] } },
-      'teach keep-lesson': { lesson: { ...crossing, id: 'ours' } },
+      'teach keep-lesson': { lesson: { ...crossingLesson, id: 'ours' } },
       'teach drop-lesson': { lesson: 'ours' },
       'teach keep': { days: 7 },
       'teach end-rehearsal': {},

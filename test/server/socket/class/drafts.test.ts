@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import { MOST_ASSIGNMENTS } from '../../../../shared/class/model/homework.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { accepted, TermClass } from '../../../support/term-class.ts';
 
 const questions = [{ text: 'Unseen question', options: ['Yes', 'No'], answer: 1 }];
@@ -52,7 +52,7 @@ test('drafts count against the limit, and a full class can still assign them', a
 test('a draft can be edited and assigned after its lesson is deleted', async () => {
   const { term } = await drafted();
   const game = { title: null, until: null, lesson: 'ours', own: true };
-  await term.teach({ type: 'keep-lesson', lesson: { ...crossing, id: 'ours' } });
+  await term.teach({ type: 'keep-lesson', lesson: { ...crossingLesson, id: 'ours' } });
   await term.teach({ type: 'save-draft', homework: game });
   await term.teach({ type: 'drop-lesson', lesson: 'ours' });
   await term.teach({ type: 'save-draft', homework: game, replaces: 2 });

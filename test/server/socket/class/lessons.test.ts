@@ -1,7 +1,7 @@
 /** The lessons of a class: its own, and what its rooms play. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { MOST_LESSONS } from '../../../../shared/class/model/homework.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
 import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
@@ -95,9 +95,9 @@ test('a game is recorded under its own lesson, even if the class records it afte
   await instructor.until(() => instructor.room?.phase === 'over', 'the end');
   await instructor.rule({
     type: 'settle',
-    settings: { leftovers: 'bots', room: lessonRoomSettings(paxos, crossing, false) },
+    settings: { leftovers: 'bots', room: lessonRoomSettings(paxos, crossingLesson, false) },
   });
-  await instructor.until(() => instructor.room?.lesson?.id === crossing.id, 'the next lesson');
+  await instructor.until(() => instructor.room?.lesson?.id === crossingLesson.id, 'the next lesson');
   await server.close();
   // As if the server had stopped before the class was told.
   const stream = `class/${code}`;
@@ -115,7 +115,7 @@ test('a game is recorded under its own lesson, even if the class records it afte
 
 test('a saboteur’s partner is not told the secret before the game is over', async () => {
   const [first, second] = await studentsAt(server, code, 2);
-  const room: RoomSettings = { ...lessonRoomSettings(paxos, crossing, false), stage: { P1: { breaks: 'O4' } } };
+  const room: RoomSettings = { ...lessonRoomSettings(paxos, crossingLesson, false), stage: { P1: { breaks: 'O4' } } };
   await instructor.rule({ type: 'settle', settings: { leftovers: 'bots', room } });
   await instructor.rule({ type: 'seat', all: false });
   // Who came first sits there already.

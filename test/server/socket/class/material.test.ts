@@ -4,7 +4,7 @@ import { hashOf, newToken } from '../../../../server/system/random-ids.ts';
 import { writeClassFile } from '../../../../shared/class/material/class-file.ts';
 import { NO_MATERIAL } from '../../../../shared/class/model/material.ts';
 import { classStream } from '../../../../shared/host/base/stream-names.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { loadClass, saveClass, uploadTo } from '../../../support/class-material.ts';
 import { startServer } from '../../../support/live-server.ts';
 import { testPicture } from '../../../support/pictures.ts';
@@ -70,7 +70,7 @@ test.each(seedsFrom(1, 100))(
     const { term, owner, invite, tokens, room, session } = await teamClass();
     const colleague = await invite('Tamsin', 'marker', ['Mon']);
     accepted(await uploadTo(term.origin, owner, dot.data));
-    await term.teach({ type: 'keep-lesson', lesson: { ...crossing, id: 'ours' } });
+    await term.teach({ type: 'keep-lesson', lesson: { ...crossingLesson, id: 'ours' } });
     await term.teach({ type: 'go', from: 1, to: 2 });
     for (const [i, plan] of held.entries()) {
       await term.teach({ type: 'next-meeting', from: i + 1 });

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { digestOf } from '../../../../shared/class/plan-edits.ts';
 import { snapshotStream } from '../../../../shared/host/base/stream-names.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted } from '../../../support/term-class.ts';
@@ -110,7 +110,7 @@ test('an older program’s next meeting leaves the prepared ones waiting', async
 
 test('a lesson stays for as long as a meeting plays it', async () => {
   const { term, owner } = await teamClass();
-  await term.teach({ type: 'keep-lesson', lesson: { ...crossing, id: 'ours' } });
+  await term.teach({ type: 'keep-lesson', lesson: { ...crossingLesson, id: 'ours' } });
   await term.teach({ ...add('a'), steps: [{ kind: 'play', minutes: 5, lesson: 'ours' }] });
   expect((await owner.teach({ type: 'drop-lesson', lesson: 'ours' })).code).toBe('lesson-in-use');
   await term.teach({ type: 'remove-meeting', meeting: 'a' });

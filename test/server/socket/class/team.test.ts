@@ -1,7 +1,7 @@
 /** Colleagues' links over time, the authors of changes to marks, and deleting a class. */
 import { expect, onTestFinished, test } from 'vitest';
 import { newToken } from '../../../../server/system/random-ids.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { startServer } from '../../../support/live-server.ts';
 import { teamClass } from '../../../support/team-class.ts';
 import { accepted, DAY } from '../../../support/term-class.ts';
@@ -66,8 +66,8 @@ test.each(['revocation', 'deletion'])('another server follows a %s', async (what
 
 test('an assistant cannot host an attempt at homework', async () => {
   const { term, invite } = await teamClass();
-  await term.teach({ type: 'assign', lesson: crossing.id, own: false, title: null, until: null });
-  const attempt = { code: term.code, assignment: 2, name: 'Ada', token: newToken(), role: crossing.seats[0] };
+  await term.teach({ type: 'assign', lesson: crossingLesson.id, own: false, title: null, until: null });
+  const attempt = { code: term.code, assignment: 2, name: 'Ada', token: newToken(), role: crossingLesson.seats[0] };
   const { code } = accepted(await term.phone.request('attempt', attempt));
   expect(await enter(await invite('Tam', 'marker'), code)).toMatchObject({ code: 'bad-token' });
   accepted(await enter(await invite('Uma', 'co-instructor'), code));

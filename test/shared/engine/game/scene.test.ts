@@ -1,11 +1,11 @@
 /** What a scene does to a game: raids, rain, questions, changes of players and the fog over all of them. */
 import { describe, expect, test } from 'vitest';
-import { claimOf, roundInHand } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import { claimOf, highestPromisedRound } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { Viewer } from '../../../../shared/engine/game/redact.ts';
-import type { Scene, Step } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
+import type { Scene, SceneStep } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { lostNotebook } from '../../../../shared/protocols/paxos/lessons/ladder/lost-notebook.ts';
 import { accept, announce, ask, claim, prepare } from '../../../../shared/protocols/paxos/lessons/ladder/notation.ts';
 import { markScene, cuedQuestion } from '../../../../shared/learning/lessons/scene-questions.ts';
@@ -22,10 +22,10 @@ const ALL = ['A1', 'A2', 'A3'] as const;
 
 /** The game stands still at a question, so that a test can look around. */
 const STOP = ask('majorities');
-const raid = (on: Seat): Step => ({ do: 'raid', on });
-const recover = (on: Seat): Step => ({ do: 'recover', on });
+const raid = (on: Seat): SceneStep => ({ do: 'raid', on });
+const recover = (on: Seat): SceneStep => ({ do: 'recover', on });
 
-const tableFor = (seat: Seat, ...steps: readonly Step[]) =>
+const tableFor = (seat: Seat, ...steps: readonly SceneStep[]) =>
   new SceneTable(sceneHeader({ officers: ['P1', 'P2'], steps }), seat);
 
 const numbersPrepared = ({ play }: SceneTable) => [...viewOf(play, 'P1').proposer.prepared];
@@ -63,7 +63,7 @@ describe('a raid', () => {
 
   test.each(['P1', 'A2'] as const)('a raided officer starts again with a higher number (person: %s)', (seat) => {
     const table = tableFor(seat, prepare('P1'), raid('P1'), STOP, recover('P1'), accept('P1'), announce('P1'));
-    expect(roundInHand(viewOf(table.followToQuestion().play, 'P1'))).toBeNull();
+    expect(highestPromisedRound(viewOf(table.followToQuestion().play, 'P1'))).toBeNull();
     table.follow();
     expect(numbersPrepared(table)).toEqual([1, 3]);
     expect(judgeRecord(table.play)).toMatchObject({
@@ -82,9 +82,9 @@ describe('a raid', () => {
   });
 
   test('letters on their way to the seat arrive if it has recovered by then', () => {
-    const held: Step = { ...prepare('P1'), letters: [{ match: { kind: 'promise' }, do: 'hold' }] };
+    const held: SceneStep = { ...prepare('P1'), letters: [{ match: { kind: 'promise' }, do: 'hold' }] };
     const table = tableFor('P1', held, raid('P1'), recover('P1'), { do: 'release' }, STOP).followToQuestion();
-    expect(roundInHand(table.view)).toBe(1);
+    expect(highestPromisedRound(table.view)).toBe(1);
   });
 
   test('the judge ignores it', () => {
@@ -145,7 +145,7 @@ describe('a change of players', () => {
   test('a bot that takes over from a person finishes the scene', () => {
     for (let moves = 0; moves < 6; moves += 1) {
       let left = moves;
-      const table = new SceneTable(lessonHeader(crossing), 'P1').follow(() => (left -= 1) < 0);
+      const table = new SceneTable(lessonHeader(crossingLesson), 'P1').follow(() => (left -= 1) < 0);
       table.seat('P1', null);
       expect(table.ended, `after ${moves} moves`).toBe(true);
       expect(judgeRecord(table.play)).toMatchObject({ violations: [], battle: { outcome: 'victory', value: '07:00' } });
@@ -153,7 +153,7 @@ describe('a change of players', () => {
   });
 
   test('a latecomer is cued when the seat’s turn comes, and the scene waits', () => {
-    const table = new SceneTable(lessonHeader(crossing), 'P1');
+    const table = new SceneTable(lessonHeader(crossingLesson), 'P1');
     table.seat('P2', 'm2');
     table.do({ type: 'prepare', to: ALL, n: 1 });
     expect(viewOf(table.play, 'P2')).toMatchObject({ cue: { step: 1, task: 'prepare' }, sent: [] });

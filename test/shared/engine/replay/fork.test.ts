@@ -11,7 +11,7 @@ import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { forkedEvents } from '../../../../shared/engine/replay/fork.ts';
 import { replayableEvents } from '../../../../shared/engine/replay/tolerant-reader.ts';
 import { gameHeader } from '../../../../shared/engine/room/settings.ts';
-import { settingsOf } from '../../../../shared/protocols/paxos/room/forks.ts';
+import { forkSettingsOf } from '../../../../shared/protocols/paxos/room/forks.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { act, headerFor, newPlay, playWithBots, take } from '../../../support/play.ts';
 
@@ -26,7 +26,7 @@ function recordOf(text: string): SessionRecord {
 }
 
 function forked({ header, events }: SessionRecord, seq: number): { header: GameHeader; events: readonly GameEvent[] } {
-  const settings = settingsOf(header);
+  const settings = forkSettingsOf(header);
   const past = replayableEvents(paxos, events.slice(0, seq), header);
   return {
     header: gameHeader(paxos.outline, settings, `fork-of-${header.id}-${seq}`, 'another seed'),

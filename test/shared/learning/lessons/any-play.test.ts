@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { unanswered } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { hasClaimed, untold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
+import { unansweredRequests } from '../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { hasClaimed, armiesNotYetTold } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
@@ -140,7 +140,7 @@ function isSatisfied(view: PlayerView, prompt: PlayerCommand): boolean {
     case 'order':
       return view.order !== undefined;
     case 'announce':
-      return view.header.letters !== 'announcements' && untold(view).length === 0;
+      return view.header.letters !== 'announcements' && armiesNotYetTold(view).length === 0;
     case 'answer':
       return view.received.get(prompt.re)?.answered === true;
     default:
@@ -405,7 +405,7 @@ test('lost-notebook: agreement breaks at no cost to a student who reports the lo
   const { play, verdict } = playLesson(lesson, 1, {
     person: 'A2',
     first: (game, _, now) => {
-      const [request] = unanswered(viewOf(game, 'A2'));
+      const [request] = unansweredRequests(viewOf(game, 'A2'));
       if (request?.kind !== 'prepare') return false;
       const reply = { kind: 'promise', accepted: { n: 1, value: '06:00' } } as const;
       const entry = { promised: request.n, accepted: reply.accepted };

@@ -6,10 +6,10 @@ import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.
 import { LARGEST_LESSON } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import type { LessonFault } from '../../../../shared/learning/lessons/fault.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { twoArmies } from '../../../../shared/protocols/paxos/lessons/ladder/two-armies.ts';
-import { isSoundInRoom } from '../../../../shared/protocols/paxos/room/settings-schema.ts';
+import { hasValidLessonParts } from '../../../../shared/protocols/paxos/room/settings-schema.ts';
 import { LESSON_FORMAT, type Lesson } from '../../../../shared/learning/lessons/lesson.ts';
 import { SCRIPT_FORMAT } from '../../../../shared/compat/lessons/format.ts';
 import { lessonRoomSettings } from '../../../../shared/learning/lessons/settings-of.ts';
@@ -133,7 +133,7 @@ describe('a lesson’s schema', () => {
 
   test('refuses a lesson that is too big as a whole', () => {
     const text = { en: 'x'.repeat(600), zh: '字'.repeat(600) };
-    const big = { ...plain(crossing), before: [text, text, text, text], after: [text, text] };
+    const big = { ...plain(crossingLesson), before: [text, text, text, text], after: [text, text] };
     const [fault] = faultsOf(big);
     expect(fault).toMatchObject({ path: '', code: 'too-big', params: { most: LARGEST_LESSON } });
   });
@@ -434,14 +434,14 @@ describe('a scene', () => {
 
   const roomOf = (change: Loose) => lessonRoomSettings(paxos, { ...base, ...change } as unknown as Lesson, false);
   test.each(unplayable)('a room refuses %s', (_, change) => {
-    expect(isSoundInRoom(roomOf(change))).toBe(false);
+    expect(hasValidLessonParts(roomOf(change))).toBe(false);
   });
 
   test('a room takes every built-in lesson with its texts, but no scene that is too big', () => {
-    expect(LESSONS.filter((lesson) => !isSoundInRoom(lessonRoomSettings(paxos, lesson, true)))).toEqual([]);
+    expect(LESSONS.filter((lesson) => !hasValidLessonParts(lessonRoomSettings(paxos, lesson, true)))).toEqual([]);
     const talkative = { ...prepare, say: { P1: { zh: '字'.repeat(200) } } };
     const sizes = [2, 24].map((length) => roomOf(steps(...Array.from({ length }, () => talkative))));
-    expect(sizes.map(isSoundInRoom)).toEqual([true, false]);
+    expect(sizes.map(hasValidLessonParts)).toEqual([true, false]);
   });
 
   test('a general has nothing to do in a game of announcements', () => {
@@ -508,11 +508,11 @@ describe('the checker never throws', () => {
     expect(checked.ok ? [] : checked.faults).not.toEqual([]);
   });
 
-  const paths = Object.keys(crossing);
+  const paths = Object.keys(crossingLesson);
   property.prop([fc.constantFrom(...paths), fc.jsonValue({ maxDepth: 3 })], { seed: 2, numRuns: 400 })(
     'for a lesson with a random value in one field',
     (field, value) => {
-      const checked = checkLesson({ ...plain(crossing), [field]: value });
+      const checked = checkLesson({ ...plain(crossingLesson), [field]: value });
       if (checked.ok) expect(checkLesson(JSON.parse(JSON.stringify(checked.lesson)))).toEqual(checked);
       else for (const { path } of checked.faults) expect(path).toMatch(/^(\w+|$)/);
     },

@@ -2,20 +2,20 @@
 import { describe, expect, test } from 'vitest';
 import { messengerKey } from '../../../../shared/engine/game/state.ts';
 import type { RedCommand } from '../../../../shared/engine/game/commands.ts';
-import type { Step } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
+import type { SceneStep } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { twoArmies } from '../../../../shared/protocols/paxos/lessons/ladder/two-armies.ts';
 import { noGeneralKnows } from '../../../../shared/protocols/paxos/lessons/ladder/no-general-knows.ts';
-import { retry } from '../../../../shared/protocols/paxos/lessons/ladder/retry.ts';
-import { vanished } from '../../../../shared/protocols/paxos/lessons/ladder/vanished.ts';
-import { overtaken } from '../../../../shared/protocols/paxos/lessons/ladder/overtaken.ts';
+import { retryLesson } from '../../../../shared/protocols/paxos/lessons/ladder/retry.ts';
+import { vanishedLesson } from '../../../../shared/protocols/paxos/lessons/ladder/vanished.ts';
+import { overtakenLesson } from '../../../../shared/protocols/paxos/lessons/ladder/overtaken.ts';
 import { ghostLetter } from '../../../../shared/protocols/paxos/lessons/ladder/ghost-letter.ts';
 import { sleepingOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/sleeping-officer.ts';
-import { duel } from '../../../../shared/protocols/paxos/lessons/ladder/duel.ts';
+import { duelLesson } from '../../../../shared/protocols/paxos/lessons/ladder/duel.ts';
 import { confirm } from '../../../../shared/protocols/paxos/lessons/ladder/notation.ts';
 import { stubbornOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/stubborn-officer.ts';
 import { fiveArmies } from '../../../../shared/protocols/paxos/lessons/ladder/five-armies.ts';
-import { redArmy } from '../../../../shared/protocols/paxos/lessons/ladder/red-army.ts';
+import { redArmyLesson } from '../../../../shared/protocols/paxos/lessons/ladder/red-army.ts';
 import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
 import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
 import type { Letter, Pair } from '../../../../shared/protocols/paxos/letters.ts';
@@ -33,7 +33,7 @@ const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);
 describe('two armies', () => {
   /** The officers write `count` letters in turn. */
   const exchange = (count: number, last: 'arrives' | 'is captured'): Lesson => {
-    const steps = Array.from({ length: count }, (_, i): Step => {
+    const steps = Array.from({ length: count }, (_, i): SceneStep => {
       const lost = i === count - 1 && last === 'is captured';
       return { ...confirm(writerOf(i + 1)), letters: lost ? [{ match: {}, do: 'capture' }] : [] };
     });
@@ -97,13 +97,13 @@ describe('the claims in the lessons’ debriefings', () => {
   ];
 
   test('the retry: the first acceptance came back with the promises', () => {
-    each(retry, (played) => {
+    each(retryLesson, (played) => {
       expect(promisesTo(played, 'P1', 2)).toContainEqual({ n: 1, value: '06:00' });
     });
   });
 
   test('an officer vanishes: one promise reports their vote, and they never learn the outcome', () => {
-    each(vanished, (played) => {
+    each(vanishedLesson, (played) => {
       const reports = promisesTo(played, 'P2', 2);
       expect([reports.length, reports.filter((report) => report === null).length]).toEqual([2, 1]);
       expect(reports).toContainEqual({ n: 1, value: '06:00' });
@@ -112,7 +112,7 @@ describe('the claims in the lessons’ debriefings', () => {
   });
 
   test("a minority is overtaken: general 1's notebook keeps the other time to the end", () => {
-    each(overtaken, ({ play }) => {
+    each(overtakenLesson, ({ play }) => {
       expect(viewOf(play, 'A1').notebook).toEqual({ promised: 1, accepted: { n: 1, value: '06:00' } });
     });
   });
@@ -130,7 +130,7 @@ describe('the claims in the lessons’ debriefings', () => {
   });
 
   test('the duel: every accept comes to a general that has promised a higher number', () => {
-    each(duel, ({ play }) => {
+    each(duelLesson, ({ play }) => {
       const answers = play.events.flatMap((event) => (event.type === 'answered' && event.reply ? [event.reply] : []));
       const toAccepts = answers.filter(({ kind }) => kind !== 'promise').map(({ kind }) => kind);
       expect(toAccepts).toEqual(Array(12).fill('reject'));
@@ -197,7 +197,7 @@ describe('you are the red army', () => {
   test('whatever it does, agreement stands, and nobody is made to break a rule', () => {
     const outcomes = new Set<string>();
     for (let seed = 1; seed <= shareOf(400); seed += 1) {
-      const { verdict } = playLesson(redArmy, seed, { first: atRandom(seed) });
+      const { verdict } = playLesson(redArmyLesson, seed, { first: atRandom(seed) });
       expect(verdict.outcome, `seed ${seed}`).not.toBe('broken');
       expect(verdict.violations, `seed ${seed}`).toEqual([]);
       outcomes.add(verdict.outcome);
@@ -209,7 +209,7 @@ describe('you are the red army', () => {
   /** Plays a red army that captures every letter of one sort, `after` milliseconds into its walk. */
   function capturing(isSort: (letter: Letter) => boolean, after: number, seed: number) {
     const due = new Map<string, number>();
-    const { play, verdict } = playLesson(redArmy, seed, {
+    const { play, verdict } = playLesson(redArmyLesson, seed, {
       wakes: () => [...due.values()],
       first: (game, _, now) =>
         [...game.state.messengers.values()].some(({ letter, copy }) => {
@@ -220,7 +220,7 @@ describe('you are the red army', () => {
           return now >= at && act(game, { type: 'capture', letter, copy }, { role: 'red' }, now) === null;
         }),
     });
-    return [verdict.outcome, ...lessonResultOf(paxos, redArmy, 'red', verdict, play, []).goals];
+    return [verdict.outcome, ...lessonResultOf(paxos, redArmyLesson, 'red', verdict, play, []).goals];
   }
 
   test.each([1000, 3900])(

@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { decisionAt, hasActed, hasDecidedRight } from '../../../../shared/learning/lessons/decisions.ts';
-import { actIn, isSound } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
+import { actIn, isCorrectMove } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
 import { stubbornOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/stubborn-officer.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
@@ -16,12 +16,12 @@ describe('hasDecided', () => {
   test('is false for the stubborn officer, who breaks O4, and true for the crossing’s officer', () => {
     const stubborn = playLesson(stubbornOfficer, 1);
     expect(hasDecidedRight(paxos, THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);
-    const honest = playLesson(crossing, 1);
+    const honest = playLesson(crossingLesson, 1);
     expect(hasDecidedRight(paxos, THIRD, 'P1', honest.verdict, honest.play)).toBe(true);
   });
 
   test('is false for a seat that had no decision to make, or never made it', () => {
-    const { play, verdict } = playLesson(crossing, 1);
+    const { play, verdict } = playLesson(crossingLesson, 1);
     expect(hasDecidedRight(paxos, THIRD, 'P2', verdict, play)).toBe(false);
     expect(hasDecidedRight(paxos, [{ by: 'P1', act: 'accept', n: 9 }], 'P1', verdict, play)).toBe(false);
     expect([hasActed(paxos, 'P1', play), hasActed(paxos, 'P3', { ...play, events: play.events.slice(0, 3) })]).toEqual([
@@ -42,7 +42,7 @@ test('a decision is the first act of its kind under its number or a higher one',
     [{ severity: 'slow', certain: true }],
     [{ severity: 'unsafe', certain: false }],
   ] as const;
-  expect(hints.map(isSound)).toEqual([true, true, false, true]);
+  expect(hints.map(isCorrectMove)).toEqual([true, true, false, true]);
 });
 
 test('a lesson that asks for a decision has one for each seat that it offers', () => {

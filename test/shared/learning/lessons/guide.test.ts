@@ -11,7 +11,7 @@ import { rehearse } from '../../../../shared/protocols/paxos/lessons/files/rehea
 import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
 import { markScene } from '../../../../shared/learning/lessons/scene-questions.ts';
 import { TOPICS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { TURNS } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
+import { TURN_GOALS } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
 import { TEMPERS } from '../../../../shared/compat/lessons/script.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
@@ -57,6 +57,6 @@ test('the reference has every field', () => {
 });
 
 test('the reference names every turn, topic, temper, question and definition', () => {
-  const named = [...TURNS, ...TOPICS, ...TEMPERS, ...ASKS, ...DEFINITIONS];
+  const named = [...TURN_GOALS, ...TOPICS, ...TEMPERS, ...ASKS, ...DEFINITIONS];
   expect(named.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { evolve, newGame } from '../../../../shared/protocols/paxos/play/game.ts';
-import type { Step } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
+import type { SceneStep } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
 import { checkLesson } from '../../../../shared/protocols/paxos/lessons/files/check.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
 import { accept, announce, claim, prepare } from '../../../../shared/protocols/paxos/lessons/ladder/notation.ts';
@@ -16,7 +16,7 @@ import { playPrologue } from '../../../support/play.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 /** A lesson that passes the static checks. */
-function lessonOf(steps: readonly Step[], change: Partial<SceneLesson> = {}): SceneLesson {
+function lessonOf(steps: readonly SceneStep[], change: Partial<SceneLesson> = {}): SceneLesson {
   const base = { ...oneOfficer, seats: ['P1'], decisions: [], goals: [{ kind: 'consensus' }] };
   const checked = checkLesson({ ...base, scene: { officers: ['P1'], steps }, ...change });
   if (!checked.ok || !('scene' in checked.lesson)) throw new Error(JSON.stringify(checked));
@@ -25,14 +25,14 @@ function lessonOf(steps: readonly Step[], change: Partial<SceneLesson> = {}): Sc
 
 const placed = (lesson: SceneLesson) => rehearse(lesson).map(({ path, code }) => `${path}: ${code}`);
 const NINE = { armies: 9, wishes: ROOM_DEFAULTS.wishes };
-const hopeless: Step = { ...claim('P1'), letters: [{ match: { kind: 'accepted' }, do: 'capture' }] };
+const hopeless: SceneStep = { ...claim('P1'), letters: [{ match: { kind: 'accepted' }, do: 'capture' }] };
 
 test.each(LESSONS.filter((lesson) => 'scene' in lesson))('$id rehearses without warnings', (lesson) => {
   expect(rehearse(lesson)).toEqual([]);
 });
 
 test('the first step that the bots cannot complete is the only warning', () => {
-  const unheard: Step = { ...prepare('P1'), letters: [{ match: { kind: 'prepare' }, do: 'capture' }] };
+  const unheard: SceneStep = { ...prepare('P1'), letters: [{ match: { kind: 'prepare' }, do: 'capture' }] };
   expect(placed(lessonOf([prepare('P1'), unheard, unheard]))).toEqual(['scene.steps.1: step-fails']);
   expect(placed(lessonOf([], { scene: { officers: ['P1'], prologue: [unheard], steps: [announce('P1')] } }))).toEqual([
     'scene.prologue.0: step-fails',

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
-import { scoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
+import { delayScoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
 import { sessionIndexOf } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
@@ -21,13 +21,15 @@ const header = VANISHED.header;
 
 describe('scoreOf', () => {
   test('counts messengers that were captured before the time was over, not those caught later', () => {
-    expect([18_000, 18_001, 20_000, 20_001].map((least) => scoreOf(VANISHED, least)?.stopped)).toEqual([0, 1, 2, 3]);
+    expect([18_000, 18_001, 20_000, 20_001].map((least) => delayScoreOf(VANISHED, least)?.stopped)).toEqual([
+      0, 1, 2, 3,
+    ]);
   });
 
   test('reports what the blue armies lacked: promises first, then votes under one number', () => {
-    expect(scoreOf(VANISHED, 10_001)?.lack).toEqual({ of: 'promises', most: 1, quorum: 2 });
-    expect(scoreOf(VANISHED, 11_001)?.lack).toEqual({ of: 'votes', most: 0, quorum: 2 });
-    expect(scoreOf(VANISHED, 17_001)?.lack).toEqual({ of: 'votes', most: 1, quorum: 2 });
+    expect(delayScoreOf(VANISHED, 10_001)?.lack).toEqual({ of: 'promises', most: 1, quorum: 2 });
+    expect(delayScoreOf(VANISHED, 11_001)?.lack).toEqual({ of: 'votes', most: 0, quorum: 2 });
+    expect(delayScoreOf(VANISHED, 17_001)?.lack).toEqual({ of: 'votes', most: 1, quorum: 2 });
   });
 
   test('promises under different numbers do not add up', () => {
@@ -50,17 +52,17 @@ describe('scoreOf', () => {
       ...promise('b', 2, 'A2', 5),
       { seq: 9, at: 100, type: 'ended' },
     ];
-    expect(scoreOf({ header, events }, 50)?.lack).toEqual({ of: 'promises', most: 1, quorum: 2 });
+    expect(delayScoreOf({ header, events }, 50)?.lack).toEqual({ of: 'promises', most: 1, quorum: 2 });
   });
 
   test('is null if a time was chosen, or the game ended, before the deadline', () => {
     const [chosen] = VANISHED.seen.filter((one) => one.chosen).map(({ event }) => event.at);
     const end = VANISHED.events.at(-1)?.at ?? 0;
     expect(chosen).toBeGreaterThan(20_000);
-    expect(scoreOf(VANISHED, chosen ?? 0)).not.toBeNull();
-    expect(scoreOf(VANISHED, (chosen ?? 0) + 1)).toBeNull();
-    expect(scoreOf(game('duel'), game('duel').events.at(-1)?.at ?? 0)).not.toBeNull();
-    expect(scoreOf(game('duel'), (game('duel').events.at(-1)?.at ?? 0) + 1)).toBeNull();
+    expect(delayScoreOf(VANISHED, chosen ?? 0)).not.toBeNull();
+    expect(delayScoreOf(VANISHED, (chosen ?? 0) + 1)).toBeNull();
+    expect(delayScoreOf(game('duel'), game('duel').events.at(-1)?.at ?? 0)).not.toBeNull();
+    expect(delayScoreOf(game('duel'), (game('duel').events.at(-1)?.at ?? 0) + 1)).toBeNull();
     expect(end).toBeGreaterThan(chosen ?? Infinity);
   });
 
@@ -76,7 +78,7 @@ describe('scoreOf', () => {
       { seq: 7, at: 2000, type: 'diverted', ...way, copy: 3, due: 9000 },
       { seq: 8, at: 9000, type: 'ended' },
     ];
-    const after = (least: number) => scoreOf({ header, events }, least)?.stopped;
+    const after = (least: number) => delayScoreOf({ header, events }, least)?.stopped;
     expect([1000, 1001, 2000, 2001].map(after)).toEqual([0, 1, 1, 2]);
   });
 
@@ -84,6 +86,6 @@ describe('scoreOf', () => {
     const lesson = findBuiltInLesson(PROTOCOLS, 'red-army');
     if (lesson === null) throw new Error('no lesson');
     const { play } = playLesson(lesson, 1);
-    expect(scoreOf({ header: lesson, events: play.events }, 60_000)).toBeNull();
+    expect(delayScoreOf({ header: lesson, events: play.events }, 60_000)).toBeNull();
   });
 });

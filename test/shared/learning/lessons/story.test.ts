@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import { oneAfterAnother } from '../../../../shared/protocols/paxos/lessons/ladder/one-after-another.ts';
-import { crossing } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
 import type { Letter, Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
@@ -65,7 +65,7 @@ const CROSSING: readonly Step[] = [
 /** Steps at whose end an officer is sure: 5 and 8, 9 and 14. */
 const SURE: readonly (readonly [Lesson, readonly Step[], readonly string[]])[] = [
   [oneAfterAnother, SEQUENTIAL, ['P1 claims 1 06:00', 'P2 claims 1 06:00']],
-  [crossing, CROSSING, ['P1 claims 3 07:00', 'P2 claims 2 07:00']],
+  [crossingLesson, CROSSING, ['P1 claims 3 07:00', 'P2 claims 2 07:00']],
 ];
 
 describe.each(SURE)('$id', (lesson, steps, claims) => {
@@ -92,7 +92,7 @@ describe.each(SURE)('$id', (lesson, steps, claims) => {
 });
 
 test('the crossing: until officer 1 tries again, general 1 has a time in its notebook that was not chosen', () => {
-  const { play } = playLesson(crossing, 1);
+  const { play } = playLesson(crossingLesson, 1);
   const notebooks = play.events.flatMap((event) =>
     event.type === 'answered' && event.by === 'A1' ? [event.notebook] : [],
   );

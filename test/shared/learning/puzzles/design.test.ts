@@ -4,10 +4,10 @@ import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import {
-  attackOn,
+  attackChallenge,
   CHOICES,
   lineAtFault,
-  outageOf,
+  outageChallenge,
   TEXTBOOK,
 } from '../../../../shared/protocols/paxos/puzzles/design.ts';
 import { challengeOf } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
@@ -41,9 +41,9 @@ test.each([
   ['ask=1,quorum=3', true, false],
   ['accept=once', true, false],
 ])('%s: safe is %s, and survives one down is %s', (text, safe, survives) => {
-  const attack = attackOn(designOf(text));
+  const attack = attackChallenge(designOf(text));
   expect(solve(attack).kind).toBe(safe ? 'none' : 'win');
-  expect(solve(outageOf(attack, 1)).kind).toBe(survives ? 'none' : 'win');
+  expect(solve(outageChallenge(attack, 1)).kind).toBe(survives ? 'none' : 'win');
 });
 
 /** Each needs a straggler together with another fault, or is safe only because two changes cancel out. */
@@ -58,7 +58,7 @@ const SUBTLE = [
 describe('the search agrees with a model in which any letter can arrive at any time', () => {
   const designs = [...within(isLong ? 3 : 1), ...SUBTLE];
   test.each(designs.map((design) => [textOf(design), design] as const))('%s', (_, design) => {
-    const attack = attackOn(design);
+    const attack = attackChallenge(design);
     const found = solve(attack);
     if (found.kind !== 'win') return expect([found.kind, isSafe(design)]).toEqual(['none', true]);
     expect(changedLines(TEXTBOOK, design)).toContain(lineAtFault(design, attack, found.moves));
@@ -68,7 +68,7 @@ describe('the search agrees with a model in which any letter can arrive at any t
 
   test('on surviving a lost general', () => {
     for (const design of within(isLong ? 2 : 1)) {
-      const { kind } = solve(outageOf(attackOn(design), 1));
+      const { kind } = solve(outageChallenge(attackChallenge(design), 1));
       expect(kind, textOf(design)).toBe(survivesOneDown(design) ? 'none' : 'win');
     }
   });
@@ -89,7 +89,7 @@ test.each([
   ['accept=exactly,store=memory', 'store'],
   ['count=letters,raise=no', 'count'],
 ])('the split of %s is blamed on the line %s', (text, line) => {
-  const attack = attackOn(designOf(text));
+  const attack = attackChallenge(designOf(text));
   expect(lineAtFault(designOf(text), attack, shortestWin(attack))).toBe(line);
 });
 

@@ -5,12 +5,17 @@ import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { hintsFor, obstaclesIn, unmatchedVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
-import { isWon, startOf, wayToAgree, type Challenge } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
-import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import {
+  isWon,
+  startPosition,
+  wayToAgree,
+  type Challenge,
+} from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
+import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 import { legalMoves, play, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
 import { timesChosen } from '../../../../shared/protocols/paxos/puzzles/position.ts';
-import { PUZZLE_IDS, PUZZLES, repaired, type PuzzleId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-import { rematch } from '../../../../shared/protocols/paxos/puzzles/rematch.ts';
+import { PUZZLE_IDS, PUZZLES, withRepair, type PuzzleId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { replayAttack } from '../../../../shared/protocols/paxos/puzzles/rematch.ts';
 import { puzzles as model } from '../../../../shared/protocols/paxos/puzzles/model.ts';
 import { analyse, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import {
@@ -44,7 +49,7 @@ const SOLVED = {
 /** The length of the shortest win, by a search that merges no mirror images and skips no move. */
 function plainSearch(challenge: Challenge): number | null {
   const seen = new Set<string>();
-  let frontier = [startOf(challenge)];
+  let frontier = [startPosition(challenge)];
   for (let depth = 0; frontier.length > 0; depth += 1) {
     if (frontier.some((position) => isWon(challenge, position))) return depth;
     frontier = frontier
@@ -89,23 +94,23 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
 
   test('the right repair defeats every attack, and the armies then agree', () => {
     for (const attack of [solution, ...seedsFrom(1, 100).map((seed) => randomWin(puzzle, seed))]) {
-      const { isBroken, positions } = rematch(puzzle, [...prologue, ...attack], repaired(puzzle, right));
+      const { isBroken, positions } = replayAttack(puzzle, [...prologue, ...attack], withRepair(puzzle, right));
       expect(isBroken).toBe(false);
       expect(positions.map(timesChosen).at(-1)).toHaveLength(1);
     }
     // Asking one general is the exception: the next puzzle breaks it with the same officers.
-    expect(solve(repaired(puzzle, right)).kind).toBe(id === 'no-report' ? 'win' : 'none');
+    expect(solve(withRepair(puzzle, right)).kind).toBe(id === 'no-report' ? 'win' : 'none');
   });
 
   test.each(repairs.filter((repair) => repair !== right))('the wrong repair %s can be broken', (repair) => {
-    expect(shortestWin(repaired(puzzle, repair)).length).toBeGreaterThan(0);
+    expect(shortestWin(withRepair(puzzle, repair)).length).toBeGreaterThan(0);
   });
 
   test('after any opening, undoing as advised and following the last hint wins', () => {
     for (const seed of seedsFrom(1, 20)) {
-      const positions = positionsOf(puzzle, randomMoves(puzzle, seed, 8), startOf(puzzle));
+      const positions = positionsOf(puzzle, randomMoves(puzzle, seed, 8), startPosition(puzzle));
       const { undo } = finish(analyse(model, puzzle, positions));
-      let position = positions.at(-1 - (undo ?? 0)) ?? startOf(puzzle);
+      let position = positions.at(-1 - (undo ?? 0)) ?? startPosition(puzzle);
       if (undo !== null) expect(solve(puzzle, positions.at(-undo)).kind).toBe('none');
       for (let left = shortestWin(puzzle, position).length; left > 0; left -= 1) {
         const hint = hintsFor(puzzle, position, shortestWin(puzzle, position)).at(-1);
@@ -121,9 +126,9 @@ describe('Paxos', () => {
 
   test('is what the six repairs add up to', () => {
     const first = PUZZLE_IDS.slice(0, 6);
-    const plans = first.map((id) => repaired(PUZZLES[id], PUZZLES[id].flaw?.right ?? 'leap').plan);
+    const plans = first.map((id) => withRepair(PUZZLES[id], PUZZLES[id].flaw?.right ?? 'leap').plan);
     expect(plans).toEqual([...first.slice(1).map((id) => PUZZLES[id].plan), paxos.plan]);
-    expect({ ...paxos.plan, refused: 'retry', storage: 'both' }).toEqual(PAXOS);
+    expect({ ...paxos.plan, refused: 'retry', storage: 'both' }).toEqual(PAXOS_PLAN);
   });
 
   test('cannot be broken by any attack', () => {
@@ -140,7 +145,7 @@ describe('Paxos', () => {
     ['one-reply', 'ask_majority'],
     ['no-promise', 'promise'],
   ] as const)('the right repair of %s survives the cut that stops a wrong one', (id, repair) => {
-    const { plan, cast } = repaired(PUZZLES[id], repair);
+    const { plan, cast } = withRepair(PUZZLES[id], repair);
     expect(solve({ plan, cast: { ...cast, powers: { cut: 1 } }, goal: { kind: 'deadlock' } }).kind).toBe('none');
   });
 
@@ -159,7 +164,7 @@ describe('Paxos', () => {
 
   test('one time under two numbers is not chosen, and another can still win', () => {
     const puzzle = PUZZLES['same-number'];
-    const start = startOf(puzzle);
+    const start = startPosition(puzzle);
     expect(unmatchedVotes(start)).toEqual([
       { n: 1, value: '06:00' },
       { n: 3, value: '06:00' },
@@ -183,7 +188,7 @@ describe('Paxos', () => {
 });
 
 test('a search reports its progress, and stops at its limit', () => {
-  const steps = searchForWin(model, PUZZLES.paxos, startOf(PUZZLES.paxos), 1200);
+  const steps = searchForWin(model, PUZZLES.paxos, startPosition(PUZZLES.paxos), 1200);
   expect(steps.next().value).toMatchObject({ searched: 1000 });
   expect(steps.next().value).toEqual({ kind: 'limit', searched: 1200 });
 });

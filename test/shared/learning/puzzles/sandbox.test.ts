@@ -3,19 +3,19 @@ import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { SANDBOX_CHOICES } from '../../../../shared/protocols/paxos/puzzles/design.ts';
-import { PAXOS } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
-import { PUZZLES, repaired } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
+import { PAXOS_PLAN } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
+import { PUZZLES, withRepair } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import {
   challengeOf,
   DEFAULT_SANDBOX,
-  queryOf,
-  readQuery,
+  sandboxQuery,
+  readSandboxQuery,
 } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
 import { prngOf } from '../../../support/prng.ts';
 import { endOf, randomMoves, recordAfter, shortestWin, solve } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 
-const read = (query: string) => readQuery((name) => new URLSearchParams(query).get(name));
+const read = (query: string) => readSandboxQuery((name) => new URLSearchParams(query).get(name));
 
 /** A different design and cast for each seed. */
 function sandboxOf(seed: number) {
@@ -49,7 +49,7 @@ test.each([
 
 test('any game under any plan is a valid record, and the referee chooses what the board does', () => {
   const repairs = Object.values(PUZZLES).flatMap(
-    (puzzle) => puzzle.flaw?.repairs.map((one) => repaired(puzzle, one)) ?? [],
+    (puzzle) => puzzle.flaw?.repairs.map((one) => withRepair(puzzle, one)) ?? [],
   );
   const challenges = [
     ...repairs.filter(({ plan }) => plan.chosen === 'majority'),
@@ -67,7 +67,7 @@ test('any game under any plan is a valid record, and the referee chooses what th
 test('bots that follow Paxos break no rule, whatever the red army does', () => {
   for (const seed of seedsFrom(1, 1000)) {
     const cast = { generals: seed % 2 === 0 ? 3 : 5, officers: 3, powers: { raid: 2, copy: 2, cut: 1 } };
-    const challenge = { plan: PAXOS, cast, goal: { kind: 'split' } } as const;
+    const challenge = { plan: PAXOS_PLAN, cast, goal: { kind: 'split' } } as const;
     expect(
       judgeRecord(recordAfter(challenge, randomMoves(challenge, seed, 60), 'game')).violations,
       `seed ${seed}`,
@@ -80,7 +80,11 @@ describe('a link', () => {
     for (const seed of seedsFrom(1, 500)) {
       const sandbox = sandboxOf(seed);
       const moves = randomMoves(challengeOf(sandbox), seed, seed % 20);
-      expect(read(String(new URLSearchParams(queryOf(sandbox, moves))))).toEqual({ sandbox, moves, isWhole: true });
+      expect(read(String(new URLSearchParams(sandboxQuery(sandbox, moves))))).toEqual({
+        sandbox,
+        moves,
+        isWhole: true,
+      });
     }
   });
 

@@ -2,8 +2,8 @@
  * An oracle for keys about knowledge that shares no code with the solver. It visits every interleaving of Paxos.tla's
  * actions for three acceptors that does not contradict a position, and asks the referee what is true in those that fit.
  */
-import { castVote, grant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { choosable } from '../../../../shared/protocols/paxos/choosable.ts';
+import { castVote, recordGrant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
+import { choosableValues } from '../../../../shared/protocols/paxos/choosable.ts';
 import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import type { Position } from '../../../../shared/protocols/paxos/questions/question.ts';
@@ -44,7 +44,7 @@ export const newTimeIsChoosable =
     const acceptors = ARMIES.map((army) => {
       const acceptor = newAcceptorState();
       for (const { n, value, promised, voted } of world) {
-        if (has(promised, army)) grant(acceptor, n, 'P1');
+        if (has(promised, army)) recordGrant(acceptor, n, 'P1');
         if (has(voted, army)) castVote(acceptor, { n, value: value ?? '' }, 'P1');
       }
       return acceptor;
@@ -54,7 +54,7 @@ export const newTimeIsChoosable =
       accepts: new Set(value === null ? [] : [value]),
       promises: new Map(ARMIES.filter((army) => has(promised, army)).map((army) => [army, lastVote(world, army, n)])),
     }));
-    const { open, values } = choosable(rounds, acceptors, 2);
+    const { open, values } = choosableValues(rounds, acceptors, 2);
     return open || [...values].some((value) => !named.includes(value));
   };
 

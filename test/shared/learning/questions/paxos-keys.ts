@@ -4,8 +4,8 @@
  */
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
 import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import { castVote, grant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
-import { dutifulAnswer, mayReject, toReply, type ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
+import { castVote, recordGrant, newAcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
+import { textbookAnswer, mayReject, toReply, type ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
 import { judgeGeneral } from '../../../../shared/protocols/paxos/general-rules.ts';
 import { canProve } from '../../../../shared/protocols/paxos/knowledge.ts';
 import { isRequest, type Letter, type Request } from '../../../../shared/protocols/paxos/letters.ts';
@@ -13,7 +13,7 @@ import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
 import { judgeProposal } from '../../../../shared/protocols/paxos/officer-rules.ts';
 import { acceptorsOf, armyOf, quorumOf, type Acceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { RuleSettings } from '../../../../shared/protocols/paxos/settings.ts';
-import { questionOn } from '../../../../shared/protocols/paxos/questions/generate.ts';
+import { questionForPlayer } from '../../../../shared/protocols/paxos/questions/generate.ts';
 import {
   TIMES,
   type Option,
@@ -73,10 +73,10 @@ function generalAllows({ prompt, position }: Question, option: Option): boolean 
   const acceptor = newAcceptorState();
   const { letters, notebook } = position;
   if (notebook?.accepted) castVote(acceptor, notebook.accepted, 'P9');
-  grant(acceptor, notebook?.promised ?? 0, 'P9');
+  recordGrant(acceptor, notebook?.promised ?? 0, 'P9');
   for (const letter of letters) {
     if (letter.kind === 'accepted') castVote(acceptor, letter, letter.to);
-    if (letter.kind === 'promise') grant(acceptor, letter.n, letter.to);
+    if (letter.kind === 'promise') recordGrant(acceptor, letter.n, letter.to);
   }
   if (option.kind === 'request') {
     const address = { id: 'x', from: 'P9', to: 'A1', n: option.n } as const;
@@ -86,7 +86,7 @@ function generalAllows({ prompt, position }: Question, option: Option): boolean 
   }
   const letter = letters.findLast(isRequest) as Request;
   const before = { promised: acceptor.promised, accepted: acceptor.accepted };
-  const dutiful = dutifulAnswer(acceptor, letter);
+  const dutiful = textbookAnswer(acceptor, letter);
   const isLegal = (draft: ReplyDraft | null, after: Notebook): boolean =>
     (['textbook', 'seed'] as const).some((acceptRule) => {
       const reply = draft && toReply(draft, letter, 'reply');
@@ -189,5 +189,5 @@ export function rightOptions(question: Question): readonly (string | undefined)[
 
 /** Questions that no concept's generator gives. */
 export const QUESTIONS_IN_GAMES = [
-  questionOn('two-generals', 'seed', emptyView('P1', { armies: 2, letters: 'announcements' })),
+  questionForPlayer('two-generals', 'seed', emptyView('P1', { armies: 2, letters: 'announcements' })),
 ];

@@ -3,13 +3,19 @@ import { describe, expect, test } from 'vitest';
 import { redactForPlayer, redactionContext } from '../../../../shared/protocols/paxos/play/redact.ts';
 import { viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import { choosable, choosableLater } from '../../../../shared/protocols/paxos/choosable.ts';
+import { choosableValues, choosableLater } from '../../../../shared/protocols/paxos/choosable.ts';
 import { type Letter, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
-import { advance, findings, newReferee, roundsIn, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
-import { allows } from '../../../../shared/protocols/paxos/safe-values.ts';
+import {
+  advance,
+  findingsOnAct,
+  newReferee,
+  allRounds,
+  type Referee,
+} from '../../../../shared/protocols/paxos/referee.ts';
+import { allowsValue } from '../../../../shared/protocols/paxos/safe-values.ts';
 import { acceptorsOf, armyOf, seatsOf } from '../../../../shared/engine/game/seats.ts';
 import { CONCEPTS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import { generateQuestion, questionOn } from '../../../../shared/protocols/paxos/questions/generate.ts';
+import { generateQuestion, questionForPlayer } from '../../../../shared/protocols/paxos/questions/generate.ts';
 import { type Question } from '../../../../shared/protocols/paxos/questions/question.ts';
 import { randomGame, type RandomGameOptions } from '../../../support/random-game.ts';
 import { isLong, seedsFrom } from '../../../support/seeds.ts';
@@ -42,7 +48,7 @@ function ownQuestions(
   const views = seatsOf(header.armies).map((seat) => emptyView(seat, header));
   let lawful = true;
   return events.flatMap((event) => {
-    lawful &&= findings(referee, event).every(({ rule }) => rule.startsWith('D'));
+    lawful &&= findingsOnAct(referee, event).every(({ rule }) => rule.startsWith('D'));
     const changed = views.filter((view) => {
       const seen = redactForPlayer(event, view.seat, context);
       return seen !== null && viewEvent(view, seen).count % 3 === 0;
@@ -50,7 +56,7 @@ function ownQuestions(
     advance(referee, event);
     return changed.flatMap((view) =>
       (['is-chosen', 'is-open'] as const).map((topic) => {
-        const question = questionOn(topic, 'seed', view);
+        const question = questionForPlayer(topic, 'seed', view);
         return { question, truth: isTrue(question, referee), lawful };
       }),
     );
@@ -61,7 +67,7 @@ function isTrue({ prompt, position }: Question, referee: Referee): boolean {
   const acceptors = referee.generals.map(({ acceptor }) => acceptor);
   if (prompt.form === 'has-accepted') return acceptors[prompt.army - 1]?.votes.has(prompt.n) === true;
   if (prompt.form === 'is-chosen') return referee.chosen.length > 0;
-  const { open, values } = choosable(roundsIn(referee), acceptors, referee.quorum);
+  const { open, values } = choosableValues(allRounds(referee), acceptors, referee.quorum);
   return open || [...values].some((value) => !labelsIn(position).values.includes(value));
 }
 
@@ -92,19 +98,19 @@ describe('keys about knowledge', () => {
       { n: 1, value: '06:00' },
       { n: 2, value: '07:00' },
     ]);
-    const question = questionOn('is-open', 'seed', view);
+    const question = questionForPlayer('is-open', 'seed', view);
     expect([question.key, searchVerdict(question.position, statementOf(question))]).toEqual(['no', 'no']);
-    expect(questionOn('is-chosen', 'seed', view).key).toBe('unknown');
+    expect(questionForPlayer('is-chosen', 'seed', view).key).toBe('unknown');
   });
 
   test.each([{ extraNumber: false }, { extraValue: false }])('a search with %o would certify a wrong key', (bounds) => {
-    const { position, key } = questionOn('is-chosen', 'seed', holding(1, [null, null]));
+    const { position, key } = questionForPlayer('is-chosen', 'seed', holding(1, [null, null]));
     expect(searchVerdict(position, someTimeIsChosen, bounds)).toBe('no');
     expect([key, searchVerdict(position, someTimeIsChosen)]).toEqual(['unknown', 'unknown']);
   });
 
   test('a new time may have got in between two reports, which a search needs the extra number and value to see', () => {
-    const question = questionOn(
+    const question = questionForPlayer(
       'is-open',
       'seed',
       holding(4, [
@@ -145,7 +151,7 @@ describe('keys about knowledge', () => {
           faults,
           seen: [...seen].sort(),
           votes: position.votes && home,
-          nextIsAllowed: next === null || allows(choosableLater(acceptors, referee.quorum), next),
+          nextIsAllowed: next === null || allowsValue(choosableLater(acceptors, referee.quorum), next),
           holds: isTrue(question, referee),
         };
       });
@@ -165,7 +171,10 @@ describe('keys about knowledge', () => {
   test('an announcement proves that a time is chosen', () => {
     const letter = { id: 'a', kind: 'announce', from: 'P2', to: 'A1', value: '06:00' } as const;
     const view = viewEvent(emptyView('A1'), { at: 0, type: 'delivered', letter });
-    expect([questionOn('is-chosen', 'seed', view).key, questionOn('is-open', 'seed', view).key]).toEqual(['yes', 'no']);
+    expect([questionForPlayer('is-chosen', 'seed', view).key, questionForPlayer('is-open', 'seed', view).key]).toEqual([
+      'yes',
+      'no',
+    ]);
   });
 
   test('letters that no rule-abiding game explains are taken at face value', () => {
@@ -173,8 +182,11 @@ describe('keys about knowledge', () => {
       { n: 1, value: '06:00' },
       { n: 1, value: '07:00' },
     ]);
-    expect(questionOn('is-chosen', 'seed', view)).toMatchObject({ key: 'unknown', explanation: { witnesses: null } });
-    expect(questionOn('is-open', 'seed', view).key).toBe('no');
+    expect(questionForPlayer('is-chosen', 'seed', view)).toMatchObject({
+      key: 'unknown',
+      explanation: { witnesses: null },
+    });
+    expect(questionForPlayer('is-open', 'seed', view).key).toBe('no');
   });
 
   test('games full of mistakes still give questions with a key', () => {

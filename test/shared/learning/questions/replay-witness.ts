@@ -1,11 +1,17 @@
 /** Plays a witness letter by letter before the referee, and reports what the position's seat sees of it. */
-import { dutifulAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
+import { textbookAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
 import type { ProtocolAct } from '../../../../shared/protocols/paxos/events.ts';
 import type { Letter, Request } from '../../../../shared/protocols/paxos/letters.ts';
-import { impossible } from '../../../../shared/protocols/paxos/possible.ts';
-import { advance, findings, generalIn, newReferee, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
+import { paxosImpossibility } from '../../../../shared/protocols/paxos/possible.ts';
+import {
+  advance,
+  findingsOnAct,
+  generalIn,
+  newReferee,
+  type Referee,
+} from '../../../../shared/protocols/paxos/referee.ts';
 import { acceptorOf, armiesOf, armyOf, isProposer, type Proposer } from '../../../../shared/engine/game/seats.ts';
-import type { Position, Witness } from '../../../../shared/protocols/paxos/questions/question.ts';
+import type { Position, WitnessGame } from '../../../../shared/protocols/paxos/questions/question.ts';
 import { labelsIn } from './exhaustive-search.ts';
 
 /** A letter without its ids. */
@@ -19,7 +25,7 @@ export interface Replayed {
   readonly seen: ReadonlySet<string>;
 }
 
-export function replayWitness(position: Position, witness: Witness): Replayed {
+export function replayWitness(position: Position, witness: WitnessGame): Replayed {
   const { armies, seat, letters } = position;
   const referee = newReferee({ armies, acceptRule: 'textbook', tent: 'separate' });
   const wanted = new Set(letters.map(contentOf));
@@ -28,10 +34,10 @@ export function replayWitness(position: Position, witness: Witness): Replayed {
   let seq = 0;
 
   function play(act: ProtocolAct): void {
-    const refusal = impossible(referee.messages, act);
+    const refusal = paxosImpossibility(referee.messages, act);
     if (refusal !== null) throw new Error(`impossible: ${refusal.code}`);
     // Paxos allows a silent vote (D2), and a value that only some quorum of the promises justifies (D4).
-    faults.push(...findings(referee, act).flatMap(({ rule }) => (rule === 'D2' || rule === 'D4' ? [] : [rule])));
+    faults.push(...findingsOnAct(referee, act).flatMap(({ rule }) => (rule === 'D2' || rule === 'D4' ? [] : [rule])));
     advance(referee, { ...act, seq: (seq += 1), at: 0 });
   }
 
@@ -63,7 +69,7 @@ export function replayWitness(position: Position, witness: Witness): Replayed {
     const { acceptor, notebook: before } = generalIn(referee, request.to);
     const { notebook, reply: draft } = rejects
       ? { notebook: before, reply: { kind: 'reject', promised: acceptor.promised } as const }
-      : dutifulAnswer(acceptor, request);
+      : textbookAnswer(acceptor, request);
     const letter = draft && toReply(draft, request, `reply ${seq}`);
     const isWanted = letter !== null && wanted.has(contentOf(letter));
     const reply = request.to === seat && !isWanted && letter?.kind === 'accepted' ? null : letter;

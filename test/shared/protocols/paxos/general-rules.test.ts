@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { dutifulAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
+import { textbookAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
 import {
   castVote,
-  grant,
+  recordGrant,
   newAcceptorState,
   type AcceptorState,
 } from '../../../../shared/protocols/paxos/acceptor-state.ts';
@@ -47,7 +47,7 @@ function voted2(): AcceptorState {
 /** Promised 2 to P1, no vote. */
 function promised2(): AcceptorState {
   const acceptor = newAcceptorState();
-  grant(acceptor, 2, 'P1');
+  recordGrant(acceptor, 2, 'P1');
   return acceptor;
 }
 
@@ -179,7 +179,7 @@ describe('a general', () => {
 
   test('G3: a vote cast before may be repeated though a higher number is promised now', () => {
     const acceptor = voted2();
-    grant(acceptor, 5, 'P2');
+    recordGrant(acceptor, 5, 'P2');
     const notebook = book(5, pair(2));
     expect(says(acceptor, notebook, accept(2), notebook, accepts(accept(2)))).toBe('');
     expect(says(acceptor, notebook, accept(2), notebook, rejects(accept(2), 5))).toBe('');
@@ -209,7 +209,7 @@ describe('a general', () => {
     for (const acceptor of [newAcceptorState(), promised2(), voted2()]) {
       const before = book(acceptor.promised, acceptor.accepted);
       for (const letter of [1, 2, 3].flatMap((n) => [prepare(n), prepare(n, 'P2'), accept(n), accept(n, Y, 'P2')])) {
-        const { notebook, reply } = dutifulAnswer(acceptor, letter);
+        const { notebook, reply } = textbookAnswer(acceptor, letter);
         expect(says(acceptor, before, letter, notebook, reply && toReply(reply, letter, 'R'))).toBe('');
       }
     }

@@ -8,7 +8,7 @@ import {
 } from '../../../../shared/protocols/paxos/proposer-state.ts';
 import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { judgeProposal } from '../../../../shared/protocols/paxos/officer-rules.ts';
-import { allowedBy, highestReported } from '../../../../shared/protocols/paxos/safe-values.ts';
+import { valuesAllowedBy, highestReported } from '../../../../shared/protocols/paxos/safe-values.ts';
 
 const X = '06:00';
 const Y = '07:00';
@@ -108,7 +108,7 @@ describe('the times that reports allow', () => {
     const values = [null, { n: 1, value: X }, { n: 1, value: Y }, { n: 2, value: Y }, { n: 3, value: Z }];
     for (let code = 0; code < 5 ** 5; code += 1) {
       const list = [0, 1, 2, 3, 4].map((i) => values[Math.floor(code / 5 ** i) % 5] ?? null);
-      const allowed = allowedBy(new Map(list.map((report, i) => [i + 1, report])), 3);
+      const allowed = valuesAllowedBy(new Map(list.map((report, i) => [i + 1, report])), 3);
       const [found, open] = searched(list, 3);
       expect([[...allowed.values].sort(), allowed.open]).toEqual([found, open]);
     }
@@ -121,7 +121,7 @@ describe('the times that reports allow', () => {
       [3, null],
     ]);
     expect(highestReported(reports)).toEqual([Y]);
-    expect(allowedBy(reports, 2).values.has(Y)).toBe(true);
+    expect(valuesAllowedBy(reports, 2).values.has(Y)).toBe(true);
   });
 });
 

@@ -1,6 +1,6 @@
 /** What a general may do with a letter where slips are let happen: what its notebook asks for, and the slips. */
-import { dutifulAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
-import { dutyByNotebook, hasVoted, type AcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
+import { textbookAnswer, toReply } from '../../../../shared/protocols/paxos/answer.ts';
+import { stateFromNotebook, hasVoted, type AcceptorState } from '../../../../shared/protocols/paxos/acceptor-state.ts';
 import { judgeGeneral } from '../../../../shared/protocols/paxos/general-rules.ts';
 import { samePair, type Request } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
@@ -20,7 +20,7 @@ export interface Answering {
  * the notebook; the referee then speaks of consequences. Refusals change nothing, and are left out.
  */
 export function honestAnswer({ duty, notebook }: GeneralPast, letter: Request): Answering | null {
-  const { notebook: after, reply } = dutifulAnswer(dutyByNotebook(duty, notebook), letter);
+  const { notebook: after, reply } = textbookAnswer(stateFromNotebook(duty, notebook), letter);
   if (reply === null || reply.kind === 'reject') return null;
   // With a true notebook, a repeated promise tells nothing new: it could only add a vote at n, which an accept asked for.
   const isRepeated = reply.kind === 'promise' && letter.n === duty.promised;

@@ -2,7 +2,7 @@
 import { toReply, type ReplyDraft } from '../../../../shared/protocols/paxos/answer.ts';
 import {
   castVote,
-  grant,
+  recordGrant,
   newAcceptorState,
   type AcceptorState,
 } from '../../../../shared/protocols/paxos/acceptor-state.ts';
@@ -41,7 +41,7 @@ export function afterMove(
 ): GeneralPast {
   const duty = { ...before, votes: new Map([...before.votes].map(([n, values]) => [n, new Set(values)])) };
   if (letter === null) return { notebook: after, duty, promises };
-  if (reply?.kind === 'promise') grant(duty, letter.n, letter.from);
+  if (reply?.kind === 'promise') recordGrant(duty, letter.n, letter.from);
   const sealed = reply && toReply(reply, letter, 'reply');
   const vote = voteOf({ letter, before: notebook, after, reply: sealed });
   if (vote !== null) castVote(duty, vote, letter.from);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { SABOTAGE } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
+  import { SABOTAGE_RULES } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
   import { proposersOf } from '../../../../../shared/engine/game/seats.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
@@ -20,7 +20,7 @@
   ]);
 
   function chooseSaboteur(seat: string): void {
-    editing.set('saboteur', seat === '' ? undefined : { seat, rule: editing.at('saboteur.rule') ?? SABOTAGE[0] });
+    editing.set('saboteur', seat === '' ? undefined : { seat, rule: editing.at('saboteur.rule') ?? SABOTAGE_RULES[0] });
   }
 </script>
 
@@ -60,7 +60,7 @@
     onchoose={chooseSaboteur}
   />
   {#if editing.at('saboteur') !== undefined}
-    <PickField {editing} path="saboteur.rule" label={m.own_scene_sabotage()} options={ruleOptions(SABOTAGE)} />
+    <PickField {editing} path="saboteur.rule" label={m.own_scene_sabotage()} options={ruleOptions(SABOTAGE_RULES)} />
     {#if editing.faultAt('saboteur') !== null}<p class="fault-text">{editing.faultAt('saboteur')}</p>{/if}
   {/if}
   <div class="stack-1">

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { TURNS } from '../../../../../shared/protocols/paxos/play/scene/scene.ts';
+  import { TURN_GOALS } from '../../../../../shared/protocols/paxos/play/scene/scene.ts';
   import { acceptorsOf, proposersOf, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Icon from '../../../../ui/parts/Icon.svelte';
@@ -18,7 +18,7 @@
 
   const armies = $derived(editing.settings.armies);
   const kind = $derived(editing.textAt(`${path}.do`));
-  const isTurn = $derived(TURNS.some((turn) => turn === kind));
+  const isTurn = $derived(TURN_GOALS.some((turn) => turn === kind));
   const narrated = $derived(Object.keys(editing.at(`${path}.say`) ?? {}) as Seat[]);
   const hasOptions = $derived(['open', 'unless', 'letters'].some((key) => editing.at(`${path}.${key}`) !== undefined));
   /** The options stay unfolded when the last one is switched off. */
@@ -27,7 +27,7 @@
   /** The fields that a step of this kind needs. The current ones are kept if they fit. */
   function fieldsOf(next: string): Readonly<Record<string, unknown>> {
     const { by, reach, open, on } = (editing.at(path) ?? {}) as Readonly<Record<string, unknown>>;
-    if (TURNS.some((turn) => turn === next)) return { by: by ?? editing.freshStep.by, reach, open };
+    if (TURN_GOALS.some((turn) => turn === next)) return { by: by ?? editing.freshStep.by, reach, open };
     if (next === 'ask') return { topic: editing.hasPaxos ? 'is-chosen' : 'two-generals' };
     if (next === 'rain') return { on: acceptorsOf(armies).find((seat) => seat === on) ?? 'A1' };
     return next === 'raid' || next === 'recover' ? { on: on ?? by ?? 'A1' } : {};

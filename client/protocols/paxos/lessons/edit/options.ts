@@ -1,5 +1,5 @@
 /** The options of the editor's drop-down lists, in the reader's language. */
-import type { Step } from '../../../../../shared/protocols/paxos/play/scene/scene.ts';
+import type { SceneStep } from '../../../../../shared/protocols/paxos/play/scene/scene.ts';
 import type { LetterKind } from '../../../../../shared/protocols/paxos/letters.ts';
 import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
 import { seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
@@ -44,7 +44,7 @@ export function stepOptions(): Options {
     raid: m.own_step_raid(),
     recover: m.own_step_recover(),
     release: m.own_step_release(),
-  } satisfies Record<Step['do'], string>);
+  } satisfies Record<SceneStep['do'], string>);
 }
 
 export function topicOptions(): Options {

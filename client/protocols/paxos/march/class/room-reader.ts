@@ -4,19 +4,23 @@ import type { WatchedGame } from '../../../../../shared/engine/diagram/watched-g
 import { letterOf } from '../../../../../shared/engine/game/message-log.ts';
 import { redact } from '../../../../../shared/engine/game/redact.ts';
 import { isAcceptor, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import { isMoot, nextMove, USUAL } from '../../../../../shared/protocols/paxos/march/bots.ts';
-import type { MarchEvent, SeenEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
+import {
+  isPointlessToAnswer,
+  nextMarchMove,
+  DEFAULT_STRATEGY,
+} from '../../../../../shared/protocols/paxos/march/bots.ts';
+import type { MarchEvent, MarchPlayerEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
 import {
   atFort,
-  fortsOf,
-  LEEWAY,
+  fortNumbers,
+  PATIENCE_FACTOR,
   type PlayerHeader,
-  type Table,
+  type MarchSetup,
 } from '../../../../../shared/protocols/paxos/march/header.ts';
 import {
-  reveal,
+  redactMarchEvent,
   runOf,
-  statusesIn,
+  fortStatuses,
   type FortStatus,
   type MarchReferee,
 } from '../../../../../shared/protocols/paxos/march/referee.ts';
@@ -24,7 +28,7 @@ import { isTooLate, newView, viewEvent, type MarchView } from '../../../../../sh
 import type { GameReader, Reading as AnyReading, Task } from '../../../../class/model/protocol-parts.ts';
 import { attackersIn } from '../tiles.ts';
 
-export interface Reading extends AnyReading, Table {
+export interface Reading extends AnyReading, MarchSetup {
   readonly statuses: readonly FortStatus[];
   readonly attackers: readonly number[];
   /** The game time at which the army reached the fort where it waits. */
@@ -39,8 +43,8 @@ export function newReader(game: WatchedGame): GameReader {
   const header = game.setting as PlayerHeader;
   const { armies, march } = header;
   // A watcher isn't told the officers' preferred times, and no task depends on them.
-  const views = seatsOf(armies).map((seat) => newView({ ...header, wishes: fortsOf(march).map(() => '') }, seat));
-  const orderedAt = fortsOf(march).map(() => 0);
+  const views = seatsOf(armies).map((seat) => newView({ ...header, wishes: fortNumbers(march).map(() => '') }, seat));
+  const orderedAt = fortNumbers(march).map(() => 0);
   /** Whether each seat has moved since the players sat down, which is after the vanguard's moves. */
   const hasMoved = new Map<Seat, boolean>();
   const find = (id: string) => letterOf(referee.messages, id);
@@ -52,8 +56,8 @@ export function newReader(game: WatchedGame): GameReader {
       const mover = actingSeatOf(event);
       if (mover !== null && hasMoved.has(mover)) hasMoved.set(mover, true);
       for (const view of views) {
-        const seen = redact(event, { role: 'player', seat: view.seat }, find) ?? reveal(own, view.seat);
-        if (seen !== null) viewEvent(view, seen as SeenEvent);
+        const seen = redact(event, { role: 'player', seat: view.seat }, find) ?? redactMarchEvent(own, view.seat);
+        if (seen !== null) viewEvent(view, seen as MarchPlayerEvent);
       }
     },
     taskOf(seat, lastAct, now) {
@@ -64,10 +68,10 @@ export function newReader(game: WatchedGame): GameReader {
       return isYetToBegin ? { seat, todo: 'first', since: lastAct, begins: false } : taskOf(view, lastAct, now);
     },
     read({ on, now }): Reading {
-      const statuses = statusesIn(referee, !on);
+      const statuses = fortStatuses(referee, !on);
       const run = runOf(statuses);
       const since = Math.max(0, ...orderedAt.slice(0, run));
-      const waiting = on && now - since >= STALLED_MS * LEEWAY[march.clock] ? 'stuck' : 'undecided';
+      const waiting = on && now - since >= STALLED_MS * PATIENCE_FACTOR[march.clock] ? 'stuck' : 'undecided';
       const kind = statuses.includes('split') ? 'broken' : run === march.forts ? 'chosen' : waiting;
       return { outcome: { kind }, armies, march, statuses, attackers: attackersIn(referee), since };
     },
@@ -83,10 +87,12 @@ function taskOf(view: MarchView, lastAct: number, now: number): Task | null {
   });
   // The turncoat has no task, since stalling is one of their moves. Nobody has to take over a friend's fort or race for
   // the citadel.
-  const move = view.isTurncoat ? null : nextMove(view, now, { ...USUAL, takeOver: Infinity, people: [view.seat] });
+  const move = view.isTurncoat
+    ? null
+    : nextMarchMove(view, now, { ...DEFAULT_STRATEGY, takeOver: Infinity, people: [view.seat] });
   if (move === null) return null;
   if (isAcceptor(view.seat)) {
-    const oldest = view.pending.find((letter) => !isMoot(view, letter));
+    const oldest = view.pending.find((letter) => !isPointlessToAnswer(view, letter));
     return oldest === undefined ? null : task('letter', oldest.at);
   }
   if (move.type === 'long-prepare') return task(view.lastSentAt > 0 ? 'again' : 'first', view.raidedAt ?? 0);

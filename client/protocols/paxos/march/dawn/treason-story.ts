@@ -1,6 +1,6 @@
 import type { Seat } from '../../../../../shared/engine/game/seats.ts';
 import type { NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
-import { TRICKS, type Treason, type Trick } from '../../../../../shared/protocols/paxos/march/treason.ts';
+import { TREASON_KINDS, type TreasonReport, type Trick } from '../../../../../shared/protocols/paxos/march/treason.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { IconName } from '../../../../ui/parts/drawings.ts';
 import { formatGameTime } from '../../../../ui/words/events.ts';
@@ -36,7 +36,7 @@ export function treasonStory(account: NightAccount, voice: NightVoice): TreasonS
 
 type Told = Pick<TreasonStory, 'acts'> & { readonly trial: readonly string[] };
 
-function ambusher(treason: Treason, { who }: NightVoice): Told {
+function ambusher(treason: TreasonReport, { who }: NightVoice): Told {
   const { accusation, at, catches } = treason;
   const say = accusation?.isRight ? m.march_dawn_accused_right : m.march_dawn_accused_wrong;
   return {
@@ -47,7 +47,7 @@ function ambusher(treason: Treason, { who }: NightVoice): Told {
   };
 }
 
-function bluffer({ tricks, votes, accusation }: Treason, voice: NightVoice): Told {
+function bluffer({ tricks, votes, accusation }: TreasonReport, voice: NightVoice): Told {
   const { who, all } = voice;
   const suspects = [...new Map(votes.map(({ of }) => [of.seat, of])).values()];
   const tally = suspects.map((suspect) =>
@@ -75,7 +75,7 @@ function trickLines(tricks: readonly Trick[], { who, forts }: NightVoice): Treas
     idle: ['moon', m.march_trick_idle],
   } as const;
   const victimOf = ({ victim }: Trick): string => (victim ? who(victim) : '');
-  return TRICKS.flatMap((type) => {
+  return TREASON_KINDS.flatMap((type) => {
     const [[icon, say], some] = [lines[type], tricks.filter((trick) => trick.type === type)];
     return [...new Set(some.map(victimOf))].map((whom) => ({
       icon,

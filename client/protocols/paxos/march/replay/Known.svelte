@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Seat } from '../../../../../shared/engine/game/seats.ts';
-  import type { SeenEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
+  import type { MarchPlayerEvent } from '../../../../../shared/protocols/paxos/march/events.ts';
   import type { PlayerHeader } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { newView, viewEvent, type Page } from '../../../../../shared/protocols/paxos/march/view.ts';
+  import { newView, viewEvent, type FortView } from '../../../../../shared/protocols/paxos/march/view.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { castHere } from '../../../../ui/parts/cast.ts';
   import Road from '../Road.svelte';
@@ -12,7 +12,7 @@
 
   /** The road at the end of a night, from one player's log. It shows the orders that the player had heard of. */
   interface Props {
-    log: { readonly header: PlayerHeader; readonly seat: Seat; readonly events: readonly SeenEvent[] };
+    log: { readonly header: PlayerHeader; readonly seat: Seat; readonly events: readonly MarchPlayerEvent[] };
     onopen: (fort: number) => void;
   }
   let { log, onopen }: Props = $props();
@@ -25,7 +25,7 @@
   });
   const run = $derived(runIn(view));
 
-  function tileOf({ fort, order }: Page): Tile {
+  function tileOf({ fort, order }: FortView): Tile {
     const name = fortName(log.header.march, fort);
     if (order !== null) return fallenTile(name, order, cast.seat(order.by));
     return { name, note: '', label: m.fort_unheard(), look: 'standing', army: 0 };

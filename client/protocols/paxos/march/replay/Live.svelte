@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PlayerHeader } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { runOf, statusesIn, type MarchReferee } from '../../../../../shared/protocols/paxos/march/referee.ts';
+  import { runOf, fortStatuses, type MarchReferee } from '../../../../../shared/protocols/paxos/march/referee.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Road from '../Road.svelte';
   import { fortName } from '../../words/forts.ts';
@@ -15,7 +15,7 @@
   }
   let { header, referee, selected, onselect }: Props = $props();
 
-  const statuses = $derived(statusesIn(referee(), referee().messages.ended));
+  const statuses = $derived(fortStatuses(referee(), referee().messages.ended));
   const run = $derived(runOf(statuses));
   const tiles = $derived(watchedTiles(header, statuses, attackersIn(referee())));
   const awaitsOrder = $derived(statuses[selected - 1] === 'chosen' && !referee().messages.ended);

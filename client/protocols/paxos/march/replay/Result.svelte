@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { accountOf } from '../../../../../shared/protocols/paxos/march/account.ts';
+  import { nightAccountOf } from '../../../../../shared/protocols/paxos/march/account.ts';
   import { judgeNight } from '../../../../../shared/protocols/paxos/march/judge.ts';
   import type { NightRecord } from '../../../../../shared/protocols/paxos/march/record.ts';
   import type { SessionIndex } from '../../../../../shared/engine/replay/session-index.ts';
@@ -15,7 +15,7 @@
   let { night, onopen }: Props = $props();
 
   const cast = castHere();
-  const account = $derived(accountOf(judgeNight(night.record), night.index));
+  const account = $derived(nightAccountOf(judgeNight(night.record), night.index));
 </script>
 
 <Ending story={storyOf(account, { cast })} {onopen} within />

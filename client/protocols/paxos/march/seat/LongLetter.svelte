@@ -3,7 +3,7 @@
   import type { Request } from '../../../../../shared/protocols/paxos/letters.ts';
   import type { PageAnswer } from '../../../../../shared/protocols/paxos/march/events.ts';
   import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import type { Pending } from '../../../../../shared/protocols/paxos/march/view.ts';
+  import type { PendingRequest } from '../../../../../shared/protocols/paxos/march/view.ts';
   import Notebook from '../../../../ui/board/Notebook.svelte';
   import Slip from '../../../../ui/board/Slip.svelte';
   import Stamp from '../../../../ui/board/Stamp.svelte';
@@ -20,7 +20,7 @@
     at: AtDesk;
     /** Its first page. */
     letter: Request;
-    pages: readonly Pending[];
+    pages: readonly PendingRequest[];
     drafts: Drafts;
     horse: Snippet;
     onanswer: (answers: readonly PageAnswer[]) => void;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Page } from '../../../../../shared/protocols/paxos/march/view.ts';
+  import type { FortView } from '../../../../../shared/protocols/paxos/march/view.ts';
   import type { Offer } from '../../../../game/seat/offer.ts';
   import { held } from '../../../../game/seat/places.svelte.ts';
   import Stamps from '../../../../game/seat/Stamps.svelte';
@@ -11,7 +11,7 @@
 
   /** An officer's desk at a fort: the stamps of one step, above all the steps in order. */
   interface Props {
-    page: Page;
+    page: FortView;
     officer: MarchOfficer;
     /** The step that the letters call for. Null while the officer has to wait. */
     due: OfficerStep | null;

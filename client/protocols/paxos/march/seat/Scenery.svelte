@@ -1,7 +1,7 @@
 <script lang="ts">
   import { armyOf, isAcceptor } from '../../../../../shared/engine/game/seats.ts';
-  import { messengersOf } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { floodedAt, messengersHome } from '../../../../../shared/protocols/paxos/march/view.ts';
+  import { messengersPerOfficer } from '../../../../../shared/protocols/paxos/march/header.ts';
+  import { floodedGeneral, messengersHome } from '../../../../../shared/protocols/paxos/march/view.ts';
   import Weather from '../../../../ui/board/Weather.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import type { AtDesk } from './at-desk.svelte.ts';
@@ -12,7 +12,7 @@
 
   const { play, now } = $derived(at);
   const home = $derived(messengersHome(play.view, now));
-  const flooded = $derived(floodedAt(play.view, now));
+  const flooded = $derived(floodedGeneral(play.view, now));
 </script>
 
 {#if play.header.march.night === 'storm'}<Weather kind="rain" />{/if}
@@ -28,7 +28,7 @@
     aria-label={m.march_messengers({ count: home })}
     title={m.march_messengers({ count: home })}
   >
-    {#each { length: messengersOf(play.header.armies) }, i (i)}
+    {#each { length: messengersPerOfficer(play.header.armies) }, i (i)}
       <svg class:away={i >= home} viewBox="0 0 12 20">
         <circle cx="6" cy="3.2" r="2.4" /><path d="M3 7h6l1 6h-2l1 6h-2l-1-5l-1 5h-2l1-6h-2z" />
       </svg>

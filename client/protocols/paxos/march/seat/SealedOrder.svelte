@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { TURNS_AT_MS } from '../../../../../shared/protocols/paxos/march/nights.ts';
+  import { TURNCOAT_TOLD_AT_MS } from '../../../../../shared/protocols/paxos/march/nights.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import type { AtDesk } from './at-desk.svelte.ts';
@@ -22,7 +22,7 @@
 <p role="status">
   {#if isOpen}{order({ goal: at.play.header.march.goals[1] })}{:else}<Icon name="letters" />{m.march_secret_hide()}{/if}
 </p>
-<button class="button primary" type="button" disabled={at.now < 2 * TURNS_AT_MS} onclick={toggle}>
+<button class="button primary" type="button" disabled={at.now < 2 * TURNCOAT_TOLD_AT_MS} onclick={toggle}>
   {isOpen ? m.march_secret_close() : m.march_secret_open()}
 </button>
 

@@ -4,9 +4,14 @@
   import { isFirstEdition } from '../../../../../shared/compat/march/protocol.ts';
   import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
   import { mayAccuse } from '../../../../../shared/protocols/paxos/march/decide.ts';
-  import { isVanguards, stepsOf, type MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
-  import { atFort, HERALDS_MS, RAID_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
-  import { ARRESTED, floodedAt, isTooLate, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
+  import { isVanguards, fortStepsOf, type MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
+  import { atFort, ANNOUNCE_GRACE_MS, RAID_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
+  import {
+    ARREST_PENALTY,
+    floodedGeneral,
+    isTooLate,
+    type MarchView,
+  } from '../../../../../shared/protocols/paxos/march/view.ts';
   import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
   import { held } from '../../../../game/seat/places.svelte.ts';
   import Stamp from '../../../../ui/board/Stamp.svelte';
@@ -68,7 +73,7 @@
     props: () => desk,
     isGuided: () => isWatched || play.view.isTurncoat,
     hintsOn: (view, move) =>
-      stepsOf(move)
+      fortStepsOf(move)
         .map(({ fort, command }) => {
           const part = move.type.startsWith('long-') ? fortName(march, fort) : undefined;
           return hintsOn(atFort(view.pages, fort).view, command).map((hint) => ({ ...hint, part }));
@@ -79,7 +84,7 @@
       if (!isLong && letter !== null && letter.n < page.view.notebook.promised) drafts.clear();
     },
     onsent(move) {
-      for (const { command } of stepsOf(move)) if (command.type === 'answer') general?.answered(command.re);
+      for (const { command } of fortStepsOf(move)) if (command.type === 'answer') general?.answered(command.re);
       if (move.type === 'attack' && at.fort === move.fort && page.order !== null)
         at.fort = nextFort(play.view, desk.now());
     },
@@ -171,7 +176,7 @@
   const hasSecret = officer !== null && march.night === 'turncoat' && !isOlder;
   let isSealed = $state(hasSecret && play.view.lastSentAt === 0);
   /** The desk closes first, so that a late tap can't become a vote. */
-  const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + HERALDS_MS);
+  const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + ANNOUNCE_GRACE_MS);
   const briefing = $derived(isOlder && !isFirstNight ? m.march_first_edition() : nightBriefing(cast, mission));
   const guide = $derived.by(() => {
     const opening = general === null || isOlder ? undefined : GENERALS_OPENINGS[march.night];
@@ -191,7 +196,7 @@
       headline?.isUrgent === true ||
       (hasMoved && letter === null && officer?.stage !== 'propose'),
   );
-  const flooded = $derived(floodedAt(play.view, at.now));
+  const flooded = $derived(floodedGeneral(play.view, at.now));
 
   /** When the referee's warnings stop, the desk's line says so until the player's next move. A badge shows while they are on. */
   const refereeMovedAt = held(
@@ -241,7 +246,7 @@
     {at}
     rule={sentences([
       isOlder ? m.march_accuse_alone() : m.march_accuse_vote(),
-      m.march_accuse_words({ count: ARRESTED }),
+      m.march_accuse_words({ count: ARREST_PENALTY }),
     ])}
   />{/snippet}
 {#snippet newsList()}

@@ -1,9 +1,9 @@
 /** The advice that follows the desk's prompt. It says what to weigh, and never which number, report or time is right. */
 import { quorumOf } from '../../../../../shared/engine/game/seats.ts';
 import { isVanguards } from '../../../../../shared/protocols/paxos/march/events.ts';
-import { hasLongLetters, ownerOf } from '../../../../../shared/protocols/paxos/march/header.ts';
+import { hasLongLetters, fortOwner } from '../../../../../shared/protocols/paxos/march/header.ts';
 import type { NightId } from '../../../../../shared/protocols/paxos/march/outline.ts';
-import type { MarchView, Page } from '../../../../../shared/protocols/paxos/march/view.ts';
+import type { MarchView, FortView } from '../../../../../shared/protocols/paxos/march/view.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../../../ui/words/protocol-words.ts';
 import type { MarchGeneral } from './general.svelte.ts';
@@ -27,7 +27,7 @@ export const hasSentLong = ({ sent }: MarchView): boolean => sent.some((letter) 
 /** `isNew`: this is the player's first fort in the role. */
 export function coachOfficer(
   view: MarchView,
-  page: Page,
+  page: FortView,
   { stage, turn }: MarchOfficer,
   isNew: boolean,
   cast: Cast,
@@ -39,7 +39,7 @@ export function coachOfficer(
     return rival === null ? m.march_guide_refused_old() : m.march_guide_refused({ who: cast.label(rival) });
   }
   if (night === 'first') return isNew ? STEPS[stage]({ count }) : null;
-  const [isAsking, isOwn] = [turn.step === 'ask', ownerOf(header, page.fort) === seat];
+  const [isAsking, isOwn] = [turn.step === 'ask', fortOwner(header, page.fort) === seat];
   if (raidedAt !== null && stage === 'ask' && page.ballot !== null) return m.march_guide_burnt();
   if (stage === 'silent' && raidedAt !== null && (page.ballot?.at ?? 0) <= raidedAt) return m.march_guide_burnt_votes();
   if (isAsking && !isOwn && page.ballot === null) return m.march_guide_take_over();
@@ -60,7 +60,7 @@ function hasRivals({ pending }: MarchView): boolean {
 
 export function coachGeneral(
   view: MarchView,
-  page: Page,
+  page: FortView,
   { open, pages, isSaddled }: MarchGeneral,
   isNew: boolean,
   cast: Cast,

@@ -11,11 +11,11 @@ import {
 } from '../../../../../shared/protocols/paxos/march/events.ts';
 import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
 import {
-  envelopesIn,
-  floodedAt,
-  pagesWith,
+  pendingEnvelopes,
+  floodedGeneral,
+  pagesInEnvelope,
   type MarchView,
-  type Pending,
+  type PendingRequest,
 } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import type { Pin } from '../../../../ui/board/pieces.ts';
@@ -29,10 +29,10 @@ import { letterLine, subjectOf } from './reading.ts';
 /** After news has interrupted the general, letters open by themselves again once the gate has been empty for this long. */
 const PAUSE_MS = 3000;
 
-const isLate = ({ letter }: Pending): boolean => isVanguards(letter.id);
+const isLate = ({ letter }: PendingRequest): boolean => isVanguards(letter.id);
 
 /** A friend's letter comes before the vanguard's, and then the one about the fort nearest the army. */
-const byUrgency = (a: Pending, b: Pending): number =>
+const byUrgency = (a: PendingRequest, b: PendingRequest): number =>
   Number(isLate(a)) - Number(isLate(b)) || (isLate(a) ? 0 : a.fort - b.fort);
 
 /**
@@ -40,15 +40,15 @@ const byUrgency = (a: Pending, b: Pending): number =>
  * urgent the next may be. So a reload, and the instructor's view of this seat, open the letter that the general has been
  * reading.
  */
-function inTurn(view: MarchView): readonly Pending[] {
-  const letters = envelopesIn(view).filter((one) => !isLate(one));
+function inTurn(view: MarchView): readonly PendingRequest[] {
+  const letters = pendingEnvelopes(view).filter((one) => !isLate(one));
   const opened = Math.max(view.lastSentAt, letters[0]?.at ?? 0);
   return letters.sort((a, b) => Number(a.at > opened) - Number(b.at > opened) || byUrgency(a, b));
 }
 
 export class MarchGeneral {
   /** The pages of the letter on the desk, as they were when it was opened. Only a long letter has more than one. */
-  pages = $state.raw<readonly Pending[]>([]);
+  pages = $state.raw<readonly PendingRequest[]>([]);
   readonly open = $derived(this.pages[0] ?? null);
   /** True if the general has selected a fort with no letter, perhaps to resend. A new letter then doesn't open by itself. */
   isBrowsing = $state(false);
@@ -86,8 +86,8 @@ export class MarchGeneral {
     });
   }
 
-  take(letter: Pending): void {
-    [this.#at.fort, this.pages, this.isBrowsing] = [letter.fort, pagesWith(this.#at.play.view, letter), false];
+  take(letter: PendingRequest): void {
+    [this.#at.fort, this.pages, this.isBrowsing] = [letter.fort, pagesInEnvelope(this.#at.play.view, letter), false];
   }
 
   /** Turning to the same fort again opens its next letter. */
@@ -101,12 +101,12 @@ export class MarchGeneral {
   /** The cards for a sender's waiting letters. A newcomer (`isNew`) sees the vanguard's letters, but can't open them. */
   waiting(from: Seat, cast: Cast, isNew: boolean): readonly Pin[] {
     const { view } = this.#at.play;
-    const cards = envelopesIn(view)
+    const cards = pendingEnvelopes(view)
       .filter(({ letter }) => letter.from === from)
       .sort(byUrgency)
       .map((one): Pin => {
         const { letter } = one;
-        const forts = pagesWith(view, one).map(({ fort }) => fort);
+        const forts = pagesInEnvelope(view, one).map(({ fort }) => fort);
         const hasRival = view.pending.some(
           (other) => forts.includes(other.fort) && !isLate(other) && other.letter.n !== letter.n,
         );
@@ -157,7 +157,7 @@ export class MarchGeneral {
   /** It takes a second tap to send a messenger into a flood. */
   #post(move: Extract<MarchMove, { type: 'answer' | 'long-answer' }>, hasReply: boolean): void {
     const { submission, play, now } = this.#at;
-    const drowns = hasReply && !this.isSaddled && floodedAt(play.view, now) === play.seat;
+    const drowns = hasReply && !this.isSaddled && floodedGeneral(play.view, now) === play.seat;
     if (drowns && submission.obstacle?.kind !== 'reminder') submission.remind(m.march_would_drown);
     else submission.submit({ ...move, ...(this.isSaddled && { horse: true }) });
   }

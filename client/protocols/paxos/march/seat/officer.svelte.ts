@@ -2,14 +2,14 @@
 import { acceptorsOf, armyOf, quorumOf, type Acceptor } from '../../../../../shared/engine/game/seats.ts';
 import { isRequest, type Reply } from '../../../../../shared/protocols/paxos/letters.ts';
 import type { MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
-import { atFort, hasLongLetters, ownerOf } from '../../../../../shared/protocols/paxos/march/header.ts';
+import { atFort, hasLongLetters, fortOwner } from '../../../../../shared/protocols/paxos/march/header.ts';
 import {
-  askedWith,
-  floodedAt,
+  fortsToResend,
+  floodedGeneral,
   messengersHome,
   newNumber,
   prepareFor,
-  type Page,
+  type FortView,
 } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { Pin } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
@@ -24,7 +24,7 @@ import { sentences } from '../../../../ui/words/text.ts';
 /** The forts that one prepare may cover, besides the open one. */
 interface Reach {
   readonly title: string;
-  readonly covers: (page: Page) => boolean;
+  readonly covers: (page: FortView) => boolean;
 }
 
 const DUE: Readonly<Record<Stage, OfficerStep | null>> = {
@@ -47,7 +47,7 @@ export class MarchOfficer {
   readonly due = $derived(DUE[this.stage]);
   readonly home = $derived.by(() => messengersHome(this.#at.play.view, this.#at.now));
 
-  readonly flooded = $derived.by(() => floodedAt(this.#at.play.view, this.#at.now));
+  readonly flooded = $derived.by(() => floodedGeneral(this.#at.play.view, this.#at.now));
 
   /** The numbers that the officer may ask with. */
   readonly numbers = $derived.by((): readonly number[] => {
@@ -70,7 +70,7 @@ export class MarchOfficer {
     );
   }
 
-  get #page(): Page {
+  get #page(): FortView {
     return atFort(this.#at.play.view.pages, this.#at.fort);
   }
 
@@ -83,12 +83,12 @@ export class MarchOfficer {
   get reaches(): readonly Reach[] {
     const { header, seat } = this.#at.play;
     if (!hasLongLetters(header.march)) return [];
-    const owner = ownerOf(header, this.#at.fort);
+    const owner = fortOwner(header, this.#at.fort);
     return [
       { title: m.march_reach_fort({ fort: fortName(header.march, this.#at.fort) }), covers: () => false },
       {
         title: owner === seat ? m.march_reach_own() : m.march_reach_their(),
-        covers: (page) => ownerOf(header, page.fort) === owner && (owner !== seat || this.#isStuck(page)),
+        covers: (page) => fortOwner(header, page.fort) === owner && (owner !== seat || this.#isStuck(page)),
       },
       { title: m.march_reach_road(), covers: () => true },
     ];
@@ -140,7 +140,9 @@ export class MarchOfficer {
     const [{ n, value }, to] = [ballot, [general]];
     const send = (): void =>
       this.#send(
-        value === null ? prepareFor(askedWith(play.view, this.#page), n, to) : { type: 'accept', fort, n, to, value },
+        value === null
+          ? prepareFor(fortsToResend(play.view, this.#page), n, to)
+          : { type: 'accept', fort, n, to, value },
       );
     const title = errand ? m.desk_resend() : m.desk_send();
     const label = m.desk_send_label({ action: title, letter: letterLabel(request), who });
@@ -148,7 +150,7 @@ export class MarchOfficer {
   }
 
   /** False while the round is going well, since a new number would end it. */
-  #isStuck(page: Page): boolean {
+  #isStuck(page: FortView): boolean {
     const stage = stageAt(this.#at.play.view, page, this.#at.now);
     return stage === 'refused' || (!page.ballot?.value && stage !== 'propose');
   }

@@ -5,19 +5,19 @@ import {
   ACCUSE_FROM_MS,
   hasLongLetters,
   HORSE_REST_MS,
-  ownerOf,
+  fortOwner,
   RAID_MS,
-  REPLACED_MS,
+  MESSENGER_TIMEOUT_MS,
 } from '../../../../../shared/protocols/paxos/march/header.ts';
 import {
-  ARRESTED,
-  errandsOf,
-  gapIn,
-  pagesWith,
+  ARREST_PENALTY,
+  messengersAway,
+  firstOpenFort,
+  pagesInEnvelope,
   whoSaid,
   type MarchView,
-  type Page,
-  type Pending,
+  type FortView,
+  type PendingRequest,
 } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { Letter } from '../../../../../shared/protocols/paxos/letters.ts';
 import { isOwnNumber } from '../../../../../shared/protocols/paxos/own-numbers.ts';
@@ -35,14 +35,14 @@ import type { StandIn } from './stand-ins.ts';
 /** Where an officer stands at a fort. It counts replies, and leaves reading them to the player. */
 export type Stage = 'ask' | 'wait' | 'silent' | 'refused' | 'propose' | 'attack';
 
-export function stageAt(view: MarchView, page: Page, now: number): Stage {
+export function stageAt(view: MarchView, page: FortView, now: number): Stage {
   const { ballot, fort } = page;
   if (ballot === null) return 'ask';
   const missing = quorumOf(view.header.armies) - whoSaid(page, ballot.value === null ? 'promise' : 'accepted').length;
   if (missing > 0 && ballot.value === null && ballot.at <= (view.raidedAt ?? -1)) return 'ask';
   if (missing <= 0) return ballot.value === null ? 'propose' : 'attack';
   const away = view.pending.filter(
-    (one) => one.fort === fort && one.letter.n === ballot.n && now < one.at + REPLACED_MS,
+    (one) => one.fort === fort && one.letter.n === ballot.n && now < one.at + MESSENGER_TIMEOUT_MS,
   );
   if (away.length < missing && whoSaid(page, 'reject').length > 0) return 'refused';
   return away.length > 0 ? 'wait' : 'silent';
@@ -53,7 +53,7 @@ const SPEECH_MS = 20_000;
 
 type Face = Pick<Tile, 'note' | 'icon'> & { readonly ready: boolean; readonly label?: string };
 
-function faceOf(view: MarchView, page: Page, holder: Seat | null, now: number): Face {
+function faceOf(view: MarchView, page: FortView, holder: Seat | null, now: number): Face {
   const { seat, pending } = view;
   if (isAcceptor(seat)) {
     const count = pending.filter((one) => one.fort === page.fort && !isVanguards(one.letter.id)).length;
@@ -92,14 +92,14 @@ export function hasTakenPart({ seat, sent, received, pages }: MarchView, since: 
 export function nextFort(view: MarchView, now: number): number {
   const own = view.pages.filter(
     (page) =>
-      page.order === null && (page.ballot !== null || (ownerOf(view.header, page.fort) ?? view.seat) === view.seat),
+      page.order === null && (page.ballot !== null || (fortOwner(view.header, page.fort) ?? view.seat) === view.seat),
   );
   const first = isAcceptor(view.seat) ? undefined : (own.find((page) => stageAt(view, page, now) !== 'wait') ?? own[0]);
-  return (first ?? gapIn(view))?.fort ?? view.pages.length;
+  return (first ?? firstOpenFort(view))?.fort ?? view.pages.length;
 }
 
 /** The question on an officer's desk. */
-export function promptAt({ header }: MarchView, page: Page, stage: Stage, step: OfficerStep): string {
+export function promptAt({ header }: MarchView, page: FortView, stage: Stage, step: OfficerStep): string {
   const { ballot, view } = page;
   const need = quorumOf(view.header.armies);
   if (ballot === null) return m.march_prompt_ask();
@@ -116,8 +116,8 @@ export function promptAt({ header }: MarchView, page: Page, stage: Stage, step: 
 }
 
 /** The fort that a letter is about, or how many forts a long letter covers. */
-export function subjectOf(view: MarchView, letter: Pending): string {
-  const count = pagesWith(view, letter).length;
+export function subjectOf(view: MarchView, letter: PendingRequest): string {
+  const count = pagesInEnvelope(view, letter).length;
   return count > 1 ? m.march_forts({ count }) : fortName(view.header.march, letter.fort);
 }
 
@@ -127,7 +127,7 @@ const USUAL_TRIP_MS = 10_000;
 /** An officer's messengers who are away, or a general's last reply if it was sent after this game time. */
 export function walkersOf(view: MarchView, now: number, since: number): readonly Walker[] {
   if (!isAcceptor(view.seat))
-    return errandsOf(view, now).map((errand) => {
+    return messengersAway(view, now).map((errand) => {
       const { letter, at } = errand;
       const label = subjectOf(view, errand) + (now - at > USUAL_TRIP_MS ? '?' : '');
       return { key: envelopeOf(letter), seat: letter.to, way: 'errand', label };
@@ -142,7 +142,7 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: 
     const { fort, order, signal } = page;
     const name = fortName(view.header.march, fort);
     if (order !== null) return fallenTile(name, order, standIn(order.by, order.at) ?? label(order.by));
-    const holder = signal?.say === 'mine' ? signal.by : ownerOf(view.header, fort);
+    const holder = signal?.say === 'mine' ? signal.by : fortOwner(view.header, fort);
     const face = faceOf(view, page, holder, now);
     const said =
       signal && (signal.say === 'mine' && signal.by !== view.seat ? m.march_say_claimed() : sayWords(signal.say));
@@ -232,7 +232,7 @@ export function newsOf(
     news.push({ at: OVERDUE_MS, isUrgent: true, words: m.march_news_endless() });
   if (accusation !== null) {
     const { at, guilty } = accusation;
-    const own = guilty ? m.march_news_guilty() : m.march_news_innocent({ count: ARRESTED });
+    const own = guilty ? m.march_news_guilty() : m.march_news_innocent({ count: ARREST_PENALTY });
     news.push({
       at,
       isUrgent: true,
@@ -246,7 +246,7 @@ export function newsOf(
  * The numbers that have beaten this officer's at a fort, and are certainly tonight's: the general had granted a lower one
  * first. Any other refusal may be for a promise that the vanguard left.
  */
-function rivalNumbers({ view }: Page): readonly number[] {
+function rivalNumbers({ view }: FortView): readonly number[] {
   const replies = [...view.received.values()].flatMap(({ letter }) =>
     're' in letter && !isVanguards(letter.re) ? letter : [],
   );
@@ -256,7 +256,7 @@ function rivalNumbers({ view }: Page): readonly number[] {
 }
 
 /** The officer who is known to have outbid this player's last round. */
-export function rivalAt(page: Page): Seat | null {
+export function rivalAt(page: FortView): Seat | null {
   const [n, { header }] = [Math.max(0, ...rivalNumbers(page)), page.view];
   return proposersOf(header.armies).find((one) => n > (page.ballot?.n ?? n) && isOwnNumber(one, header, n)) ?? null;
 }
@@ -271,7 +271,7 @@ export function requestsFrom({ received }: MarchView, officer: Seat): Record<'as
 }
 
 /** Whether this general has yet to answer such a letter tonight: one to refuse, or an accept that raises the promise. */
-export function isNewKind({ sent }: MarchView, { view }: Page, { kind, n }: Pending['letter']): boolean {
+export function isNewKind({ sent }: MarchView, { view }: FortView, { kind, n }: PendingRequest['letter']): boolean {
   const replies = sent.flatMap((one) => ('re' in one && !isVanguards(one.id) ? one : []));
   if (n < view.notebook.promised) return !replies.some((one) => one.kind === 'reject');
   const roundOf = (one: (typeof replies)[number]): string => `${fortOfLetter(one.id)} ${one.n}`;

@@ -6,9 +6,9 @@
   import {
     eventsOf,
     solutionFor,
-    tryAgain,
-    wrongIn,
-    type Attempt,
+    isCorrectRetry,
+    hintsAgainst,
+    type RetryAttempt,
   } from '../../../../../shared/protocols/paxos/replay/retry.ts';
   import { LivePlayerGame } from '../../../../game/model/live-player-game.svelte.ts';
   import type { Retry } from '../../../../game/seat/desk-props.ts';
@@ -67,10 +67,10 @@
     return move.reply?.kind === 'reject' && solution.reply?.kind === 'reject' ? solution : move;
   }
 
-  function attempt(move: Attempt): void {
+  function attempt(move: RetryAttempt): void {
     // One tap may make several moves, and the first decides.
     if (said?.isOver) return;
-    if (!tryAgain(log, mistake, move)) {
+    if (!isCorrectRetry(log, mistake, move)) {
       said = { words: command.type === 'answer' ? m.retry_missed_letter : m.retry_missed, isOver: false };
       return;
     }
@@ -79,7 +79,7 @@
     finish(move, () => (move !== 'nothing' && rightWords(move, view)) || reason());
   }
 
-  function finish(move: Attempt, words: () => string): void {
+  function finish(move: RetryAttempt, words: () => string): void {
     if (move !== 'nothing') live.take(eventsOf(view, move));
     said = { words, isOver: true };
   }
@@ -94,7 +94,7 @@
     letter: command.type === 'answer' ? command.re : null,
     moves: solution === null ? [command] : [command, solution],
     // An order without proof is stopped too, although a live game only warns of it.
-    hintsOn: (move: PlayerCommand) => wrongIn(view, meant(move)).map((hint) => ({ ...hint, certain: true })),
+    hintsOn: (move: PlayerCommand) => hintsAgainst(view, meant(move)).map((hint) => ({ ...hint, certain: true })),
     // The hints say where to look, and then what was wrong.
     hints: [...(decision ? helpWords(decision.act).slice(0, 1) : []), ...remarks.map(hintWords)],
     show: () => finish(solution ?? 'nothing', () => sentences([solutionWords(), m.retry_shown()])),

@@ -2,9 +2,9 @@
 import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
 import { instanceId } from '../../../../../shared/engine/judge/instances.ts';
 import {
-  follows,
+  continuesMistake,
   mistakesIn,
-  type Mistake,
+  type PlayerMistake,
   type PlayerLog,
 } from '../../../../../shared/protocols/paxos/replay/retry.ts';
 import { recall, remember } from '../../../../platform/browser/storage.ts';
@@ -23,7 +23,7 @@ export interface Task {
   readonly session: string;
   readonly log: PlayerLog;
   readonly names: Names;
-  readonly mistake: Mistake;
+  readonly mistake: PlayerMistake;
   /** The log positions of this mistake, and of those that only follow from it. A result for any of them counts. */
   readonly counts: readonly number[];
 }
@@ -66,7 +66,7 @@ function tasksOf(session: string, log: PlayerLog, names: Names): readonly Task[]
   const tasks: (Task & { readonly counts: number[] })[] = [];
   for (const mistake of mistakesIn(log)) {
     const last = tasks.at(-1);
-    if (last !== undefined && follows(mistake, last.mistake)) last.counts.push(mistake.count);
+    if (last !== undefined && continuesMistake(mistake, last.mistake)) last.counts.push(mistake.count);
     else tasks.push({ session, log, names, mistake, counts: [mistake.count] });
   }
   return tasks;

@@ -6,11 +6,15 @@
   import { isRequest, type Request } from '../../../../../shared/protocols/paxos/letters.ts';
   import { claimOf } from '../../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
   import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-  import { adviceOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-  import { dueMove, newRound } from '../../../../../shared/protocols/paxos/replay/correct-players.ts';
-  import { moveBy } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
+  import { advisedAnswer } from '../../../../../shared/protocols/paxos/play/help.ts';
+  import { dueMove, prepareNewRound } from '../../../../../shared/protocols/paxos/replay/correct-players.ts';
+  import { moveAction } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
   import type { Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
-  import { granting, previewOf, refusing } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
+  import {
+    grantingAnswer,
+    previewOf,
+    refusingAnswer,
+  } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import type { Analysis } from '../../../../replay/viewer/analysis.svelte.ts';
   import Badge from '../../../../ui/parts/Badge.svelte';
@@ -43,7 +47,7 @@
   const pairs = new Map(
     [...known, ...(notebook.accepted ? [notebook.accepted] : [])].map((one) => [pairSign(one), one]),
   );
-  const round = isProposer(seat) ? newRound(board, seat) : null;
+  const round = isProposer(seat) ? prepareNewRound(board, seat) : null;
   const due = dueMove(board, seat) ?? round;
 
   /** A kind of move, or the index of the request to answer. */
@@ -56,7 +60,9 @@
   );
   let value = $state((due && 'value' in due ? due.value : null) ?? view.header.wish ?? times[0] ?? '');
   let pair = $state(notebook.accepted ? pairSign(notebook.accepted) : '');
-  let reply = $derived<string>(request && adviceOn(view, request.id).reply?.kind === 'reject' ? 'refuse' : 'grant');
+  let reply = $derived<string>(
+    request && advisedAnswer(view, request.id).reply?.kind === 'reject' ? 'refuse' : 'grant',
+  );
   let isWritten = $state(true);
   const omitted = $state<Partial<Record<Seat, boolean>>>({});
 
@@ -68,8 +74,8 @@
   });
 
   function answer(asked: Request): PlayerCommand {
-    if (reply === 'refuse') return refusing(board, asked);
-    const granted = granting(board, asked, pairs.get(pair) ?? null);
+    if (reply === 'refuse') return refusingAnswer(board, asked);
+    const granted = grantingAnswer(board, asked, pairs.get(pair) ?? null);
     return { ...granted, ...(!isWritten && { entry: {} }), ...(reply === 'none' && { reply: null }) };
   }
 
@@ -92,7 +98,7 @@
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    if (typeof move !== 'string') void analysis.play(moveBy(seat, move));
+    if (typeof move !== 'string') void analysis.play(moveAction(seat, move));
   }
 </script>
 

@@ -2,14 +2,14 @@
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import type { GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
-import { playOn } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
+import { applyReaderAction } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
 import type { Analyser } from '../../../../replay/viewer/analysis.svelte.ts';
 import { refusalWords } from '../../../../ui/words/refusals.ts';
 import { alternativesTo } from './rows.ts';
 
 const analyser: Analyser = {
   playOn(record, seq, action) {
-    const events = playOn(record as SessionRecord, seq, action);
+    const events = applyReaderAction(record as SessionRecord, seq, action);
     return 'code' in events ? () => refusalWords({ ok: false, ...events }) : events;
   },
   alternatives: (record, move) => alternativesTo(record as SessionRecord, move as readonly GameEvent[]),

@@ -7,7 +7,7 @@ import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/c
 import { letterSentBy, type GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { boardAfter, type Board } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
-import { moveBy } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
+import { moveAction } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
 import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
 import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
@@ -48,7 +48,7 @@ function choicesOf(board: Board, seat: Seat, moves: readonly PlayerCommand[], ex
     if ('code' in preview) return [];
     const [sent] = preview.acts.map(letterSentBy);
     if (sent && except && letterLabel(sent) === letterLabel(except)) return [];
-    return [{ label: labelOf(board, seat, move), action: moveBy(seat, move), breaks: preview.breaks }];
+    return [{ label: labelOf(board, seat, move), action: moveAction(seat, move), breaks: preview.breaks }];
   });
 }
 

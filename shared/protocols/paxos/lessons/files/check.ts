@@ -4,8 +4,8 @@ import * as v from 'valibot';
 import { faultInJson } from '../../../../files/json-fault.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 import type { Lesson } from '../lesson.ts';
-import { SCENE_LESSON } from './schema.ts';
-import { sceneLessonFaults, senseFaults, type Shape } from './sense.ts';
+import { SCENE_LESSON_SCHEMA } from './schema.ts';
+import { sceneLessonFaults, semanticFaults, type ShapeReport } from './sense.ts';
 import { shapeFault, unknownFields } from '../../../../learning/lessons/shape-faults.ts';
 import { LESSON_FORMAT } from '../../../../learning/lessons/lesson.ts';
 
@@ -21,13 +21,13 @@ const LONGEST_TEXT = 6 * LARGEST_LESSON;
 /** A version of the lesson file: its schema, and the checks of its plot. */
 export interface LessonFormat {
   readonly schema: v.GenericSchema<unknown, Lesson>;
-  readonly plotFaults: (lesson: Lesson, shape: Shape) => readonly LessonFault[];
+  readonly plotFaults: (lesson: Lesson, shape: ShapeReport) => readonly LessonFault[];
 }
 
 /** An earlier version that is still read. `is` tells whether a file has it. */
 export type OlderFormat = LessonFormat & { readonly name: string; readonly is: (file: unknown) => boolean };
 
-const SCENES: LessonFormat = { schema: SCENE_LESSON, plotFaults: sceneLessonFaults };
+const SCENES: LessonFormat = { schema: SCENE_LESSON_SCHEMA, plotFaults: sceneLessonFaults };
 const formatOf = (file: unknown, older?: OlderFormat): LessonFormat => (older?.is(file) === true ? older : SCENES);
 
 export function parseLesson(text: string, older?: OlderFormat): CheckedLesson {
@@ -46,7 +46,7 @@ export function checkLesson(value: unknown, older?: OlderFormat): CheckedLesson 
     ...(issues ?? []).flatMap((issue) => shapeFault(issue, formats) ?? []),
     ...(typeof value === 'object' ? unknownFields(value, output) : []),
   ];
-  const faults = [...shape, ...senseFaults(output, shape, plotFaults)];
+  const faults = [...shape, ...semanticFaults(output, shape, plotFaults)];
   if (faults.length > 0 || !success) return { ok: false, faults: onePerPlace(faults) };
   return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
 }

@@ -3,7 +3,7 @@ import { severityOf } from '../../rules.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 import type { Goal, Lesson } from '../lesson.ts';
 
-export function contradictions({ goals, expect, seats }: Lesson): readonly LessonFault[] {
+export function contradictionFaults({ goals, expect, seats }: Lesson): readonly LessonFault[] {
   const faults: LessonFault[] = [];
   const say = (path: string, what: string, and: string) => {
     faults.push({ path, code: 'contradiction', params: { what, and } });

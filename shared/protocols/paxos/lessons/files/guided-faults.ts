@@ -1,6 +1,6 @@
 /** Finds rule violations that a guided lesson expects but can't get, because the guided level blocks wrong acts on every seat. */
 import { isBlocked } from '../../../../engine/game/header.ts';
-import { causeOf, severityOf, type RuleId } from '../../rules.ts';
+import { ruleCauseOf, severityOf, type RuleId } from '../../rules.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { stepsIn } from './scene-faults.ts';
@@ -14,7 +14,7 @@ export function guidedFaults(
   if (!sound('level') || level !== 'guided') return [];
   const faults: LessonFault[] = [];
   const sayRule = (path: string, rule: RuleId) => {
-    if (sound(path) && isBlockedWhenGuided(rule)) faults.push(againstGuided(path, rule));
+    if (sound(path) && isBlockedWhenGuided(rule)) faults.push(guidedConflict(path, rule));
   };
   for (const [i, goal] of there('goals') ? goals.entries() : []) {
     if (sound(`goals.${i}`) && goal.kind === 'break') sayRule(`goals.${i}`, goal.rule);
@@ -29,9 +29,9 @@ export function guidedFaults(
 }
 
 export function isBlockedWhenGuided(rule: RuleId): boolean {
-  return isBlocked('guided', { severity: severityOf(rule), certain: causeOf(rule) !== 'hidden' });
+  return isBlocked('guided', { severity: severityOf(rule), certain: ruleCauseOf(rule) !== 'hidden' });
 }
 
-export function againstGuided(path: string, what: string): LessonFault {
+export function guidedConflict(path: string, what: string): LessonFault {
   return { path, code: 'contradiction', params: { what, and: 'guided' } };
 }

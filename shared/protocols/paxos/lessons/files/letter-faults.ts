@@ -9,7 +9,7 @@ export function seatFaults(seat: Seat, path: string, armies: number | null): rea
   return [{ path, code: 'no-such-seat', params: { seat, armies } }];
 }
 
-export function wayFaults(match: LetterMatch, path: string, armies: number | null): readonly LessonFault[] {
+export function routeFaults(match: LetterMatch, path: string, armies: number | null): readonly LessonFault[] {
   const { from, to, kind } = match;
   const faults: LessonFault[] = [
     ...(from === undefined ? [] : seatFaults(from, `${path}.from`, armies)),
@@ -38,9 +38,9 @@ function goes({ from, to, kind, n }: LetterMatch): boolean {
   }
 }
 
-export function momentFaults(moment: ReleaseTrigger, path: string, armies: number | null): readonly LessonFault[] {
+export function untilFaults(moment: ReleaseTrigger, path: string, armies: number | null): readonly LessonFault[] {
   const { type, kind } = moment;
-  const faults = wayFaults(moment, path, armies);
+  const faults = routeFaults(moment, path, armies);
   if (type !== 'answered' || kind === undefined || kind === 'prepare' || kind === 'accept') return faults;
   return [...faults, { path: `${path}.type`, code: 'never-happens', params: { type, kind } }];
 }

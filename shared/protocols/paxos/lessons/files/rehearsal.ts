@@ -5,7 +5,7 @@
 import type { SessionRecord } from '../../play/record.ts';
 import type { GameState } from '../../play/state.ts';
 import { playByBots } from '../../../../learning/lessons/by-bots.ts';
-import { isAchieved } from '../../play/scene/conditions.ts';
+import { isTurnAchieved } from '../../play/scene/conditions.ts';
 import { MOST_MESSENGERS } from '../../play/scene/turns.ts';
 import { isTurn } from '../../../../engine/game/scene/scene.ts';
 import { judgeRecord } from '../../judge/judge.ts';
@@ -41,7 +41,7 @@ function playThrough(lesson: SceneLesson): { readonly record: SessionRecord; rea
     const { scene } = state;
     if (scene !== null && (event.type === 'stepped' || event.type === 'ended')) {
       const [path = '', step] = steps[scene.index] ?? [];
-      if (step !== undefined && isTurn(step) && !isAchieved(state, scene, step)) {
+      if (step !== undefined && isTurn(step) && !isTurnAchieved(state, scene, step)) {
         failures.push(
           scene.offstage.directed < MOST_MESSENGERS
             ? { path, code: 'step-fails', params: { seat: step.by, what: step.do } }

@@ -1,10 +1,10 @@
 /** Finds what can't be played in a version-2 lesson, without playing it. rehearsal.ts finds the rest by playing. */
 import { isTurn } from '../../../../engine/game/scene/scene.ts';
-import type { Scene, Step, Turn } from '../../play/scene/scene.ts';
+import type { Scene, SceneStep, Turn } from '../../play/scene/scene.ts';
 import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '../../../../engine/game/seats.ts';
 import type { LessonFault, LessonFaultCode } from '../../../../learning/lessons/fault.ts';
 import type { Goal, SceneLesson } from '../lesson.ts';
-import { seatFaults, wayFaults } from './letter-faults.ts';
+import { seatFaults, routeFaults } from './letter-faults.ts';
 import { MOST_QUESTIONS } from '../../../../learning/lessons/schema.ts';
 
 /** Tests the shape of the value at a path. See sense.ts. */
@@ -16,7 +16,7 @@ interface Game {
   readonly letters: 'paxos' | 'announcements' | null;
 }
 
-type Located = readonly [path: string, step: Step];
+type Located = readonly [path: string, step: SceneStep];
 
 const fault = (path: string, code: LessonFaultCode, params: LessonFault['params'] = {}): LessonFault => ({
   path,
@@ -58,10 +58,10 @@ function listFaults(seats: readonly Seat[], path: string, armies: number | null)
 }
 
 /** The steps that make sense in a game that has only announcements. */
-const WITHOUT_PAXOS: ReadonlySet<Step['do']> = new Set(['confirm', 'order', 'ask', 'raid', 'recover', 'release']);
+const WITHOUT_PAXOS: ReadonlySet<SceneStep['do']> = new Set(['confirm', 'order', 'ask', 'raid', 'recover', 'release']);
 
 function stepFaults(
-  step: Step,
+  step: SceneStep,
   path: string,
   officers: readonly Seat[] | null,
   { armies, letters }: Game,
@@ -84,7 +84,7 @@ function stepFaults(
   }
   if ('on' in step) faults.push(...seatFaults(step.on, `${path}.on`, armies));
   for (const [i, { match }] of (step.letters ?? []).entries()) {
-    faults.push(...wayFaults(match, `${path}.letters.${i}.match`, armies));
+    faults.push(...routeFaults(match, `${path}.letters.${i}.match`, armies));
   }
   for (const seat of Object.keys(step.say ?? {}) as Seat[]) {
     faults.push(...seatFaults(seat, `${path}.say.${seat}`, armies));
@@ -95,7 +95,7 @@ function stepFaults(
 /** A step, and the seats that are down when it begins. */
 interface Moment {
   readonly path: string;
-  readonly step: Step;
+  readonly step: SceneStep;
   readonly down: readonly Seat[];
 }
 
@@ -109,10 +109,10 @@ function momentsOf(steps: readonly Located[]): readonly Moment[] {
   });
 }
 
-const PROOFS: ReadonlySet<Step['do']> = new Set(['claim', 'order', 'announce']);
+const PROOFS: ReadonlySet<SceneStep['do']> = new Set(['claim', 'order', 'announce']);
 
 /** Whether the officer may send a proposal in this step. */
-const proposes = (step: Step): step is Step & Turn => step.do === 'accept' || PROOFS.has(step.do);
+const proposes = (step: SceneStep): step is SceneStep & Turn => step.do === 'accept' || PROOFS.has(step.do);
 
 /** Faults that depend on the steps before. */
 function plotFaults(steps: readonly Located[], { armies, letters }: Game): readonly LessonFault[] {

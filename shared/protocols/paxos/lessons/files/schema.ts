@@ -9,9 +9,9 @@ import { settingSchemas } from '../../../../engine/room/settings-schema.ts';
 import type { PlotSetting } from '../../../../engine/room/settings.ts';
 import { outline } from '../../outline.ts';
 import type { RoomSettings } from '../../room/settings.ts';
-import { DECISION_ACTS, OUTCOMES, ROUTINES, SABOTAGE, type Goal, type SceneLesson } from '../lesson.ts';
+import { DECISION_ACTS, OUTCOMES, ROUTINES, SABOTAGE_RULES, type Goal, type SceneLesson } from '../lesson.ts';
 import { time, match, valley } from '../../play/command-schemas.ts';
-import { TURNS, type Scene, type Step } from '../../play/scene/scene.ts';
+import { TURN_GOALS, type Scene, type SceneStep } from '../../play/scene/scene.ts';
 import { TOPICS } from '../../questions/concepts.ts';
 import { RULES, type RuleId } from '../../rules.ts';
 
@@ -20,7 +20,7 @@ const LONGEST_NARRATION = 200;
 const MOST_STEPS = 24;
 
 const RULE_IDS: readonly RuleId[] = RULES.map(({ id }) => id);
-export const rule = v.picklist(RULE_IDS);
+export const ruleSchema = v.picklist(RULE_IDS);
 
 const textOf = (longest: number): v.GenericSchema<unknown, Text> => {
   const words = v.exactOptional(v.pipe(v.string('text'), v.maxLength(longest)));
@@ -48,9 +48,9 @@ const anyStep = {
   unless: v.exactOptional(v.literal('broken')),
 };
 
-const step: v.GenericSchema<unknown, Step> = v.variant('do', [
+const step: v.GenericSchema<unknown, SceneStep> = v.variant('do', [
   v.strictObject({
-    do: v.picklist(TURNS),
+    do: v.picklist(TURN_GOALS),
     by: officer,
     reach: v.exactOptional(some(acceptor)),
     open: v.exactOptional(v.boolean('yes-no')),
@@ -63,7 +63,7 @@ const step: v.GenericSchema<unknown, Step> = v.variant('do', [
   v.strictObject({ do: v.literal('release'), ...anyStep }),
 ]);
 
-export const SCENE: v.GenericSchema<unknown, Scene> = v.strictObject({
+export const SCENE_SCHEMA: v.GenericSchema<unknown, Scene> = v.strictObject({
   officers: listOf(officer, 1, MAX_ARMIES),
   together: v.exactOptional(v.boolean('yes-no')),
   prologue: v.exactOptional(listOf(step, 0, MOST_STEPS)),
@@ -75,7 +75,7 @@ const goal: v.GenericSchema<unknown, Goal> = v.variant('kind', [
     kind: v.picklist(['consensus', 'undecided', 'broken', 'victory', 'clean', 'decide', 'answer', 'know']),
   }),
   v.strictObject({ kind: v.literal('chosen'), value: time }),
-  v.strictObject({ kind: v.literal('break'), rule }),
+  v.strictObject({ kind: v.literal('break'), rule: ruleSchema }),
   v.strictObject({ kind: v.literal('delay'), for: durationSchema, budget: v.exactOptional(number) }),
 ]);
 
@@ -109,7 +109,7 @@ export const PLAYER_FIELDS = {
 const routine = v.exactOptional(v.picklist(ROUTINES));
 
 /** A lesson as a room stores it. A built-in lesson has only its id. */
-export const LESSONS_IN_ROOM = [
+export const ROOM_LESSON_SCHEMAS = [
   v.strictObject({ id: lessonId }),
   v.strictObject({ ...PLAYER_FIELDS, routine }),
 ] as const;
@@ -126,14 +126,14 @@ export const LESSON_FIELDS = {
   expect: v.strictObject({
     outcome: listOf(v.picklist(OUTCOMES), 1, OUTCOMES.length),
     chosen: v.exactOptional(listOf(time, 0, 4)),
-    breaks: v.exactOptional(listOf(rule, 0, RULE_IDS.length)),
+    breaks: v.exactOptional(listOf(ruleSchema, 0, RULE_IDS.length)),
   }),
 };
 
-export const SCENE_LESSON = v.strictObject({
+export const SCENE_LESSON_SCHEMA = v.strictObject({
   format: v.literal(LESSON_FORMAT),
   ...LESSON_FIELDS,
   routine,
-  saboteur: v.exactOptional(v.strictObject({ seat: officer, rule: v.picklist(SABOTAGE) })),
-  scene: SCENE,
+  saboteur: v.exactOptional(v.strictObject({ seat: officer, rule: v.picklist(SABOTAGE_RULES) })),
+  scene: SCENE_SCHEMA,
 } satisfies Readonly<Record<keyof SceneLesson, unknown>>);

@@ -1,10 +1,10 @@
 /** Semantic checks of a lesson. Each part is checked if its own shape is valid. */
 import { isAcceptor } from '../../../../engine/game/seats.ts';
-import { contradictions } from './contradictions.ts';
+import { contradictionFaults } from './contradictions.ts';
 import type { LessonFault } from '../../../../learning/lessons/fault.ts';
 import { guidedFaults } from './guided-faults.ts';
 import type { Lesson, SceneLesson } from '../lesson.ts';
-import { momentFaults, seatFaults, wayFaults } from './letter-faults.ts';
+import { untilFaults, seatFaults, routeFaults } from './letter-faults.ts';
 import { castFaults, sceneFaults } from './scene-faults.ts';
 import { textFaults } from './text-faults.ts';
 
@@ -12,7 +12,7 @@ import { textFaults } from './text-faults.ts';
 const BLOCKING: ReadonlySet<string> = new Set(['missing', 'bad-field', 'not-one-of']);
 
 /** What the schema has found out about a lesson. */
-export interface Shape {
+export interface ShapeReport {
   /** Whether the value at this path is valid throughout. */
   readonly sound: (path: string) => boolean;
   /** Whether the value at this path is usable. It may still contain invalid parts. */
@@ -22,10 +22,10 @@ export interface Shape {
 }
 
 /** `given` is the schema's output, which may be invalid. `shape` lists the faults that the schema found. */
-export function senseFaults(
+export function semanticFaults(
   given: unknown,
   shape: readonly LessonFault[],
-  plotFaults: (lesson: Lesson, shape: Shape) => readonly LessonFault[],
+  plotFaults: (lesson: Lesson, shape: ShapeReport) => readonly LessonFault[],
 ): readonly LessonFault[] {
   const blocked = shape.filter(({ code }) => BLOCKING.has(code)).map(({ path }) => path);
   if (blocked.includes('') || typeof given !== 'object' || given === null) return [];
@@ -47,8 +47,8 @@ export function senseFaults(
   for (const [i, line] of listAt(there('valley.script'), there('valley') ? lesson.valley.script : [])) {
     const path = `valley.script.${i}`;
     if (!sound(path)) continue;
-    faults.push(...wayFaults(line.match, `${path}.match`, armies));
-    if (line.do === 'hold' && line.until !== null) faults.push(...momentFaults(line.until, `${path}.until`, armies));
+    faults.push(...routeFaults(line.match, `${path}.match`, armies));
+    if (line.do === 'hold' && line.until !== null) faults.push(...untilFaults(line.until, `${path}.until`, armies));
   }
   for (const [i, decision] of listAt(there('decisions'), lesson.decisions ?? [])) {
     const path = `decisions.${i}`;
@@ -60,12 +60,12 @@ export function senseFaults(
     }
   }
   faults.push(...plotFaults(lesson, { sound, there, armies }));
-  if (sound('goals') && sound('expect') && sound('seats')) faults.push(...contradictions(lesson));
+  if (sound('goals') && sound('expect') && sound('seats')) faults.push(...contradictionFaults(lesson));
   faults.push(...guidedFaults(lesson, sound, there));
   return faults;
 }
 
-export function sceneLessonFaults(lesson: Lesson, { sound, there, armies }: Shape): readonly LessonFault[] {
+export function sceneLessonFaults(lesson: Lesson, { sound, there, armies }: ShapeReport): readonly LessonFault[] {
   if (lesson.scene === undefined || !there('scene')) return [];
   const game = { armies, letters: sound('letters') ? (lesson.letters ?? 'paxos') : null } as const;
   return [

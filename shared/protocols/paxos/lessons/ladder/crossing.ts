@@ -12,7 +12,7 @@ import {
   text,
 } from './notation.ts';
 
-export const crossing = courseLesson('crossing', {
+export const crossingLesson = courseLesson('crossing', {
   idea: text(
     'A general who has promised a number refuses lower ones. If the promises report different times, the officer proposes the one with the highest number.',
     '承诺之后，更小的编号一律拒绝；如果承诺报告几个进攻时间，用编号最大的那个。',

@@ -1,6 +1,6 @@
 import { accept, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const duel = courseLesson('duel', {
+export const duelLesson = courseLesson('duel', {
   idea: text(
     'Even when everyone follows the rules, a time may never be chosen. Paxos guarantees safety, but not progress.',
     '谁都没有违反规则，却什么也没选定：Paxos 保证安全性（safety），不保证活性（liveness）。',

@@ -1,5 +1,5 @@
 /** Shorthand for writing the built-in lessons. It yields plain data, the same as a lesson file holds. */
-import type { Step, Turn } from '../../play/scene/scene.ts';
+import type { SceneStep, Turn } from '../../play/scene/scene.ts';
 import type { Acceptor, Proposer } from '../../../../engine/game/seats.ts';
 import type { Topic } from '../../questions/concepts.ts';
 import { lessonOutlineOf, type LessonId } from '../../../../learning/course/lesson-outlines.ts';
@@ -21,7 +21,7 @@ export function courseLesson(id: LessonId, written: LessonSource<SceneLesson, ty
 
 const turn =
   (task: Turn['do']) =>
-  (by: Proposer, ...reach: readonly Acceptor[]): Step & Turn => ({
+  (by: Proposer, ...reach: readonly Acceptor[]): SceneStep & Turn => ({
     do: task,
     by,
     ...(reach.length > 0 ? { reach } : {}),
@@ -34,7 +34,7 @@ export const order = turn('order');
 export const announce = turn('announce');
 export const confirm = turn('confirm');
 
-export const ask = (topic: Topic): Step => ({ do: 'ask', topic });
+export const ask = (topic: Topic): SceneStep => ({ do: 'ask', topic });
 
 /** Steps 1 to 4 of the story's second scene. Both officers get a majority of promises, and general 2 is in both. */
 export const BOTH_PREPARE = [prepare('P1', 'A1', 'A2'), prepare('P2', 'A2', 'A3')] as const;

@@ -1,6 +1,6 @@
 import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const overtaken = courseLesson('overtaken', {
+export const overtakenLesson = courseLesson('overtaken', {
   idea: text(
     'A time that only one general has accepted may never be chosen, even when everyone follows the rules.',
     '只有一个将军接受的时间，可能最后没有选定，而且谁也没有违规。',

@@ -5,7 +5,7 @@ const MINUTE = 60_000;
 /** Capturing only the accept letters takes about 8 messengers. Capturing everything takes 30 or more. */
 const BUDGET = 20;
 
-export const redArmy = courseLesson('red-army', {
+export const redArmyLesson = courseLesson('red-army', {
   idea: text(
     'By controlling the valley, you can stop the armies from agreeing, but you can’t make them choose two different times.',
     '掌握山谷的人，可以阻止达成共识，却永远无法破坏一致性。',

@@ -1,6 +1,6 @@
 import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const retry = courseLesson('retry', {
+export const retryLesson = courseLesson('retry', {
   idea: text(
     'To retry, start again: send prepare with a higher number, then go by what the new promises report.',
     '重试就是从头开始：用更大的编号，先询问，再看新的承诺报告了什么进攻时间。',

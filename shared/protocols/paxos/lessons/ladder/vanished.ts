@@ -1,6 +1,6 @@
 import { accept, announce, ask, card, courseLesson, prepare, text } from './notation.ts';
 
-export const vanished = courseLesson('vanished', {
+export const vanishedLesson = courseLesson('vanished', {
   idea: text(
     'There’s no need to wait for an officer to come back. If a time may already have been chosen, the next officer always hears about it.',
     '不必等谁回来：接着提议的参谋，一定会听到可能已经选定的进攻时间。',

@@ -1,10 +1,10 @@
 /** A lesson for a full room: all three officers write at the start, and every general has letters to answer. */
-import type { Step } from '../../play/scene/scene.ts';
+import type { SceneStep } from '../../play/scene/scene.ts';
 import type { SceneLesson } from '../lesson.ts';
 import { accept, announce, ask, card, LESSON_DEFAULTS, prepare, text } from '../ladder/notation.ts';
 
 /** Officer 1's time reaches one general. Officer 2 hears of it and gets it chosen, and officer 3 comes last. */
-export const COLLISION: readonly Step[] = [
+export const COLLISION: readonly SceneStep[] = [
   prepare('P1'),
   { ...accept('P1', 'A1'), letters: [{ match: { kind: 'accept', to: 'A3' }, do: 'hold' }] },
   prepare('P2', 'A1', 'A2'),

@@ -3,7 +3,7 @@ import type { SceneLesson } from '../lesson.ts';
 import { ask, card, LESSON_DEFAULTS, order, text } from '../ladder/notation.ts';
 import { allAtOnce, COLLISION } from './all-at-once.ts';
 
-export const saboteur: SceneLesson = {
+export const saboteurLesson: SceneLesson = {
   ...LESSON_DEFAULTS,
   id: 'saboteur',
   title: text('A saboteur in the room', '房间里的破坏者'),

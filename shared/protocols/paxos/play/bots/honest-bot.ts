@@ -4,13 +4,13 @@ import { firstKnownAt } from '../../knowledge.ts';
 import type { PlayerCommand } from '../commands.ts';
 import type { PlayerView } from '../view.ts';
 import { generalBot } from './general-bot.ts';
-import { officerBot, type OfficerTemper } from './officer-bot.ts';
+import { officerBot, type OfficerBotOptions } from './officer-bot.ts';
 
 /** The next act, or null while there is nothing to do. `now` is game time. */
-export function honestBot(view: PlayerView, temper: OfficerTemper, now: number): PlayerCommand | null {
+export function honestBot(view: PlayerView, temper: OfficerBotOptions, now: number): PlayerCommand | null {
   if (isAcceptor(view.seat)) return generalBot(view);
   // A game with only announcements has no proposals.
-  return view.header.letters === 'announcements' ? echo(view, temper.wish) : officerBot(view, temper, now);
+  return view.header.letters === 'announcements' ? twoGeneralsBot(view, temper.wish) : officerBot(view, temper, now);
 }
 
 /** The limit on confirmations. More of them add no certainty. */
@@ -20,7 +20,7 @@ const MOST_ECHOES = 50;
  * Plays one of two armies that want to be sure of each other. It confirms every announcement with another one. It
  * attacks once one of its own is confirmed, although its last one may not arrive.
  */
-export function echo(view: PlayerView, wish: string): PlayerCommand | null {
+export function twoGeneralsBot(view: PlayerView, wish: string): PlayerCommand | null {
   const { seat, header, received, sent, order } = view;
   const others = seatsOf(header.armies).filter((other): other is Seat => isProposer(other) && other !== seat);
   const heard = [...received.values()].filter(({ letter }) => letter.kind === 'announce');

@@ -10,7 +10,7 @@ import { acceptorsOf, armiesOf, armyOf, quorumOf, seatsOf } from '../../../../en
 import type { PlayerCommand } from '../commands.ts';
 import type { PlayerView } from '../view.ts';
 
-export interface OfficerTemper {
+export interface OfficerBotOptions {
   /** The time that it proposes if no promise reports a value. */
   readonly wish: string;
   /** Milliseconds of game time without progress before it tries a higher number. Unequal values end a proposer duel. */
@@ -24,12 +24,12 @@ export interface OfficerTemper {
 }
 
 /** The next act, or null while it waits for letters. `now` is game time. */
-export function officerBot(view: PlayerView, temper: OfficerTemper, now: number): PlayerCommand | null {
+export function officerBot(view: PlayerView, temper: OfficerBotOptions, now: number): PlayerCommand | null {
   const { wish, patience, used = 0, stubborn = false, hasty = false } = temper;
   const { proposer, knowledge, header } = view;
   const heeds = (value: string): boolean => !stubborn || value === wish;
   const known = firstKnownAt(knowledge.known);
-  if (known !== null && heeds(known.value)) return paperwork(view)[0] ?? null;
+  if (known !== null && heeds(known.value)) return closingMoves(view)[0] ?? null;
   const told = firstKnownAt(knowledge.told);
   if (told !== null && heeds(told.value)) return view.order === undefined ? { type: 'order', value: told.value } : null;
 
@@ -53,7 +53,7 @@ export function nextNumber({ seat, header, proposer, highestSeen }: PlayerView, 
 }
 
 /** The highest number for which the officer holds promises from a majority. Null if there is none. */
-export function roundInHand({ proposer, header }: PlayerView): number | null {
+export function highestPromisedRound({ proposer, header }: PlayerView): number | null {
   const complete = [...proposer.promises].filter(([, reports]) => reports.size >= quorumOf(header.armies));
   return complete.length === 0 ? null : Math.max(...complete.map(([n]) => n));
 }
@@ -64,13 +64,13 @@ export function hasClaimed({ claims, knowledge, header }: PlayerView): boolean {
 }
 
 /** The armies, other than its own, to which the player has not announced a time that it knows. */
-export function untold({ seat, header, sent, knowledge }: PlayerView): readonly number[] {
+export function armiesNotYetTold({ seat, header, sent, knowledge }: PlayerView): readonly number[] {
   const told = sent.filter((letter) => letter.kind === 'announce' && knowledge.known.has(letter.value));
   return armiesOf(header.armies).filter((army) => army !== armyOf(seat) && !told.some(({ to }) => armyOf(to) === army));
 }
 
 /** What is left to do once the officer knows the chosen time: claim it, announce it and order the attack. */
-export function paperwork(view: PlayerView): readonly PlayerCommand[] {
+export function closingMoves(view: PlayerView): readonly PlayerCommand[] {
   const { header, seat, knowledge, order } = view;
   const value = firstKnownAt(knowledge.known)?.value;
   if (value === undefined) return [];
@@ -78,7 +78,7 @@ export function paperwork(view: PlayerView): readonly PlayerCommand[] {
   const others = seatsOf(header.armies).filter((other) => other !== seat);
   return [
     ...(hasClaimed(view) || claim === null ? [] : [claim]),
-    ...(untold(view).length === 0 ? [] : [{ type: 'announce', to: others, value } as const]),
+    ...(armiesNotYetTold(view).length === 0 ? [] : [{ type: 'announce', to: others, value } as const]),
     ...(order === undefined ? [{ type: 'order', value } as const] : []),
   ];
 }

@@ -3,18 +3,18 @@ import { letterOf } from '../../../../engine/game/message-log.ts';
 import { acceptorsOf, isProposer, type Acceptor } from '../../../../engine/game/seats.ts';
 import { viewAt } from '../../../../engine/game/state.ts';
 import type { Letter } from '../../letters.ts';
-import { hasClaimed, roundInHand, untold } from '../bots/officer-bot.ts';
+import { hasClaimed, highestPromisedRound, armiesNotYetTold } from '../bots/officer-bot.ts';
 import type { GameState, SceneState } from '../state.ts';
 import type { PlayerView } from '../view.ts';
 import type { Turn } from './scene.ts';
 
-export function isAchieved(state: GameState, scene: SceneState, turn: Turn): boolean {
+export function isTurnAchieved(state: GameState, scene: SceneState, turn: Turn): boolean {
   const view = viewAt(scene, turn.by);
   if (view.down) return true;
   switch (turn.do) {
     case 'prepare':
     case 'confirm':
-      return progress(state, scene, turn) > scene.baseline;
+      return turnProgress(state, scene, turn) > scene.baseline;
     case 'accept':
       return isAnswered(state, scene, turn);
     case 'claim':
@@ -22,7 +22,7 @@ export function isAchieved(state: GameState, scene: SceneState, turn: Turn): boo
     case 'order':
       return view.order !== undefined && (state.header.letters === 'announcements' || hasClaimed(view));
     case 'announce':
-      return hasClaimed(view) && untold(view).length === 0;
+      return hasClaimed(view) && armiesNotYetTold(view).length === 0;
   }
 }
 
@@ -30,7 +30,7 @@ export function isAchieved(state: GameState, scene: SceneState, turn: Turn): boo
  * A number that has to rise during the turn. For `prepare` it is the ballot number that enough generals are now bound
  * to. For `confirm` it is the number of announcements that have set out.
  */
-export function progress(state: GameState, scene: SceneState, turn: Turn): number {
+export function turnProgress(state: GameState, scene: SceneState, turn: Turn): number {
   const { sent } = viewAt(scene, turn.by);
   if (turn.do === 'confirm') {
     const held = new Set([...state.messengers.values()].flatMap(({ letter, due }) => (due === null ? [letter] : [])));
@@ -46,7 +46,7 @@ export function progress(state: GameState, scene: SceneState, turn: Turn): numbe
 
 /** Enough generals have accepted or rejected the proposal of the officer's latest round. */
 function isAnswered(state: GameState, scene: SceneState, turn: Turn): boolean {
-  const round = roundInHand(viewAt(scene, turn.by));
+  const round = highestPromisedRound(viewAt(scene, turn.by));
   if (round === null) return false;
   const answersIt = (reply: Letter): boolean => {
     const request = 're' in reply ? letterOf(state.referee.messages, reply.re) : null;

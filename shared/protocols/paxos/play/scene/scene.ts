@@ -12,10 +12,10 @@ import type { Acceptor, Proposer } from '../../../../engine/game/seats.ts';
  *  announce  prove it, and tell every army, which then gives its order
  *  confirm   send the other officers an announcement, in a game that has no other letters
  */
-export const TURNS = ['prepare', 'accept', 'claim', 'order', 'announce', 'confirm'] as const;
+export const TURN_GOALS = ['prepare', 'accept', 'claim', 'order', 'announce', 'confirm'] as const;
 
 export interface Turn {
-  readonly do: (typeof TURNS)[number];
+  readonly do: (typeof TURN_GOALS)[number];
   readonly by: Proposer;
   /** The generals that the officer's letters reach in this turn. The other messengers are captured. Default: all. */
   readonly reach?: readonly Acceptor[];
@@ -23,7 +23,7 @@ export interface Turn {
   readonly open?: boolean;
 }
 
-export type Step = Engine.SceneStep<Turn>;
+export type SceneStep = Engine.SceneStep<Turn>;
 
 export interface Scene extends Engine.Scene<Turn> {
   /** The officers who take part. They share out the ballot numbers in this order. */

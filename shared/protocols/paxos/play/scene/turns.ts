@@ -7,14 +7,14 @@ import { acceptorOf, armiesOf, proposerOf, type Acceptor, type Seat } from '../.
 import { viewAt } from '../../../../engine/game/state.ts';
 import { isRequest, type Letter, type Request } from '../../letters.ts';
 import { ownNumbers } from '../../own-numbers.ts';
-import { dutifully, unanswered } from '../bots/general-bot.ts';
-import { roundInHand } from '../bots/officer-bot.ts';
+import { correctAnswerTo, unansweredRequests } from '../bots/general-bot.ts';
+import { highestPromisedRound } from '../bots/officer-bot.ts';
 import type { PlayerCommand } from '../commands.ts';
 import type { GameState, SceneState } from '../state.ts';
 import type { PlayerView } from '../view.ts';
-import { isAchieved } from './conditions.ts';
-import { moveFor } from './moves.ts';
-import type { Step, Turn } from './scene.ts';
+import { isTurnAchieved } from './conditions.ts';
+import { moveForCue } from './moves.ts';
+import type { SceneStep, Turn } from './scene.ts';
 
 /** A bot gives up its turn after writing to every general this often, so that a scene always ends. */
 const MOST_TRIES = 10;
@@ -28,13 +28,13 @@ export const MOST_MESSENGERS = 400;
 /** Free play ends after this many messengers. Otherwise bots on a fast network that loses every letter would outrun the clock. */
 const MOST_FREE_MESSENGERS = 2000;
 
-export const owesAnswer = (view: PlayerView): boolean => unanswered(view).length > 0;
+export const owesAnswer = (view: PlayerView): boolean => unansweredRequests(view).length > 0;
 
-export function atOnce(state: GameState, scene: SceneState, step: Step): DirectorAction | null {
+export function directNow(state: GameState, scene: SceneState, step: SceneStep): DirectorAction | null {
   const { people, views } = scene;
   for (const view of views.values()) {
-    const [letter] = people.has(view.seat) ? [] : unanswered(view);
-    if (letter !== undefined) return play(view, dutifully(view, letter));
+    const [letter] = people.has(view.seat) ? [] : unansweredRequests(view);
+    if (letter !== undefined) return play(view, correctAnswerTo(view, letter));
   }
   if (step.do === 'play') return playFreely(state, scene);
   const early = scene.scene.together === true ? scene.scene.officers.find((seat) => isIdle(scene, seat)) : undefined;
@@ -42,7 +42,7 @@ export function atOnce(state: GameState, scene: SceneState, step: Step): Directo
 }
 
 export function takeTurn(state: GameState, scene: SceneState, turn: Turn): DirectorAction {
-  if (!isAchieved(state, scene, turn)) return moveInTurn(state, scene, turn);
+  if (!isTurnAchieved(state, scene, turn)) return moveInTurn(state, scene, turn);
   return turn.do === 'announce' ? lastOrders(state, scene) : 'done';
 }
 
@@ -61,7 +61,7 @@ function playFreely(state: GameState, scene: SceneState): DirectorAction {
     bots.every(({ sent, lastSentAt }) => sent.length === 0 || lastSentAt < state.at);
   const moves = bots
     .sort((a, b) => a.proposer.highest - b.proposer.highest)
-    .map((view) => [view, moveFor(view, { task: 'claim' }, wishOf(state, view))] as const);
+    .map((view) => [view, moveForCue(view, { task: 'claim' }, wishOf(state, view))] as const);
   const [view, move] = moves.find(([, one]) => one?.type === 'accept') ?? (isStalled ? moves[0] : undefined) ?? [];
   return view === undefined || move === null || move === undefined
     ? 'wait'
@@ -84,7 +84,7 @@ function moveInTurn(state: GameState, scene: SceneState, turn: Turn): DirectorAc
       scene.cued ? { ...task, again: true } : turn.open === true ? { ...task, open: true } : task,
     );
   }
-  const command = moveFor(view, task, wishOf(state, view));
+  const command = moveForCue(view, task, wishOf(state, view));
   const givesUp = scene.sent >= MOST_TRIES * state.header.armies || scene.offstage.directed >= MOST_MESSENGERS;
   if (command === null || givesUp) return 'done';
   return play(view, inCharacter(state, view, command));
@@ -92,7 +92,7 @@ function moveInTurn(state: GameState, scene: SceneState, turn: Turn): DirectorAc
 
 /** An accept goes to the generals who promised, and to any others that the turn is meant to reach. */
 function addressees(view: PlayerView, { reach = [] }: Turn): readonly Acceptor[] {
-  const promises = view.proposer.promises.get(roundInHand(view) ?? 0);
+  const promises = view.proposer.promises.get(highestPromisedRound(view) ?? 0);
   return armiesOf(view.header.armies)
     .filter((army) => promises?.has(army) !== false || reach.includes(acceptorOf(army)))
     .map(acceptorOf);
@@ -131,23 +131,24 @@ function lastOrders({ header, referee }: GameState, scene: SceneState): Director
       waiting = true;
     }
     const [bot] = informed.some(({ seat }) => scene.people.has(seat)) ? [] : informed;
-    const order = bot === undefined ? null : moveFor(bot, { task: 'obey' }, '');
+    const order = bot === undefined ? null : moveForCue(bot, { task: 'obey' }, '');
     if (bot !== undefined && order !== null) return play(bot, order);
   }
   return waiting ? 'wait' : 'done';
 }
 
 /** A letter that is sent out of turn waits in the valley until its turn comes, so a fast player can't overtake the scene. */
-export function fateOf(scene: SceneState, step: Step, letter: Letter, waiting: boolean): LetterFate {
+export function fateOf(scene: SceneState, step: SceneStep, letter: Letter, waiting: boolean): LetterFate {
   if (isRequest(letter)) return fateOfRequest(scene, step, letter);
   if (letter.kind !== 'announce') return !waiting || step.do === 'release' ? 'pass' : 'hold';
   return step.do === 'announce' || (step.do === 'confirm' && step.by === letter.from) ? 'pass' : 'hold';
 }
 
-function fateOfRequest(scene: SceneState, step: Step, { kind, from, to }: Request): LetterFate {
+function fateOfRequest(scene: SceneState, step: SceneStep, { kind, from, to }: Request): LetterFate {
   if (!isTurn(step) || step.by !== from) return 'hold';
   // An officer that has no majority to propose with must be able to get one.
-  if (step.do === 'accept' && kind === 'prepare') return roundInHand(viewAt(scene, from)) === null ? 'pass' : 'hold';
+  if (step.do === 'accept' && kind === 'prepare')
+    return highestPromisedRound(viewAt(scene, from)) === null ? 'pass' : 'hold';
   if (step.do === 'prepare' && kind === 'accept') return 'hold';
   return step.reach === undefined || step.reach.includes(to) ? 'pass' : 'capture';
 }

@@ -11,7 +11,7 @@ import { hintWords } from '../../../../../client/ui/words/by-id.ts';
 import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
 import { Dice } from '../../../../../shared/engine/game/dice.ts';
 import { isAcceptor, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { generalBot, unanswered } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { generalBot, unansweredRequests } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { adviceForOfficer, hintsOn, retryAt } from '../../../../../shared/protocols/paxos/play/help.ts';
 import { isRefused } from '../../../../../shared/protocols/paxos/play/patience.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
@@ -41,7 +41,7 @@ const STATE = {
 /** `line` is the desk's own, and `aside` takes its place. `taps` has the moves of each stamp that sends any. */
 function deskAt(view, { isSilenceNew = false, ...state } = {}) {
   const agenda = agendaOf({ ...STATE, view, ...state });
-  const letter = agenda.isUrgent ? null : (unanswered(view)[0] ?? null);
+  const letter = agenda.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
   const asides = new Asides(() => agenda);
   const [line, aside] = [lineOf(agenda, { letter, progress: null, praise: '', isSilenceNew }), asides.line(false)];
   const taps = [];

@@ -7,7 +7,7 @@ import { actOf } from '../../../../../client/compat/lessons/script.ts';
 import type { Lesson } from '../../../../../shared/learning/lessons/lesson.ts';
 import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
 import { generalBot } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
-import { moveAsked } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { nextMove, unanswered } from '../../../../../shared/protocols/two-phase-commit/help.ts';
 import { moveFor } from '../../../../../shared/protocols/two-phase-commit/scenes.ts';
 import { ALL_LESSONS } from '../../../../support/built-in-lessons.ts';
@@ -71,7 +71,7 @@ function moveDue(lesson: Lesson, game: SoloLesson) {
     const { part } = game.model().view.you;
     return actOf(part, view) ?? (view.seat.startsWith('A') ? generalBot(view) : null);
   }
-  const move = moveAsked(view);
+  const move = promptedMove(view);
   const breaks = move?.type === 'accept' && lesson.goals.some(({ kind }) => kind === 'break');
   return breaks ? { ...move, value: view.header.wish } : move;
 }

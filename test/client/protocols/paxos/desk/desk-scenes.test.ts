@@ -6,7 +6,7 @@ import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { language } from '../../../../../client/platform/i18n/language.svelte.ts';
 import { slipsIn } from '../../../../../client/learning/lessons/choices.ts';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
-import { moveAsked } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
 import {
   canTap,
@@ -45,7 +45,7 @@ async function skipTo(game: SoloLesson, task: string): Promise<void> {
   for (let view = game.view(); view.cue?.task !== task; view = game.view()) {
     const option = cuedQuestion(protocolIn(PROTOCOLS, view.header), view)?.key;
     const command =
-      option === undefined ? moveAsked(view) : ({ type: 'choose', step: view.cue?.step ?? 0, option } as const);
+      option === undefined ? promptedMove(view) : ({ type: 'choose', step: view.cue?.step ?? 0, option } as const);
     if (command === null) throw new Error(`the scene never asked for ${task}`);
     expect(await game.model().act(command)).toBeNull();
     await game.wait();
@@ -118,7 +118,7 @@ describe('a lesson’s decision', () => {
   async function atDecision() {
     const game = await soloLesson('crossing', 'P1');
     while (game.view().proposer.highest < 3) {
-      await game.model().act(moveAsked(game.view()));
+      await game.model().act(promptedMove(game.view()));
       await game.wait();
     }
     const { header } = game.view();
@@ -226,7 +226,7 @@ describe('the desk shows a notice of', () => {
     const game = await soloLesson('lost-notebook', 'A2');
     const RAIN = 'Rain has soaked your notebook.';
     const answer = async (): Promise<void> => {
-      expect(await game.model().act(moveAsked(game.view()) ?? { type: 'order', value: null })).toBeNull();
+      expect(await game.model().act(promptedMove(game.view()) ?? { type: 'order', value: null })).toBeNull();
       await game.wait();
     };
     expect(page()).not.toContain(RAIN);

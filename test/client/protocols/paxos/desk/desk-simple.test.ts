@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import SeatPicture from '../../../../../client/learning/lessons/SeatPicture.svelte';
 import { lessonCard } from '../../../../../shared/host/class/assignment-views.ts';
-import { moveAsked } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
+import { promptedMove } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { LESSONS } from '../../../../support/built-in-lessons.ts';
 import { canTap, control, notebook, settled, stamps, tap } from '../../../support/desk.ts';
 import { render } from '../../../support/render.ts';
@@ -24,7 +24,7 @@ const isPressed = (name) => control(name).getAttribute('aria-pressed') === 'true
 /** Makes the move that is asked for, without the page. */
 async function moveOn(game: SoloLesson, times = 1): Promise<void> {
   for (let i = 0; i < times; i += 1) {
-    expect(await game.model().act(moveAsked(game.view()))).toBeNull();
+    expect(await game.model().act(promptedMove(game.view()))).toBeNull();
     await game.wait();
   }
 }

@@ -8,7 +8,7 @@ import { Submission } from '../../../../../client/game/seat/submission.svelte.ts
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import type { HelpLevel } from '../../../../../shared/engine/game/header.ts';
 import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { SENTENCES, type Hint, type Sentence } from '../../../../../shared/protocols/paxos/play/hint.ts';
+import { HINT_SENTENCES, type Hint, type HintSentence } from '../../../../../shared/protocols/paxos/play/hint.ts';
 import type { PlayerView } from '../../../../../shared/protocols/paxos/play/view.ts';
 import { RULES, type RuleId } from '../../../../../shared/protocols/paxos/rules.ts';
 import { acts } from '../../../../support/acts.ts';
@@ -48,8 +48,8 @@ function* firsts(): Generator<{ readonly view: PlayerView; readonly command: Pla
   const inScene = viewOf(newPlay(headerFor('s', {}, { scene: { officers: ['P1', 'P2'], steps: [] } })), 'P1');
   const foreign = { type: 'prepare', to: ['A1'], n: 2 } as const;
   for (const remark of hintsOn(inScene, foreign)) yield { view: inScene, command: foreign, remark };
-  const met = new Set<Sentence>(['O6_foreign']);
-  for (let seed = 9000; seed < 9300 && met.size < SENTENCES.length; seed += 1) {
+  const met = new Set<HintSentence>(['O6_foreign']);
+  for (let seed = 9000; seed < 9300 && met.size < HINT_SENTENCES.length; seed += 1) {
     for (const { view, command } of acts([randomGame(seed)])) {
       const [remark, ...others] = hintsOn(view, command);
       if (remark === undefined || others.length > 0 || met.has(remark.sentence)) continue;
@@ -60,8 +60,8 @@ function* firsts(): Generator<{ readonly view: PlayerView; readonly command: Pla
 }
 
 test('each rule has a warning: guided blocks certain mistakes, coached only warns, and exam is silent', () => {
-  const walked = new Map<Sentence, RuleId>();
-  const long: Sentence[] = [];
+  const walked = new Map<HintSentence, RuleId>();
+  const long: HintSentence[] = [];
   for (const { view, command, remark } of firsts()) {
     const { rule, sentence, certain } = remark;
     walked.set(sentence, rule);
@@ -88,6 +88,6 @@ test('each rule has a warning: guided blocks certain mistakes, coached only warn
     expect(sentences.size, `${sentence} says the same in both languages`).toBe(LANGUAGES.length);
   }
   expect(long.sort(), 'sentences of more than 25 words').toEqual([]);
-  expect([...walked.keys()].sort()).toEqual([...SENTENCES].sort());
+  expect([...walked.keys()].sort()).toEqual([...HINT_SENTENCES].sort());
   expect(new Set(walked.values())).toEqual(new Set(RULES.map(({ id }) => id)));
 });

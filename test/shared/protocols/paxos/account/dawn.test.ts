@@ -1,8 +1,8 @@
 /** What dawn says of random games is checked against their records. */
 import { expect, test } from 'vitest';
 import { armyOf, isAcceptor, proposerOf, seatsOf } from '../../../../../shared/engine/game/seats.ts';
-import { dawnOf } from '../../../../../shared/protocols/paxos/account/dawn.ts';
-import { partIn } from '../../../../../shared/protocols/paxos/account/what-if.ts';
+import { dawnSummaryOf } from '../../../../../shared/protocols/paxos/account/dawn.ts';
+import { playerDebriefOf } from '../../../../../shared/protocols/paxos/account/what-if.ts';
 import { hasVoted } from '../../../../../shared/protocols/paxos/acceptor-state.ts';
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import { review } from '../../../../../shared/protocols/paxos/judge/review.ts';
@@ -13,7 +13,7 @@ import { correctGames, judged, wildGames } from '../table/games.ts';
 
 const GAMES = [...correctGames(), ...wildGames()]
   .map(judged)
-  .map((one) => ({ ...one, ...dawnOf(one.game, one.account) }));
+  .map((one) => ({ ...one, ...dawnSummaryOf(one.game, one.account) }));
 
 const refereeAt = ({ header, events }, until: number) =>
   review(
@@ -100,7 +100,7 @@ test('the judge confirms each what-if, which changes nothing before the move tha
     const seats = seatsOf(record.header.armies);
     const seat = account.mistakes[0]?.by ?? seats[record.events.length % seats.length];
     const reader = { seat, isOwn: () => true, experience: { slips: [], shown: [] } };
-    const { whatIf } = partIn(game, account, culprits, reader);
+    const { whatIf } = playerDebriefOf(game, account, culprits, reader);
     if (whatIf === null) continue;
     types.add(whatIf.type);
     const { outcome, chosen, battle } = judgeRecord(whatIf.record);

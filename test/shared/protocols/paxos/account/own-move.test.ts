@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { playBattle } from '../../../../../bench/support/battle-table.ts';
 import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
 import { perspectiveOf } from '../../../../../shared/engine/replay/perspective.ts';
-import { ownMoveIn, riskOf } from '../../../../../shared/protocols/paxos/account/own-move.ts';
+import { keyMoveIn, loneAttackRisk } from '../../../../../shared/protocols/paxos/account/own-move.ts';
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
@@ -41,7 +41,7 @@ function expectTrue(real, { army, value, from, record }, seat, rule) {
 
 /** Every claim that it returns has been checked. */
 function moveOf(record, seat, isOwn = (_seq) => true) {
-  const move = ownMoveIn(record, judgeRecord(record), seat, isOwn);
+  const move = keyMoveIn(record, judgeRecord(record), seat, isOwn);
   if (!move?.sideLine) return move;
   expectTrue(record, move.sideLine, seat, RULES[move.kind]);
   const seen = [record.header.wishes?.[seat], perspectiveOf(sessionIndexOf(record), seat).events];
@@ -118,9 +118,9 @@ describe('the tempting move', () => {
 
   test('is never about a refusal of the time that was chosen anyway', () => {
     const verdict = judgeRecord(CROSSING);
-    const { kind, value } = ownMoveIn(CROSSING, verdict, 'A2', () => true);
+    const { kind, value } = keyMoveIn(CROSSING, verdict, 'A2', () => true);
     const won = { ...verdict, chosen: verdict.chosen.map((one) => ({ ...one, value })) };
-    expect([kind, ownMoveIn(CROSSING, won, 'A2', () => true).kind]).toEqual(['refused', 'reported']);
+    expect([kind, keyMoveIn(CROSSING, won, 'A2', () => true).kind]).toEqual(['refused', 'reported']);
   });
 
   test('is never about a move that somebody else made in the player’s seat', () => {
@@ -137,7 +137,7 @@ test('the judge confirms every claim about random games with mistakes, losses an
     const verdict = judgeRecord(record);
     claims += seatsOf(record.header.armies).filter((seat) => moveOf(record, seat)?.sideLine).length;
     for (const { seq, by, rule } of verdict.violations.slice(0, 1)) {
-      const risk = riskOf(record, verdict, by, seq);
+      const risk = loneAttackRisk(record, verdict, by, seq);
       if (risk !== null) expectTrue(record, risk, by, rule);
       risks += Number(risk !== null);
     }

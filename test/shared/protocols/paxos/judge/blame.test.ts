@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { RECORD_FORMAT } from '../../../../../shared/engine/game/header.ts';
-import { asPlayed, repair } from '../../../../../shared/protocols/paxos/judge/repair.ts';
+import { findingsAsPlayed, repairGame } from '../../../../../shared/protocols/paxos/judge/repair.ts';
 import { review } from '../../../../../shared/protocols/paxos/judge/review.ts';
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import type { Violation } from '../../../../../shared/protocols/paxos/finding.ts';
-import { impossible } from '../../../../../shared/protocols/paxos/possible.ts';
+import { paxosImpossibility } from '../../../../../shared/protocols/paxos/possible.ts';
 import { agreementHolds } from '../../../../../shared/protocols/paxos/referee.ts';
 import { addToLog, newMessageLog } from '../../../../../shared/engine/game/message-log.ts';
 import { randomGame, type RandomGame } from '../../../../support/random-game.ts';
@@ -24,7 +24,7 @@ function brokenGames(count: number): { seed: number; game: RandomGame; blame: re
 const GAMES = brokenGames(60);
 
 function mended({ header, events }: RandomGame, set: readonly Violation[]) {
-  return repair(header, events, asPlayed(header, events), new Set(set.map(({ seq }) => seq)));
+  return repairGame(header, events, findingsAsPlayed(header, events), new Set(set.map(({ seq }) => seq)));
 }
 
 describe('blame', () => {
@@ -71,7 +71,7 @@ describe('blame', () => {
     for (const { seed, game, blame } of GAMES) {
       const table = newMessageLog(game.header.armies);
       for (const event of mended(game, blame).events) {
-        expect(impossible(table, event), `seed ${seed}, event ${event.seq}`).toBeNull();
+        expect(paxosImpossibility(table, event), `seed ${seed}, event ${event.seq}`).toBeNull();
         addToLog(table, event);
       }
     }

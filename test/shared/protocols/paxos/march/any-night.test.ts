@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { writeRecord } from '../../../../../shared/engine/game/record.ts';
 import { isMistake } from '../../../../../shared/engine/game/verdict.ts';
 import { judgeText, readRecord } from '../../../../../shared/engine/judge/judge.ts';
-import { battleOf } from '../../../../../shared/protocols/paxos/judge/battle.ts';
+import { battleOutcomeOf } from '../../../../../shared/protocols/paxos/judge/battle.ts';
 import { protocol as march } from '../../../../../shared/protocols/paxos/march/protocol.ts';
-import { statusesIn, statusOf } from '../../../../../shared/protocols/paxos/march/referee.ts';
+import { fortStatuses, fortStatusOf } from '../../../../../shared/protocols/paxos/march/referee.ts';
 import { protocol as paxos } from '../../../../../shared/protocols/paxos/protocol.ts';
 import { randomNight } from '../../../../support/random-night.ts';
 import { seedsFrom } from '../../../../support/seeds.ts';
@@ -23,9 +23,9 @@ describe.each([
     const { record } = readRecord([march], night.text);
     const { referee } = night.game.state;
     const verdicts = march.instances(record).map((fort) => judgeText([paxos], writeRecord(fort)).verdict);
-    const live = referee.forts.map((fort) => ({ chosen: fort.referee.chosen, battle: battleOf(fort.referee) }));
+    const live = referee.forts.map((fort) => ({ chosen: fort.referee.chosen, battle: battleOutcomeOf(fort.referee) }));
     expect(verdicts).toMatchObject(live);
-    expect(verdicts.map(statusOf)).toEqual(statusesIn(referee, true));
+    expect(verdicts.map(fortStatusOf)).toEqual(fortStatuses(referee, true));
 
     const verdict = march.judge(record);
     expect(verdict.forts.map((fort) => fort.verdict)).toEqual(verdicts);
@@ -35,19 +35,19 @@ describe.each([
     const mistakes = verdict.violations.filter((one) => isMistake(one) && one.rule !== 'X1');
     expect(broken).toEqual(mistakes.map(({ seq, rule }) => [seq, rule]));
 
-    for (const status of statusesIn(referee, true)) met.add(status);
+    for (const status of fortStatuses(referee, true)) met.add(status);
     for (const { letter, reply } of record.events) {
       if (letter?.envelope) met.add('long letter');
       if (reply?.envelope) met.add('long answer');
       if (letter?.say === 'unproven') met.add('refused order');
     }
     if (slips) return;
-    expect(statusesIn(referee, true)).not.toContain('split');
+    expect(fortStatuses(referee, true)).not.toContain('split');
     const running = march.newReferee(night.header);
     const follow = march.watcher(running);
     for (const event of record.events) {
       follow(event);
-      if (event.type === 'ordered') expect(statusesIn(running)).not.toContain('routed');
+      if (event.type === 'ordered') expect(fortStatuses(running)).not.toContain('routed');
     }
     expect(verdict.violations.filter(isMistake)).toEqual([]);
   });

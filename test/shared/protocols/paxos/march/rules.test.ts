@@ -1,11 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { judgeText } from '../../../../../shared/engine/judge/judge.ts';
-import { nextMove, USUAL } from '../../../../../shared/protocols/paxos/march/bots.ts';
+import { nextMarchMove, DEFAULT_STRATEGY } from '../../../../../shared/protocols/paxos/march/bots.ts';
 import { isVanguards } from '../../../../../shared/protocols/paxos/march/events.ts';
-import { ACCUSE_FROM_MS, HORSE_REST_MS, REPLACED_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
+import {
+  ACCUSE_FROM_MS,
+  HORSE_REST_MS,
+  MESSENGER_TIMEOUT_MS,
+} from '../../../../../shared/protocols/paxos/march/header.ts';
 import { protocol } from '../../../../../shared/protocols/paxos/march/protocol.ts';
 import { messengersHome } from '../../../../../shared/protocols/paxos/march/view.ts';
-import { adviceOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { advisedAnswer } from '../../../../../shared/protocols/paxos/play/help.ts';
 import { Night } from '../../../../support/march.ts';
 
 const ALL = ['A1', 'A2', 'A3'];
@@ -20,7 +24,7 @@ function answer(night, general, more = {}) {
     type: 'answer',
     fort,
     re: letter.id,
-    ...adviceOn(pages[fort - 1].view, letter.id),
+    ...advisedAnswer(pages[fort - 1].view, letter.id),
     ...more,
   });
 }
@@ -145,7 +149,7 @@ describe('what the forts share', () => {
     answer(night, 'A1');
     night.wait(5000);
     expect(messengersHome(night.views.P1, night.game.now())).toBe(3);
-    expect(messengersHome(night.views.P1, REPLACED_MS)).toBe(5);
+    expect(messengersHome(night.views.P1, MESSENGER_TIMEOUT_MS)).toBe(5);
   });
 
   test('the horse outruns a reply on foot, and then has to rest', () => {
@@ -374,11 +378,12 @@ describe('the turncoat of the first edition', () => {
 
 test.each(['A1', 'A2', 'A3'])('a bot writes to the person at %s, and waits longer for their reply', (person) => {
   const night = new Night('first');
-  const next = (people) => nextMove(night.views.P1, night.game.now(), { ...USUAL, people: [...people, 'P2'] });
+  const next = (people) =>
+    nextMarchMove(night.views.P1, night.game.now(), { ...DEFAULT_STRATEGY, people: [...people, 'P2'] });
   const { to } = next([person]);
   expect(to).toContain(person);
   night.act('P1', next([person]));
-  night.wait(USUAL.patience + 2000);
+  night.wait(DEFAULT_STRATEGY.patience + 2000);
   expect([next(to), next([]).type]).toEqual([null, 'prepare']);
 });
 
@@ -388,10 +393,10 @@ test('without a clock, a bot starts no other fort while a person has two of its 
     const night = new Night('road', { header: { march: { ...march, clock } } });
     night.act('P1', ask(1, ['A1', 'A2'], 100));
     night.act('P1', ask(4, ['A1', 'A3'], 100));
-    night.wait(REPLACED_MS);
+    night.wait(MESSENGER_TIMEOUT_MS);
     return night;
   };
-  const next = (night) => nextMove(night.views.P1, night.game.now(), { ...USUAL, people: ALL });
+  const next = (night) => nextMarchMove(night.views.P1, night.game.now(), { ...DEFAULT_STRATEGY, people: ALL });
   const another = { type: 'prepare', fort: 7 };
   expect(next(asked('brisk'))).toMatchObject(another);
   const night = asked('none');

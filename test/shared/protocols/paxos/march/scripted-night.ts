@@ -1,14 +1,14 @@
 /** A night that a test plays move by move. Every letter has arrived or is lost before the next move. */
 import { expect } from 'vitest';
 import { readRecord } from '../../../../../shared/engine/judge/judge.ts';
-import { accountOf } from '../../../../../shared/protocols/paxos/march/account.ts';
+import { nightAccountOf } from '../../../../../shared/protocols/paxos/march/account.ts';
 import { hosted } from '../../../../../shared/compat/march/hosted.ts';
-import { adviceOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { advisedAnswer } from '../../../../../shared/protocols/paxos/play/help.ts';
 import { Night } from '../../../../support/march.ts';
 
 export function accountOfNight({ text }) {
   const { record } = readRecord([hosted], text);
-  return accountOf(hosted.judge(record), { ...record, protocol: hosted });
+  return nightAccountOf(hosted.judge(record), { ...record, protocol: hosted });
 }
 
 export class ScriptedNight extends Night {
@@ -31,7 +31,7 @@ export class ScriptedNight extends Night {
   rightAnswer(seat, fort = this.fort) {
     const { pending, pages } = this.views[seat];
     const re = pending.findLast((one) => one.fort === fort && !one.letter.id.includes('vanguard')).letter.id;
-    return { fort, re, ...adviceOn(pages[fort - 1].view, re) };
+    return { fort, re, ...advisedAnswer(pages[fort - 1].view, re) };
   }
 
   /** `slips` replaces parts of a general's answer. */

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { type PlayerCommand, enter } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import { adviceForOfficer, adviceOn, hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { type PlayerCommand, applyNotebookChange } from '../../../../../shared/protocols/paxos/play/commands.ts';
+import { adviceForOfficer, advisedAnswer, hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
 import type { HelpLevel } from '../../../../../shared/engine/game/header.ts';
 import type { PlayerView } from '../../../../../shared/protocols/paxos/play/view.ts';
 import { toReply } from '../../../../../shared/protocols/paxos/answer.ts';
 import type { ProtocolEvent, SentLetter } from '../../../../../shared/protocols/paxos/events.ts';
 import { isRequest } from '../../../../../shared/protocols/paxos/letters.ts';
-import { findings } from '../../../../../shared/protocols/paxos/referee.ts';
+import { findingsOnAct } from '../../../../../shared/protocols/paxos/referee.ts';
 import { isAcceptor, isProposer, type Seat } from '../../../../../shared/engine/game/seats.ts';
 import { act, headerFor, newPlay, playWithBots, viewOf } from '../../../../support/play.ts';
 import { randomGame } from '../../../../support/random-game.ts';
@@ -31,14 +31,14 @@ describe('advice', () => {
           if (!isAcceptor(view.seat)) continue;
           for (const { letter } of view.received.values()) {
             if (!isRequest(letter)) continue;
-            const { entry, reply } = adviceOn(view, letter.id);
+            const { entry, reply } = advisedAnswer(view, letter.id);
             const where = `${game.header.id} ${event.seq}`;
             expectNone(hintsOn(view, { type: 'answer', re: letter.id, entry, reply }), where);
             const answered: ProtocolEvent = {
               ...{ seq: event.seq + 1, at: event.at, type: 'answered', by: view.seat, re: letter.id },
-              ...{ notebook: enter(view.notebook, entry), reply: reply && toReply(reply, letter, 'new') },
+              ...{ notebook: applyNotebookChange(view.notebook, entry), reply: reply && toReply(reply, letter, 'new') },
             };
-            expectNone(findings(watched.referee, answered), where);
+            expectNone(findingsOnAct(watched.referee, answered), where);
             given += 1;
           }
         }
@@ -61,7 +61,7 @@ describe('advice', () => {
           const where = `${game.header.id} ${event.seq}`;
           expectNone(hintsOn(view, command), where);
           for (const asked of eventsOf(command, view.seat)) {
-            const found = findings(watched.referee, asked);
+            const found = findingsOnAct(watched.referee, asked);
             expectNone(
               found.filter(({ rule }) => rule !== 'O6'),
               where,
@@ -79,7 +79,8 @@ describe('advice', () => {
     act(play, { type: 'arrive' }, { role: 'clock' }, 60_000);
     const view = viewOf(play, 'A1');
     expect(view.received.size).toBe(1);
-    for (const id of [...view.received.keys(), 'none']) expect(adviceOn(view, id)).toEqual({ entry: {}, reply: null });
+    for (const id of [...view.received.keys(), 'none'])
+      expect(advisedAnswer(view, id)).toEqual({ entry: {}, reply: null });
   });
 
   describe('an officer whose number was refused by too many', () => {
@@ -96,7 +97,7 @@ describe('advice', () => {
         for (const general of ['A1', 'A2'] as const) {
           const view = viewOf(play, general);
           const last = [...view.received.keys()].at(-1) ?? '';
-          act(play, { type: 'answer', re: last, ...adviceOn(view, last) }, by(general), play.state.at);
+          act(play, { type: 'answer', re: last, ...advisedAnswer(view, last) }, by(general), play.state.at);
         }
       }
       const view = viewOf(play, 'P1');
@@ -135,7 +136,7 @@ describe('advice', () => {
       wait();
       for (const general of ['A1', 'A2'] as const) {
         const last = [...viewOf(play, general).received.keys()].at(-1) ?? '';
-        by(general, { type: 'answer', re: last, ...adviceOn(viewOf(play, general), last) });
+        by(general, { type: 'answer', re: last, ...advisedAnswer(viewOf(play, general), last) });
       }
       wait();
     }

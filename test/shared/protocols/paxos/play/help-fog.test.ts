@@ -1,8 +1,8 @@
 /** Help tells a player nothing that they couldn't know (SPEC.md, "Fog of war"). */
 import { expect, test } from 'vitest';
 import { armyOf, isAcceptor, seatsOf, type Seat } from '../../../../../shared/engine/game/seats.ts';
-import { adviceForOfficer, adviceOn, hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { seenTable } from '../../../../../shared/protocols/paxos/table/seen.ts';
+import { adviceForOfficer, advisedAnswer, hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
+import { playerTable } from '../../../../../shared/protocols/paxos/table/seen.ts';
 import { acts } from '../../../../support/acts.ts';
 import { randomGame, type RandomGame } from '../../../../support/random-game.ts';
 import { WatchedGame } from '../../../../support/watched-game.ts';
@@ -36,7 +36,7 @@ function withoutTheUnknown(game: RandomGame, seat: Seat): RandomGame {
 const HELP = {
   'hints on a move': ({ view, command }) => hintsOn(view, command),
   'advice for a general': ({ view }) =>
-    isAcceptor(view.seat) ? [...view.received.keys()].map((id) => adviceOn(view, id)) : [],
+    isAcceptor(view.seat) ? [...view.received.keys()].map((id) => advisedAnswer(view, id)) : [],
   'advice for an officer': ({ view, event }) =>
     isAcceptor(view.seat) ? [] : [false, true].flatMap((company) => adviceForOfficer(view, event.at, company) ?? []),
 };
@@ -61,7 +61,7 @@ test('fog: what a player cannot know does not change their table', () => {
   function tableOf(seat: Seat, game: RandomGame) {
     const watched = new WatchedGame(game);
     for (const event of game.events) watched.take(event);
-    return seenTable(watched.viewOf(seat), 'verdicts');
+    return playerTable(watched.viewOf(seat), 'verdicts');
   }
   let rows = 0;
   for (const game of GAMES) {

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { readMessages } from '../../../../../messages/catalogue.ts';
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-import { SENTENCES, type Hint } from '../../../../../shared/protocols/paxos/play/hint.ts';
-import { armyKnowsOrWasTold, findings } from '../../../../../shared/protocols/paxos/referee.ts';
+import { HINT_SENTENCES, type Hint } from '../../../../../shared/protocols/paxos/play/hint.ts';
+import { armyKnowsOrWasTold, findingsOnAct } from '../../../../../shared/protocols/paxos/referee.ts';
 import { armyOf } from '../../../../../shared/engine/game/seats.ts';
 import { acts } from '../../../../support/acts.ts';
 import { randomGame } from '../../../../support/random-game.ts';
@@ -19,7 +19,7 @@ describe('hintsOn', () => {
     const said = new Set<string>();
     for (const { event, view, command, referee, where } of acts(GAMES)) {
       const remarks = hintsOn(view, command);
-      const found = findings(referee, event);
+      const found = findingsOnAct(referee, event);
       const own = remarks.filter(({ rule }) => !HIDDEN.has(rule));
       expect(own.map(plain), where).toEqual(found.filter(({ rule }) => !HIDDEN.has(rule)).map(plain));
       expect(
@@ -29,7 +29,7 @@ describe('hintsOn', () => {
       for (const { sentence } of remarks) said.add(sentence);
     }
     // Only a scene shares the numbers out, and these games have none.
-    expect(SENTENCES.filter((sentence) => !said.has(sentence))).toEqual(['O6_foreign']);
+    expect(HINT_SENTENCES.filter((sentence) => !said.has(sentence))).toEqual(['O6_foreign']);
   });
 
   test('in a scene, warns about another officer’s number before anybody has used it', () => {
@@ -42,7 +42,7 @@ describe('hintsOn', () => {
     const agrees = { said: 0, found: 0, unseen: 0 };
     for (const { event, view, command, referee } of acts(GAMES)) {
       const remark = hintsOn(view, command).find(({ rule }) => rule === 'O6');
-      const found = findings(referee, event).some(({ rule }) => rule === 'O6');
+      const found = findingsOnAct(referee, event).some(({ rule }) => rule === 'O6');
       if (remark === undefined) agrees.unseen += found ? 1 : 0;
       else {
         const named = [...view.received.values()].map(({ letter }) => letter);

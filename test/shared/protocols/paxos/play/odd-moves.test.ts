@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import type { Seat } from '../../../../../shared/engine/game/seats.ts';
 import { isBlocked } from '../../../../../shared/engine/game/header.ts';
-import { crossing } from '../../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
-import { unanswered } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
+import { crossingLesson } from '../../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
+import { unansweredRequests } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
 import { lessonHeader, SceneTable } from '../../../../support/scene-table.ts';
 
-const guided = (seat: Seat) => new SceneTable(lessonHeader({ ...crossing, level: 'guided' }), seat);
-const waiting = ({ view }: SceneTable) => unanswered(view)[0]?.id ?? '';
+const guided = (seat: Seat) => new SceneTable(lessonHeader({ ...crossingLesson, level: 'guided' }), seat);
+const waiting = ({ view }: SceneTable) => unansweredRequests(view)[0]?.id ?? '';
 
 /** The rules that the move breaks, and whether it is blocked. The page and the server must agree on that. */
 function attempt(table: SceneTable, move: PlayerCommand): readonly [string, boolean] {
@@ -39,7 +39,7 @@ test('D1: a raised promise passes, and excuses no later mistake', () => {
 
 test('D2: a vote without a reply passes', () => {
   const table = guided('A1');
-  table.follow(() => unanswered(table.view)[0]?.kind === 'accept');
+  table.follow(() => unansweredRequests(table.view)[0]?.kind === 'accept');
   const entry = { accepted: { n: 1, value: '06:00' } };
   expect(attempt(table, { type: 'answer', re: waiting(table), entry, reply: null })).toEqual(['D2', false]);
   expect(table.follow().ended).toBe(true);
@@ -54,7 +54,7 @@ test('D3: a lower number passes', () => {
 
 test('G10: a rejection that also lowers the notebook’s promise is unsafe, so it stays blocked', () => {
   const table = guided('A2');
-  table.follow(() => unanswered(table.view)[0]?.kind === 'accept');
+  table.follow(() => unansweredRequests(table.view)[0]?.kind === 'accept');
   const answer = { type: 'answer', re: waiting(table), reply: { kind: 'reject', promised: 2 } } as const;
   expect(attempt(table, { ...answer, entry: { promised: 1 } })).toEqual(['G10', true]);
   expect(attempt(table, { ...answer, entry: {} })).toEqual(['', false]);

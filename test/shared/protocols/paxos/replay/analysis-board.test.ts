@@ -12,7 +12,7 @@ import { isRequest } from '../../../../../shared/protocols/paxos/letters.ts';
 import { protocol as march } from '../../../../../shared/protocols/paxos/march/protocol.ts';
 import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { boardAfter } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
-import { moveBy, playOn } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
+import { moveAction, applyReaderAction } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
 import { answersTo, officerMoves, previewOf } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
 import { sessionIndexOf } from '../../../../../shared/protocols/paxos/replay/session-index.ts';
 import { exampleText } from '../../../../support/example-text.ts';
@@ -40,7 +40,7 @@ const GAMES = {
 };
 
 function after(record, seq, action) {
-  const events = playOn(record, seq, action);
+  const events = applyReaderAction(record, seq, action);
   expect(events.code, JSON.stringify(action)).toBeUndefined();
   return { header: record.header, events };
 }
@@ -69,7 +69,7 @@ function randomAction(board, chance, mayErr) {
     return (isProposer(seat) ? officerMoves(board, seat) : open.flatMap(({ letter }) => answersTo(board, letter)))
       .filter((move) => move.type !== 'prepare' || chance.chance(0.15))
       .filter((move) => mayErr || previewOf(board, seat, move).breaks === null)
-      .map((move) => moveBy(seat, move));
+      .map((move) => moveAction(seat, move));
   });
   return chance.pick([{ type: 'deliver-all' }, ...fates, ...moves]);
 }
@@ -114,7 +114,7 @@ test('O4: the tempting move that the board offers breaks agreement', () => {
   const board = boardAfter(CROSSING, 47);
   const results = officerMoves(board, 'P1').map((move) => [
     previewOf(board, 'P1', move).breaks,
-    judgeRecord(after(after(CROSSING, 47, moveBy('P1', move)), Infinity, { type: 'finish' })).outcome,
+    judgeRecord(after(after(CROSSING, 47, moveAction('P1', move)), Infinity, { type: 'finish' })).outcome,
   ]);
   expect(results).toEqual([
     [null, 'consensus'],
@@ -147,6 +147,8 @@ test('if nothing is changed, finishing makes the same choices as the game did', 
 });
 
 test('an impossible action is refused', () => {
-  expect(playOn(CROSSING, 0, { type: 'deliver', letter: 'L2' }).code).toBe('no-messenger');
-  expect(playOn(CROSSING, 3, moveBy('A1', { type: 'prepare', to: ['A2'], n: 1 })).code).toBe('not-your-act');
+  expect(applyReaderAction(CROSSING, 0, { type: 'deliver', letter: 'L2' }).code).toBe('no-messenger');
+  expect(applyReaderAction(CROSSING, 3, moveAction('A1', { type: 'prepare', to: ['A2'], n: 1 })).code).toBe(
+    'not-your-act',
+  );
 });

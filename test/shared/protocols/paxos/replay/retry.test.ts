@@ -9,9 +9,9 @@ import { perspectiveOf, type Perspective, type PlayerLog } from '../../../../../
 import {
   mistakesIn,
   solutionFor,
-  tryAgain,
-  viewBefore,
-  type Mistake,
+  isCorrectRetry,
+  viewBeforeMistake,
+  type PlayerMistake,
 } from '../../../../../shared/protocols/paxos/replay/retry.ts';
 import { randomGame } from '../../../../support/random-game.ts';
 
@@ -32,7 +32,7 @@ function played(seed: number, slips?: number): Played {
 
 const GAMES = SEEDS.map((seed) => played(seed));
 
-function* mistakes(): Generator<{ log: PlayerLog; mistake: Mistake; where: string }> {
+function* mistakes(): Generator<{ log: PlayerLog; mistake: PlayerMistake; where: string }> {
   for (const { seed, logs } of GAMES) {
     for (const log of logs) {
       for (const mistake of mistakesIn(log)) yield { log, mistake, where: `seed ${seed} ${log.seat} ${mistake.count}` };
@@ -135,9 +135,9 @@ describe('tryAgain', () => {
   test('rejects the original mistake, and accepts the solution', () => {
     const kinds = new Set<string>();
     for (const { log, mistake, where } of mistakes()) {
-      expect(tryAgain(log, mistake, mistake.command), where).toBe(false);
+      expect(isCorrectRetry(log, mistake, mistake.command), where).toBe(false);
       const solution = solutionFor(log, mistake);
-      expect(tryAgain(log, mistake, solution ?? 'nothing'), where).toBe(true);
+      expect(isCorrectRetry(log, mistake, solution ?? 'nothing'), where).toBe(true);
       kinds.add(`${mistake.command.type} ${solution?.type ?? 'nothing'}`);
     }
     expect(kinds.size).toBeGreaterThan(6);
@@ -148,7 +148,7 @@ describe('tryAgain', () => {
     for (const { log, mistake, where } of mistakes()) {
       const { command } = mistake;
       if (command.type !== 'answer' || solutionFor(log, mistake) === null) continue;
-      expect(tryAgain(log, mistake, 'nothing'), where).toBe(false);
+      expect(isCorrectRetry(log, mistake, 'nothing'), where).toBe(false);
       count += 1;
     }
     expect(count).toBeGreaterThan(50);
@@ -158,10 +158,10 @@ describe('tryAgain', () => {
     let count = 0;
     for (const { log, mistake, where } of mistakes()) {
       if (mistake.command.type !== 'answer') continue;
-      expect(tryAgain(log, mistake, { type: 'order', value: null }), where).toBe(false);
-      const other = [...viewBefore(log, mistake).received.keys()].find((id) => id !== solutionId(mistake));
+      expect(isCorrectRetry(log, mistake, { type: 'order', value: null }), where).toBe(false);
+      const other = [...viewBeforeMistake(log, mistake).received.keys()].find((id) => id !== solutionId(mistake));
       if (other === undefined) continue;
-      expect(tryAgain(log, mistake, { type: 'answer', re: other, entry: {}, reply: null }), where).toBe(false);
+      expect(isCorrectRetry(log, mistake, { type: 'answer', re: other, entry: {}, reply: null }), where).toBe(false);
       count += 1;
     }
     expect(count).toBeGreaterThan(20);
@@ -169,11 +169,11 @@ describe('tryAgain', () => {
 
   test('rejects an impossible move', () => {
     const { log, mistake } = first(({ command }) => command.type === 'accept');
-    expect(tryAgain(log, mistake, { type: 'prepare', to: [], n: 999 })).toBe(false);
-    expect(tryAgain(log, mistake, { type: 'prepare', to: ['A1'], n: 0 })).toBe(false);
-    expect(tryAgain(log, mistake, { type: 'write', entry: {} })).toBe(false);
-    expect(tryAgain(log, mistake, { type: 'answer', re: 'nowhere', entry: {}, reply: null })).toBe(false);
-    expect(tryAgain(log, mistake, { type: 'prepare', to: ['A1'], n: 999 })).toBe(true);
+    expect(isCorrectRetry(log, mistake, { type: 'prepare', to: [], n: 999 })).toBe(false);
+    expect(isCorrectRetry(log, mistake, { type: 'prepare', to: ['A1'], n: 0 })).toBe(false);
+    expect(isCorrectRetry(log, mistake, { type: 'write', entry: {} })).toBe(false);
+    expect(isCorrectRetry(log, mistake, { type: 'answer', re: 'nowhere', entry: {}, reply: null })).toBe(false);
+    expect(isCorrectRetry(log, mistake, { type: 'prepare', to: ['A1'], n: 999 })).toBe(true);
   });
 
   test('depends only on what the player knew before the mistake', () => {
@@ -181,14 +181,16 @@ describe('tryAgain', () => {
       const short = { ...log, events: log.events.slice(0, mistake.count) };
       const solution = solutionFor(log, mistake);
       expect(solutionFor(short, mistake), where).toEqual(solution);
-      expect(tryAgain(short, mistake, mistake.command), where).toEqual(tryAgain(log, mistake, mistake.command));
+      expect(isCorrectRetry(short, mistake, mistake.command), where).toEqual(
+        isCorrectRetry(log, mistake, mistake.command),
+      );
     }
   });
 });
 
-const solutionId = ({ command }: Mistake): string => (command.type === 'answer' ? command.re : '');
+const solutionId = ({ command }: PlayerMistake): string => (command.type === 'answer' ? command.re : '');
 
-function first(holds: (mistake: Mistake) => boolean): { log: PlayerLog; mistake: Mistake } {
+function first(holds: (mistake: PlayerMistake) => boolean): { log: PlayerLog; mistake: PlayerMistake } {
   for (const one of mistakes()) if (holds(one.mistake)) return one;
   throw new Error('no such mistake in these games');
 }

@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { CONCEPTS } from '../../../../../shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../../../../shared/protocols/paxos/questions/generate.ts';
 import { votesSeen } from '../../../../../shared/protocols/paxos/questions/knowledge.ts';
-import { askedTable } from '../../../../../shared/protocols/paxos/table/asked.ts';
+import { questionTable } from '../../../../../shared/protocols/paxos/table/asked.ts';
 
 const QUESTIONS = CONCEPTS.flatMap((concept) =>
   Array.from({ length: 40 }, (_, seed) => generateQuestion(concept, String(seed))),
 );
-const cellsOf = (question) => askedTable(question).flatMap((row) => row.cells.map((cell) => ({ ...row, ...cell })));
+const cellsOf = (question) => questionTable(question).flatMap((row) => row.cells.map((cell) => ({ ...row, ...cell })));
 
 test('a question’s table has no verdict and no inferred cell', () => {
   const telling = QUESTIONS.flatMap(cellsOf).filter(

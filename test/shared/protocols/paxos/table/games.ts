@@ -1,7 +1,7 @@
 /** The games on which the table and dawn are tested. Each is named by its header's id. */
 import { acceptorsOf, seatsOf } from '../../../../../shared/engine/game/seats.ts';
 import { accountOf } from '../../../../../shared/protocols/paxos/account/account.ts';
-import { gameOf } from '../../../../../shared/protocols/paxos/account/ballots.ts';
+import { analyseGame } from '../../../../../shared/protocols/paxos/account/ballots.ts';
 import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.ts';
 import { EMPTY_NOTEBOOK } from '../../../../../shared/protocols/paxos/notebook.ts';
 import { readRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
@@ -68,5 +68,11 @@ export const wildGames = () => [
 
 export function judged(record) {
   const [verdict, index] = [judgeRecord(record), sessionIndexOf(record)];
-  return { id: record.header.id, record, verdict, game: gameOf(index, verdict), account: accountOf(verdict, index) };
+  return {
+    id: record.header.id,
+    record,
+    verdict,
+    game: analyseGame(index, verdict),
+    account: accountOf(verdict, index),
+  };
 }

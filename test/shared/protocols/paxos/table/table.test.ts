@@ -9,17 +9,17 @@ import { samePair } from '../../../../../shared/protocols/paxos/letters.ts';
 import { isProtocolEvent } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { newView, viewEvent } from '../../../../../shared/protocols/paxos/play/view.ts';
 import { protocol } from '../../../../../shared/protocols/paxos/protocol.ts';
-import { positionOf } from '../../../../../shared/protocols/paxos/questions/knowledge.ts';
+import { positionFromView } from '../../../../../shared/protocols/paxos/questions/knowledge.ts';
 import {
   assuming,
-  bitOf,
+  armyBit,
   findGame,
-  outlineOf,
+  partialGameOf,
 } from '../../../../../shared/protocols/paxos/questions/possible-games.ts';
-import { findings, generalIn, knowledgeOf } from '../../../../../shared/protocols/paxos/referee.ts';
-import { seenTable } from '../../../../../shared/protocols/paxos/table/seen.ts';
-import { countIn, fold, rowKey } from '../../../../../shared/protocols/paxos/table/table.ts';
-import { wholeTable } from '../../../../../shared/protocols/paxos/table/whole.ts';
+import { findingsOnAct, generalIn, knowledgeOf } from '../../../../../shared/protocols/paxos/referee.ts';
+import { playerTable } from '../../../../../shared/protocols/paxos/table/seen.ts';
+import { countCells, foldRows, rowKey } from '../../../../../shared/protocols/paxos/table/table.ts';
+import { wholeGameTable } from '../../../../../shared/protocols/paxos/table/whole.ts';
 import { bitCount } from '../../../../../shared/protocols/paxos/tally.ts';
 import { WatchedGame } from '../../../../support/watched-game.ts';
 import { correctGames, judged, raidOn, scene, wildGames, withEvents } from './games.ts';
@@ -47,7 +47,7 @@ function* moments(record, isWanted = (_seat) => true) {
 }
 
 const EVERY_CELL = { has: () => true } as ReadonlySet<string>;
-const supposingAll = (view) => seenTable(view, 'verdicts', EVERY_CELL);
+const supposingAll = (view) => playerTable(view, 'verdicts', EVERY_CELL);
 
 const viewFrom = ({ header, seat, events }) => events.reduce(viewEvent, newView(header, seat));
 const viewIn = (record, seat) => viewFrom(perspectiveOf({ ...record, protocol }, seat));
@@ -117,8 +117,8 @@ describe('a player’s table', () => {
           if (i > raid || event.type === 'sent') return event;
           return 'notebook' in event ? { ...event, type: 'wrote' } : [];
         });
-        const table = seenTable(viewFrom({ ...log, events }), 'verdicts');
-        expect(seenTable(viewFrom(log), 'verdicts'), [record.header.id, seat].join(' ')).toEqual(table);
+        const table = playerTable(viewFrom({ ...log, events }), 'verdicts');
+        expect(playerTable(viewFrom(log), 'verdicts'), [record.header.id, seat].join(' ')).toEqual(table);
         burnt += log.events.slice(0, raid).filter(({ type }) => type === 'delivered').length;
       }
     }
@@ -127,7 +127,7 @@ describe('a player’s table', () => {
 
   test('infers nothing when it is to show only the letters', () => {
     const inferred = (view, detail) =>
-      JSON.stringify(seenTable(view, detail, EVERY_CELL)).match(/verdict|passed|supposed|shutBy/g) ?? [];
+      JSON.stringify(playerTable(view, detail, EVERY_CELL)).match(/verdict|passed|supposed|shutBy/g) ?? [];
     const views = CORRECT.slice(0, 20).flatMap((record) => ['P1', 'A2'].map((seat) => viewIn(record, seat)));
     expect(new Set(views.flatMap((view) => inferred(view, 'verdicts'))).size).toBe(4);
     expect(views.flatMap((view) => inferred(view, 'letters'))).toEqual([]);
@@ -138,7 +138,7 @@ describe('a player’s table', () => {
       P1 accept 1 06:00 -> A1\ndeliver accept 1\nA1 accepts\ndeliver again prepare 1 -> A1`);
     const view = viewIn(withEvents(record, record.events.length - 1, ...raidOn('A1')), 'A1');
     const cells = [{ state: 'accepted', promise: undefined, request: { kind: 'prepare' } }, {}, {}];
-    expect(seenTable(view, 'verdicts')).toMatchObject([{ n: 1, value: '06:00', officer: 'P1', cells }]);
+    expect(playerTable(view, 'verdicts')).toMatchObject([{ n: 1, value: '06:00', officer: 'P1', cells }]);
   });
 });
 
@@ -151,7 +151,8 @@ describe('supposing', () => {
         if ((promises.get(n)?.size ?? 0) < referee.quorum) continue;
         for (const { verdict, value } of supposingAll(view)) {
           const letter = { id: 'new', kind: 'accept', from: view.seat, to: 'A1', n, value };
-          const isRight = () => findings(referee, { type: 'sent', letter }).every(({ severity }) => severity === 'odd');
+          const isRight = () =>
+            findingsOnAct(referee, { type: 'sent', letter }).every(({ severity }) => severity === 'odd');
           if (verdict === 'would-be') check(verdict, isRight(), where);
         }
       }
@@ -163,7 +164,7 @@ describe('supposing', () => {
     const { check, kinds, untrue } = newClaims();
     for (const record of CORRECT.filter(({ events }) => events.every(({ type }) => type !== 'crashed'))) {
       for (const { view, referee, where } of moments(record, isProposer)) {
-        const outline = outlineOf(positionOf(view));
+        const outline = partialGameOf(positionFromView(view));
         for (const { n, verdict, cells } of supposingAll(view)) {
           const slot = outline.slots.find((one) => one.n === n);
           const fits = (voters: number): boolean =>
@@ -172,7 +173,7 @@ describe('supposing', () => {
           const supposed = cells.filter(({ state }) => state === 'supposed');
           const sets = Array.from({ length: 2 ** cells.length }, (_, set) => set);
           if (verdict === 'would-be')
-            check(verdict, fits(supposed.reduce((set, { general }) => set | bitOf(armyOf(general)), 0)), where);
+            check(verdict, fits(supposed.reduce((set, { general }) => set | armyBit(armyOf(general)), 0)), where);
           if (verdict === 'ruled-out')
             check(verdict, !sets.some((set) => bitCount(set) === referee.quorum && fits(set)), where);
         }
@@ -204,12 +205,12 @@ describe('a whole game’s table', () => {
   test('has the referee’s votes, choices and proofs, halfway and at the end', () => {
     for (const { id, record, game } of GAMES) {
       for (const until of [record.events.length >> 1, Infinity]) {
-        const [referee, table] = [refereeAt(record, until), wholeTable(game, [], until)];
+        const [referee, table] = [refereeAt(record, until), wholeGameTable(game, [], until)];
         const keysOf = (pairs) => pairs.map(rowKey).sort();
         const chosen = table.filter(({ verdict }) => verdict !== undefined);
         expect(keysOf(chosen), id).toEqual(keysOf(referee.chosen));
         expect(
-          table.filter((row) => countIn(row, 'accepted') >= game.quorum),
+          table.filter((row) => countCells(row, 'accepted') >= game.quorum),
           id,
         ).toEqual(chosen);
         expect(new Set(table.map(rowKey)).size, id).toBe(table.length);
@@ -232,9 +233,9 @@ describe('a whole game’s table', () => {
 
   test('when asked for more, folds one more row at a time, the first choice late and the kept round never', () => {
     for (const { id, game, account } of GAMES) {
-      const table = wholeTable(game, account.mistakes);
+      const table = wholeGameTable(game, account.mistakes);
       if (new Set(table.map(({ n }) => n)).size < table.length) continue;
-      const shown = (more) => fold(table, Infinity, () => false, more, table[0]?.n).flatMap(({ row }) => row ?? []);
+      const shown = (more) => foldRows(table, Infinity, () => false, more, table[0]?.n).flatMap(({ row }) => row ?? []);
       for (let more = 0; more < table.length; more += 1) expect(shown(more), id).toHaveLength(table.length - more);
       expect(shown(99), id).toEqual(table.filter(({ n }) => n === table[0].n));
       const choice = table.find(({ verdict }) => verdict === 'chosen');
@@ -246,10 +247,10 @@ describe('a whole game’s table', () => {
   test('folds only rows that don’t matter, and only while it is too high', () => {
     let folds = 0;
     for (const { id, game, account } of GAMES) {
-      const table = wholeTable(game, account.mistakes);
+      const table = wholeGameTable(game, account.mistakes);
       const isOwn = ({ officer }) => officer === 'P2';
       const matters = (row) => isOwn(row) || (row.verdict ?? row.broke) || row.cells.some(({ broke }) => broke);
-      const [tight, some, roomy] = [0, 4, 1.4 * table.length + 0.01].map((room) => fold(table, room, isOwn));
+      const [tight, some, roomy] = [0, 4, 1.4 * table.length + 0.01].map((room) => foldRows(table, room, isOwn));
       expect(
         tight.flatMap(({ row }) => row ?? []),
         id,
