@@ -10,7 +10,7 @@ import {
   type AreaScores,
   type Trial,
 } from '../../shared/learning/lab/role.ts';
-import { LABS, ROLES } from '../../shared/protocols/labs.ts';
+import { LABS, LAB_ROLES } from '../../shared/protocols/labs.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
 import { absentProgram } from '../programs/grading/command-words.ts';
 import { Run } from '../programs/program-run.ts';
@@ -30,7 +30,7 @@ Look for a global or static variable that init doesn't clear, before you follow 
 const CUT_SHORT = `"Not fully tested" means that a failure which is charged elsewhere cut some of those games short.
 They may show another bug once that failure is fixed.`;
 
-const NAMES = ROLES.map(({ name }) => name);
+const NAMES = LAB_ROLES.map(({ name }) => name);
 
 const options = {
   stage: { type: 'string' },
@@ -114,7 +114,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
   programAt: () => 1,
   async run(values, [named, ...command], { name, cwd }) {
     const { seed = DEFAULT_SEED, json, open, verbose, ...more } = values;
-    const role = ROLES.find((one) => one.name === named);
+    const role = LAB_ROLES.find((one) => one.name === named);
     if (role === undefined) throw new UsageError(`Name the role first: ${listed(NAMES, 'or')}.`);
     if (!command[0]) throw new UsageError('Give the command that runs your program after --.');
     const replay = more.replay === undefined ? null : path.resolve(cwd, more.replay);
@@ -130,7 +130,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
         '--stage plays its own games and gives no scores, so it goes with neither --replay nor --gradescope.',
       );
     }
-    const saved = replay === null ? null : loadGame(replay, role, ROLES);
+    const saved = replay === null ? null : loadGame(replay, role, LAB_ROLES);
 
     const summary: Summary = {
       passed: false,

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, realpathSync, statSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Lab, Role } from '../../shared/learning/lab/role.ts';
-import { labOf, LABS, ROLES } from '../../shared/protocols/labs.ts';
+import { labOf, LABS, LAB_ROLES } from '../../shared/protocols/labs.ts';
 import { ArchiveError } from '../programs/grading/archives.ts';
 import { withSlashes } from '../programs/grading/command-words.ts';
 import { openDownload, type Entry } from '../programs/grading/download.ts';
@@ -25,7 +25,7 @@ const SHELL = process.platform === 'win32' ? ['cmd', '/d', '/c'] : ['/bin/sh', '
 
 const options = {
   out: { type: 'string' },
-  ...Object.fromEntries(ROLES.map(({ name }) => [name, { type: 'string' } as const])),
+  ...Object.fromEntries(LAB_ROLES.map(({ name }) => [name, { type: 'string' } as const])),
   seed: { type: 'string' },
   jobs: { type: 'string' },
   'time-limit': { type: 'string' },
@@ -33,7 +33,7 @@ const options = {
 } as const;
 
 export const grade: Command<typeof options> = {
-  usage: `[${ROLES.map(({ name }) => name).join('|')}] DOWNLOAD [OPTION...] [-- COMMAND]`,
+  usage: `[${LAB_ROLES.map(({ name }) => name).join('|')}] DOWNLOAD [OPTION...] [-- COMMAND]`,
   help: ({
     name,
   }) => `Checks every submission, and writes the scores as CSV. What you have typed into that file is kept.
@@ -67,7 +67,7 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
       ? args.slice(args.indexOf('--') + 1)
       : operands.slice(programAt(operands, cwd) ?? Infinity);
     const own = operands.slice(0, operands.length - command.length);
-    const only = own.length > 1 ? ROLES.find(({ name }) => name === own[0]) : undefined;
+    const only = own.length > 1 ? LAB_ROLES.find(({ name }) => name === own[0]) : undefined;
     const [folder, ...surplus] = only === undefined ? own : own.slice(1);
     if (!folder || surplus.length > 0) throw new UsageError('Name one zip file or folder with the submissions.');
     if (args.includes('--') && (only === undefined || !command[0])) {
@@ -75,7 +75,7 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
     }
     const lab = only === undefined ? LABS[0] : labOf(only);
     const lines: Readonly<Record<string, string | undefined>> = values;
-    const foreign = ROLES.find((role) => labOf(role) !== lab && role.name in lines)?.name;
+    const foreign = LAB_ROLES.find((role) => labOf(role) !== lab && role.name in lines)?.name;
     if (foreign !== undefined) {
       throw new UsageError(`--${foreign} belongs to another lab. To grade that, put "${foreign}" before the download.`);
     }
@@ -108,7 +108,7 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
 
 /** The program's command starts after the role and the download. A second download, as from a wildcard, isn't taken for it. */
 function programAt([role, , word]: readonly string[], cwd: string): number | undefined {
-  if (!word || !ROLES.some(({ name }) => name === role)) return undefined;
+  if (!word || !LAB_ROLES.some(({ name }) => name === role)) return undefined;
   const file = path.resolve(cwd, word);
   return /\.(zip|csv)$/i.test(word) || (existsSync(file) && statSync(file).isDirectory()) ? undefined : 2;
 }
@@ -285,7 +285,7 @@ function summarise({ file, feedback }: Output, results: readonly Result[], { row
   }
   const blank = rows.filter((row) => row['total'] === '' && !unmatched.includes(row)).length;
   if (blank > 0) console.log(`Rows without a total: ${blank}. Their "reason" says what to do.`);
-  for (const role of ROLES) {
+  for (const role of LAB_ROLES) {
     const checked = results.flatMap(({ marks }) => marks.filter((mark) => mark.role === role && 'hasAnswered' in mark));
     if (checked.length > 0 && checked.every(({ hasAnswered }) => !hasAnswered)) {
       console.log(

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { areasOf, type Role, type AreaScores } from '../../shared/learning/lab/role.ts';
-import { ROLES } from '../../shared/protocols/labs.ts';
+import { LAB_ROLES } from '../../shared/protocols/labs.ts';
 
 interface Test {
   readonly name: string;
@@ -41,7 +41,7 @@ export function writeGradescope(
     };
   });
   const earlier = testsIn(file);
-  const tests = ROLES.flatMap((one) =>
+  const tests = LAB_ROLES.flatMap((one) =>
     one === role ? own : areasOf(one).flatMap((area) => earlier.find(({ name }) => name === nameOf(one, area)) ?? []),
   );
   mkdirSync(path.dirname(file), { recursive: true });

@@ -6,6 +6,6 @@ import { raftLab } from './raft/programs/lab.ts';
 /** The first lab is the default for a command that names none. */
 export const LABS: readonly [Lab, ...Lab[]] = [paxosLab, raftLab];
 
-export const ROLES: readonly Role[] = LABS.flatMap(({ roles }) => roles);
+export const LAB_ROLES: readonly Role[] = LABS.flatMap(({ roles }) => roles);
 
 export const labOf = (role: Role): Lab => LABS.find(({ roles }) => roles.includes(role)) ?? LABS[0];

@@ -19,7 +19,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { findBuiltInLesson } from '../../shared/learning/lessons/built-in.ts';
-import { ROLES } from '../../shared/protocols/labs.ts';
+import { LAB_ROLES } from '../../shared/protocols/labs.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 import type { DashboardView } from '../../shared/wire/class-view.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
@@ -316,7 +316,9 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   if (release.stages !== undefined) {
     test('check still has each of its stages', () => {
       for (const [role, stages] of Object.entries(release.stages ?? {}))
-        expect(ROLES.filter((one) => one.name === role).flatMap(areasOf), role).toEqual(expect.arrayContaining(stages));
+        expect(LAB_ROLES.filter((one) => one.name === role).flatMap(areasOf), role).toEqual(
+          expect.arrayContaining(stages),
+        );
     });
   }
 

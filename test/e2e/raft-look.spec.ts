@@ -2,7 +2,7 @@
 import { startIn } from '../../shared/learning/puzzles/part.ts';
 import { runSearch, searchForWin } from '../../shared/learning/puzzles/search.ts';
 import { outline } from '../../shared/protocols/raft/outline.ts';
-import { puzzles, RUNGS } from '../../shared/protocols/raft/puzzles.ts';
+import { puzzles, CORE_PUZZLE_IDS } from '../../shared/protocols/raft/puzzles.ts';
 import { expect, test } from './fixtures.ts';
 import { change, LAPTOP, look } from './table/look.ts';
 import { variantsFor } from './table/sample.ts';
@@ -26,7 +26,7 @@ function mostCrowded(puzzle) {
     for (const move of puzzles.legalMoves(puzzle, position)) {
       // The early puzzles offer no letter twice.
       const isCopy = 'to' in move && [...puzzle.start, ...moves].map(puzzles.moveId).includes(puzzles.moveId(move));
-      if (isCopy && RUNGS.slice(0, RUNGS.indexOf('late-copy')).includes(puzzle.puzzle)) continue;
+      if (isCopy && CORE_PUZZLE_IDS.slice(0, CORE_PUZZLE_IDS.indexOf('late-copy')).includes(puzzle.puzzle)) continue;
       const next = puzzles.play(puzzle, position, move);
       crowd += next.isIdle ? 0.01 : 1;
       const key = puzzles.keyOf(puzzle, next);

@@ -1,30 +1,30 @@
 /** A student of two-phase commit, who may make any move that a table can send. */
 import { isProposer } from '../../shared/engine/game/seats.ts';
 import type { PlayerCommand } from '../../shared/protocols/two-phase-commit/events.ts';
-import { adviceOn, hintsOn, unanswered } from '../../shared/protocols/two-phase-commit/help.ts';
-import { isDecision, kindsSentBy, REPLIES, statesOf } from '../../shared/protocols/two-phase-commit/letters.ts';
+import { advisedAnswer, hintsOn, unansweredLetters } from '../../shared/protocols/two-phase-commit/help.ts';
+import { isDecision, kindsSentBy, REPLIES, writableStates } from '../../shared/protocols/two-phase-commit/letters.ts';
 import { outline } from '../../shared/protocols/two-phase-commit/outline.ts';
-import { moveFor, type Cue } from '../../shared/protocols/two-phase-commit/scenes.ts';
+import { moveForCue, type Cue } from '../../shared/protocols/two-phase-commit/scenes.ts';
 import type { PlayerView } from '../../shared/protocols/two-phase-commit/view.ts';
 import { isMistake } from './any-player.ts';
 import type { Prng } from './prng.ts';
 
 /** What the table asks for. */
 export function promptOf(view: PlayerView): PlayerCommand | null {
-  const [letter] = unanswered(view);
-  if (letter !== undefined) return { type: 'answer', re: letter.id, ...adviceOn(view, letter.id) };
-  return view.cue === null ? null : moveFor(view, (view.cue as Cue).task);
+  const [letter] = unansweredLetters(view);
+  if (letter !== undefined) return { type: 'answer', re: letter.id, ...advisedAnswer(view, letter.id) };
+  return view.cue === null ? null : moveForCue(view, (view.cue as Cue).task);
 }
 
 function everyMove(view: PlayerView): readonly PlayerCommand[] {
-  const states = statesOf(view.seat);
+  const states = writableStates(view.seat);
   const others = outline.seats(view.header.armies).filter((seat) => seat !== view.seat);
   return [
     ...states.map((state) => ({ type: 'write', entry: { state } }) as const),
     ...kindsSentBy(view.seat).flatMap((kind) =>
       [others, ...others.map((seat) => [seat])].map((to) => ({ type: 'send', kind, to }) as const),
     ),
-    ...unanswered(view).flatMap(({ id: re, kind: asked }) =>
+    ...unansweredLetters(view).flatMap(({ id: re, kind: asked }) =>
       [null, ...REPLIES[asked].map((kind) => ({ kind }))].flatMap((reply) =>
         states.map((state) => ({ type: 'answer', re, entry: { state }, reply }) as const),
       ),

@@ -13,7 +13,7 @@ import type { RecordErrorCode } from '../../shared/engine/game/record-error.ts';
 import { HINT_SENTENCES } from '../../shared/protocols/paxos/play/hint.ts';
 import type { LessonFaultCode } from '../../shared/learning/lessons/fault.ts';
 import { CHOICES as RAFT_CHOICES } from '../../shared/protocols/raft/design.ts';
-import { GOALS as RAFT_GOALS } from '../../shared/protocols/raft/programs/calm.ts';
+import { PROGRESS_GOALS } from '../../shared/protocols/raft/programs/calm.ts';
 import { FAULTS as RAFT_FAULTS } from '../../shared/protocols/raft/programs/faults.ts';
 import { outline as raft } from '../../shared/protocols/raft/outline.ts';
 import { puzzles as raftPuzzles } from '../../shared/protocols/raft/puzzles.ts';
@@ -216,7 +216,7 @@ const FAMILIES: readonly string[] = [
       `clause_${clause}`,
       `harm_${rule ?? 'stall'}`,
     ]),
-    ...RAFT_GOALS.map((goal) => `goal_${goal}`),
+    ...PROGRESS_GOALS.map((goal) => `goal_${goal}`),
     ...['refusals', 'old_votes', 'copies', 'old_acks', 'match', 'cleared', 'command', 'crash'].map(
       (id) => `hint_${id}`,
     ),

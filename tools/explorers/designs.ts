@@ -8,7 +8,7 @@ import { workshop as paxos } from '../../shared/protocols/paxos/puzzles/workshop
 import type { Types } from '../../shared/learning/puzzles/part.ts';
 import { runSearch, searchForWin } from '../../shared/learning/puzzles/search.ts';
 import { readDesign, writeDesign, type Design, type Workshop } from '../../shared/learning/puzzles/workshop.ts';
-import { BOUND } from '../../shared/protocols/raft/attacks.ts';
+import { ATTACK_LIMITS } from '../../shared/protocols/raft/attacks.ts';
 import {
   GENERALS,
   moveId,
@@ -40,7 +40,7 @@ export const SUBJECTS = {
   raft: {
     name: 'Raft',
     workshop: raft,
-    bound: `3 servers, up to ${BOUND.terms} terms and ${BOUND.entries} entries a log`,
+    bound: `3 servers, up to ${ATTACK_LIMITS.terms} terms and ${ATTACK_LIMITS.entries} entries a log`,
     moveText: raftMove,
   },
 };

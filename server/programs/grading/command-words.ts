@@ -1,7 +1,7 @@
 /** Which files a command needs, as far as its words show. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { ROLES } from '../../../shared/protocols/labs.ts';
+import { LAB_ROLES } from '../../../shared/protocols/labs.ts';
 import { CODE } from './file-names.ts';
 
 /** The file that a tool reads without being told to. */
@@ -54,5 +54,5 @@ export function absentProgram(command: readonly string[], cwd: string): string |
   const named = filesNamedBy(command.map(withSlashes));
   const needed = [...filesNamedBy(command), ...manifestsReadBy(command)];
   if (needed.some((file) => existsSync(path.resolve(cwd, file)))) return undefined;
-  return named.find((file) => CODE.test(file) || ROLES.some(({ name }) => file.endsWith(name)));
+  return named.find((file) => CODE.test(file) || LAB_ROLES.some(({ name }) => file.endsWith(name)));
 }

@@ -9,7 +9,7 @@ import type { RoomDecision } from '../../engine/room/decide.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { seatOrRedOf, type RoomState } from '../../engine/room/state.ts';
 import { OFFICER } from '../../protocols/two-phase-commit/outline.ts';
-import { inDoubt, seatIn, type Referee as CommitReferee } from '../../protocols/two-phase-commit/referee.ts';
+import { seatsInDoubt, seatIn, type Referee as CommitReferee } from '../../protocols/two-phase-commit/referee.ts';
 import type { RoomView } from '../../wire/room-view.ts';
 
 export const hunchCommand = v.strictObject({ type: v.literal('hunch'), yes: v.boolean() });
@@ -23,7 +23,7 @@ const ANSWERS: Readonly<Record<string, (referee: Referee, seat: Seat) => boolean
   paxos: (referee) => (referee as Paxos.Referee).chosen.length > 0,
   'two-phase-commit': (referee, seat) =>
     isProposer(seat)
-      ? inDoubt(referee as CommitReferee).length > 0
+      ? seatsInDoubt(referee as CommitReferee).length > 0
       : seatIn(referee as CommitReferee, OFFICER).decided !== null,
 };
 

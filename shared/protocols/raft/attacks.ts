@@ -1,15 +1,15 @@
 import { RAFT, type Design } from './design.ts';
 import { game } from './moves.ts';
-import { partingOf, type Challenge, type Move } from './position.ts';
+import { divergenceStep, type Challenge, type Move } from './position.ts';
 
 /** The limits of the search for an attack. They aren't known to be enough to break every unsafe design. */
-export const BOUND = { terms: 4, entries: 2 } as const;
+export const ATTACK_LIMITS = { terms: 4, entries: 2 } as const;
 
-export const attackOn = (design: Design): Challenge => ({
+export const attackChallenge = (design: Design): Challenge => ({
   plan: { ...RAFT, ...design },
   start: [],
   raids: true,
-  ...BOUND,
+  ...ATTACK_LIMITS,
 });
 
 /** The search's attacks on each single flaw, and on a sample of the designs that withstood those. */
@@ -63,7 +63,7 @@ export function tryAttack(challenge: Challenge, ids: readonly string[]): readonl
     if (move === undefined) continue;
     moves.push(move);
     position = game.play(challenge, position, move);
-    if (partingOf(position) !== null) return moves;
+    if (divergenceStep(position) !== null) return moves;
   }
   return null;
 }

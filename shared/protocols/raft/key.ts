@@ -47,7 +47,7 @@ function follows(one: readonly number[], other: readonly number[]): boolean {
   return false;
 }
 
-export function keyOf(challenge: Challenge, { generals, orders, last, isIdle }: Position): string | null {
+export function positionKey(challenge: Challenge, { generals, orders, last, isIdle }: Position): string | null {
   if (isIdle) return null;
   // A raid that erases nothing only helps against a leader: a candidate can do all that a follower can.
   if (last?.kind === 'raid' && challenge.plan.store === 'disk') {

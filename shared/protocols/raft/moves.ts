@@ -14,8 +14,8 @@ import {
   type Log,
   type Move,
   type Position,
-  type Refusal,
-  type Request,
+  type RefusalReason,
+  type VoteRequest,
 } from './position.ts';
 
 const RECRUIT: General = {
@@ -105,14 +105,14 @@ function stepDown(challenge: Challenge, general: General): General {
   return general.role === 'follower' ? general : become(challenge, general, 'follower');
 }
 
-export function requestOf({ term, log }: Pick<General, 'term' | 'log'>): Request {
+export function voteRequestOf({ term, log }: Pick<General, 'term' | 'log'>): VoteRequest {
   return { term, length: log.length, lastTerm: lastTermOf(log) };
 }
 
 function timeOut(challenge: Challenge, general: General, id: Id): General {
   const term = general.term + 1;
   const candidate = become(challenge, general, 'candidate');
-  const requests = [...candidate.requests, requestOf({ term, log: general.log })];
+  const requests = [...candidate.requests, voteRequestOf({ term, log: general.log })];
   return countVote(challenge, changed(candidate, { term, votedFor: id, requests }), id);
 }
 
@@ -164,7 +164,7 @@ function marchTo(general: General, step: number): General {
 interface Exchange {
   readonly sender: General;
   readonly receiver: General;
-  readonly refusal: Refusal | null;
+  readonly refusal: RefusalReason | null;
 }
 
 function deliver(challenge: Challenge, sender: General, addressee: General, letter: Delivery): Exchange {
@@ -179,7 +179,7 @@ function deliver(challenge: Challenge, sender: General, addressee: General, lett
 
   receiver = stepDown(challenge, receiver);
   if (!isStale && clearsVote(plan, receiver, letter)) receiver = changed(receiver, { votedFor: null });
-  const { log } = ofTerm(sender.reigns, term);
+  const { log } = findByTerm(sender.reigns, term);
   if (kind === 'append') return appendEntry(plan, sender, receiver, letter, log);
   const held = termAt(receiver.log, letter.step);
   return plan.follow === 'blind' || (plan.follow === 'length' ? held > 0 : held === termAt(log, letter.step))
@@ -197,7 +197,7 @@ function clearsVote({ clear }: Plan, { votedFor }: General, { kind, from }: Deli
   return votedFor !== null && (clear === 'any-letter' || clear === kind || (clear === 'winner' && votedFor === from));
 }
 
-export function ofTerm<T extends { readonly term: number }>(sent: readonly T[], term: number): T {
+export function findByTerm<T extends { readonly term: number }>(sent: readonly T[], term: number): T {
   const found = sent.find((one) => one.term === term);
   if (found === undefined) throw new RangeError(`no such letter was sent in term ${term}`);
   return found;
@@ -216,7 +216,7 @@ function requestVote(
       ? (receiver.votedFor ?? from) === from
       : votes === 'many' || isNewer || (votes === 'followers' && receiver.role === 'follower');
   if (!mayVote) return { sender, receiver, refusal: 'voted' };
-  if (!isEligible(whom, ofTerm(sender.requests, term), receiver)) return { sender, receiver, refusal: 'behind' };
+  if (!isEligible(whom, findByTerm(sender.requests, term), receiver)) return { sender, receiver, refusal: 'behind' };
   const counts = count === 'any-term' || sender.term - term <= Number(count === 'recent');
   return {
     sender: counts ? countVote(challenge, sender, to) : sender,
@@ -228,7 +228,7 @@ function requestVote(
 /** Raft's election restriction: whether the candidate's log is up to date enough to get the vote. */
 export function isEligible(
   whom: Plan['whom'],
-  request: Request,
+  request: VoteRequest,
   { log, route }: Pick<General, 'log' | 'route'>,
 ): boolean {
   const byTerm = request.lastTerm - lastTermOf(log);

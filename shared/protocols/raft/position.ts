@@ -42,14 +42,14 @@ export interface Entry {
 
 export type Log = readonly Entry[];
 
-export interface Request {
+export interface VoteRequest {
   readonly term: number;
   readonly length: number;
   readonly lastTerm: number;
 }
 
 /** The letters that a general sent as the leader of one term: an append for every step of the log, and march letters. */
-export interface Reign {
+export interface LeaderLetters {
   readonly term: number;
   readonly log: Log;
   readonly marches: readonly number[];
@@ -66,8 +66,8 @@ export interface General {
   readonly votes: readonly Id[];
   /** The highest step that each general has acknowledged to a leader. */
   readonly matchIndex: Each<number>;
-  readonly requests: readonly Request[];
-  readonly reigns: readonly Reign[];
+  readonly requests: readonly VoteRequest[];
+  readonly reigns: readonly LeaderLetters[];
 }
 
 export interface Delivery {
@@ -82,13 +82,13 @@ export interface Delivery {
 export type Move = Delivery | { readonly kind: 'timeout' | 'order' | 'raid'; readonly at: Id };
 
 /** Why a letter was refused: its term is over, the vote is spent, the candidate's log is behind, or the logs differ. */
-export type Refusal = 'stale' | 'voted' | 'behind' | 'mismatch';
+export type RefusalReason = 'stale' | 'voted' | 'behind' | 'mismatch';
 
 export interface Position {
   readonly generals: Each<General>;
   readonly orders: Log;
   readonly last: Move | null;
-  readonly refusal: Refusal | null;
+  readonly refusal: RefusalReason | null;
   /** The last move changed nothing. */
   readonly isIdle: boolean;
   /** In a replay, the third general has just been given the last letter too, and has refused it. */
@@ -101,7 +101,7 @@ export const lastTermOf = (log: Log): number => log.at(-1)?.term ?? 0;
 export const termAt = (log: Log, step: number): number => log[step - 1]?.term ?? 0;
 
 /** The first step at which two routes name different places. */
-export function partingOf({ generals }: Position): number | null {
+export function divergenceStep({ generals }: Position): number | null {
   const { route: longest } = generals.reduce((a, b) => (b.route.length > a.route.length ? b : a));
   const differs = ({ place }: Entry, i: number): boolean =>
     generals.some(({ route }) => i < route.length && route[i]?.place !== place);
@@ -109,7 +109,7 @@ export function partingOf({ generals }: Position): number | null {
 }
 
 /** The same letter, to the sender's other addressee. */
-export function twinOf(letter: Delivery): Delivery {
+export function toOtherAddressee(letter: Delivery): Delivery {
   return { ...letter, to: GENERALS.find((id) => id !== letter.from && id !== letter.to) ?? letter.to };
 }
 

@@ -1,9 +1,17 @@
 /** Eight puzzles whose repairs add up to Raft, and five about mistakes in implementing it. */
 import type { PlanFlaw, Model, Rematch } from '../../learning/puzzles/part.ts';
 import { RAFT, type Plan } from './design.ts';
-import { keyOf } from './key.ts';
+import { positionKey } from './key.ts';
 import { game, holdersOf } from './moves.ts';
-import { GENERALS, lastTermOf, partingOf, twinOf, type Challenge, type Move, type Position } from './position.ts';
+import {
+  GENERALS,
+  lastTermOf,
+  divergenceStep,
+  toOtherAddressee,
+  type Challenge,
+  type Move,
+  type Position,
+} from './position.ts';
 
 export interface Types {
   readonly challenge: Challenge;
@@ -164,11 +172,11 @@ const EXTRAS = {
 
 const DRAFTS = { ...LADDER, ...EXTRAS };
 export type PuzzleId = keyof typeof DRAFTS;
-export const RUNGS = Object.keys(LADDER) as readonly PuzzleId[];
+export const CORE_PUZZLE_IDS = Object.keys(LADDER) as readonly PuzzleId[];
 
 /** The plan once a puzzle is repaired. Of two flaws in one line, the earlier hides the later. */
 function planAfter(id: PuzzleId): Plan {
-  const later = RUNGS.includes(id) ? RUNGS.slice(RUNGS.indexOf(id) + 1) : [];
+  const later = CORE_PUZZLE_IDS.includes(id) ? CORE_PUZZLE_IDS.slice(CORE_PUZZLE_IDS.indexOf(id) + 1) : [];
   return later.reduceRight<Plan>((plan, rung) => ({ ...plan, ...DRAFTS[rung].flaw }), RAFT);
 }
 
@@ -195,10 +203,10 @@ function repaired(challenge: Challenge, repair: string): Challenge {
 function isWon(challenge: Challenge, position: Position): boolean {
   const { isAboutProgress = false, isOutage = false } = challenge;
   if (isOutage) {
-    const { generals } = aftermath(challenge, position).at(-1) ?? position;
+    const { generals } = playOutUndisturbed(challenge, position).at(-1) ?? position;
     return generals.filter(({ route }) => route.length > 0).length < 2;
   }
-  if (!isAboutProgress) return partingOf(position) !== null;
+  if (!isAboutProgress) return divergenceStep(position) !== null;
   return position.generals.some((general) => holdersOf(general, general.route.length + 1) > 1);
 }
 
@@ -206,7 +214,7 @@ function isWon(challenge: Challenge, position: Position): boolean {
  * What follows once the red army stops: the latest leader, or else the general with the best log, brings every army to an
  * order of its term.
  */
-export function aftermath(challenge: Challenge, start: Position): readonly Position[] {
+export function playOutUndisturbed(challenge: Challenge, start: Position): readonly Position[] {
   const unlimited = { ...challenge, terms: Infinity, orders: Infinity };
   const latest = Math.max(...start.generals.map(({ term }) => term));
   const merits = start.generals.map(({ role, term, log }) => {
@@ -240,7 +248,7 @@ export function aftermath(challenge: Challenge, start: Position): readonly Posit
   }
   const positions = after(start);
   // Beyond the puzzle's limits, a later puzzle's flaw may show.
-  return positions.some((position) => partingOf(position) !== null) ? [] : positions;
+  return positions.some((position) => divergenceStep(position) !== null) ? [] : positions;
 }
 
 /**
@@ -252,7 +260,7 @@ function playToBoth(challenge: Challenge, position: Position, move: Move): Posit
   const { flaw }: Draft = DRAFTS[challenge.puzzle as PuzzleId];
   if ('at' in move || !('stale' in flaw || 'whom' in flaw)) return alone;
   const refusal = 'stale' in flaw ? 'stale' : 'behind';
-  const twin = twinOf(move);
+  const twin = toOtherAddressee(move);
   const refused = game.play(challenge, position, twin);
   if (refused.refusal !== refusal || !(refused.isIdle || alone.refusal === refusal)) return alone;
   return { ...game.play(challenge, refused, move), alsoRefused: twin.to };
@@ -273,7 +281,7 @@ function rematch(original: Challenge, attack: readonly Move[], challenge: Challe
       turnsAt ??= positions.length - 1;
   }
   const [isBroken, attackEnds] = [isWon(challenge, position), positions.length - 1];
-  if (!isBroken && challenge.repair === undefined) positions.push(...aftermath(challenge, position));
+  if (!isBroken && challenge.repair === undefined) positions.push(...playOutUndisturbed(challenge, position));
   return { positions, isBroken, attackEnds, turnsAt: turnsAt ?? attackEnds };
 }
 
@@ -282,7 +290,7 @@ export const puzzles: Model<Types> = {
   puzzle: (id) => puzzle(id as PuzzleId),
   prologue: ({ start }) => start,
   isWon,
-  keyOf,
+  keyOf: positionKey,
   // Only waiting for all three can stall a safe design, and that shows in the first round.
   isHopeless: ({ isOutage = false }) => isOutage,
   repaired,

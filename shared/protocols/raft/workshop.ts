@@ -1,10 +1,10 @@
 import { changedLines, hasChoice, type Workshop } from '../../learning/puzzles/workshop.ts';
-import { attackOn, storedAttack, tryAttack } from './attacks.ts';
+import { attackChallenge, storedAttack, tryAttack } from './attacks.ts';
 import { CHOICES, RAFT, type Design } from './design.ts';
 import { moveId, type Challenge, type Move } from './position.ts';
-import { aftermath, puzzles, type Types } from './puzzles.ts';
+import { playOutUndisturbed, puzzles, type Types } from './puzzles.ts';
 
-export const DEMANDS = { 'raft-workshop': { locked: {}, down: 1 } } as const;
+export const WORKSHOP_DEMANDS = { 'raft-workshop': { locked: {}, down: 1 } } as const;
 
 /** The choices that can block the armies, and those that can split them only together with a real flaw. */
 const BLOCKING = { need: ['3'], quorum: ['3'] };
@@ -17,7 +17,7 @@ function lineAtFault(design: Design, { isOutage = false }: Challenge, win: reado
   const flaws = lines.filter((line) => !hasChoice(HARMLESS, line, design[line]));
   return flaws.find((_, index) => {
     const repairs = Object.fromEntries(flaws.slice(0, index + 1).map((line) => [line, RAFT[line]]));
-    return tryAttack(attackOn({ ...design, ...repairs }), win.map(moveId)) === null;
+    return tryAttack(attackChallenge({ ...design, ...repairs }), win.map(moveId)) === null;
   });
 }
 
@@ -25,10 +25,10 @@ export const workshop: Workshop<Types, Design> = {
   model: puzzles,
   textbook: RAFT,
   choices: CHOICES,
-  demands: DEMANDS,
-  attackOn,
+  demands: WORKSHOP_DEMANDS,
+  attackOn: attackChallenge,
   storedAttack,
   outageOf: (attack) => ({ ...attack, cutOff: 2, isOutage: true }),
-  freshRound: aftermath,
+  freshRound: playOutUndisturbed,
   lineAtFault,
 };

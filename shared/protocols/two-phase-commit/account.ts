@@ -28,7 +28,7 @@ import { OFFICER, type RuleId, type Violation } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 
 /** A key moment of the game. `letters` are those that it is about. */
-export type Point = { readonly seq: number; readonly letters: readonly Letter[] } & (
+export type AccountPoint = { readonly seq: number; readonly letters: readonly Letter[] } & (
   | { readonly type: 'asked' }
   | { readonly type: 'yes'; readonly votes: readonly Move[] }
   | { readonly type: 'veto' | 'raid'; readonly seat: Seat }
@@ -47,7 +47,7 @@ export interface Deed extends Move {
 export interface Account extends AnyAccount<RuleId>, Pick<Verdict, 'decided' | 'inDoubt' | 'broken'> {
   readonly outcome: Verdict['outcome'];
   readonly blame: readonly Violation[];
-  readonly points: readonly Point[];
+  readonly points: readonly AccountPoint[];
   /** The no that reached the officer before the decision. */
   readonly veto: Move | null;
   /** Why votes were missing when the officer decided, or at the end; or why the decision didn't reach everyone. */
@@ -86,7 +86,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     );
   const [prepares, lastYes] = [fromOfficer('prepare'), said.at(-1)];
   const sentAt = (seq: number) => trails.filter(({ sent }) => sent === seq);
-  const decisive: readonly Point[] = [
+  const decisive: readonly AccountPoint[] = [
     ...(blame.length > 0 ? blame : (faults.mistakes.slice(0, 1) as readonly Violation[])).map((fault) =>
       point({ type: 'fault', fault }, fault.seq, sentAt(fault.seq)),
     ),
@@ -95,7 +95,7 @@ export function accountOf(verdict: Verdict, index: SessionIndex | null): Account
     ...raidsIn(index ?? { events: [] }).map(({ seat, seq }) => point({ type: 'raid', seat }, seq, [])),
     ...firstLoss([...hitches.filter(({ caught }) => caught), ...lastRedCapture(trails), ...hitches]),
   ];
-  const others: readonly Point[] = [
+  const others: readonly AccountPoint[] = [
     ...relayed.slice(0, 1).map((one) => point({ type: 'relayed', letter: one.letter }, one.sent, [one])),
     ...(lastYes ? [point({ type: 'yes', votes: said.map(moveOf) }, lastYes.sent, said)] : []),
     ...firstLoss(trails.flatMap((trail) => deliveryFailure(trail) ?? [])),
@@ -131,7 +131,7 @@ function blameIn(faults: SortedViolations<RuleId>, index: SessionIndex | null): 
   return blameFor(index.header, events, suspects) as readonly Violation[];
 }
 
-function firstLoss(hitches: readonly Hitch<Letter>[]): readonly Point[] {
+function firstLoss(hitches: readonly Hitch<Letter>[]): readonly AccountPoint[] {
   const hitch = hitches.find(({ type }) => type === 'captured' || type === 'unanswered');
   return hitch === undefined ? [] : [{ type: 'hitch', seq: hitch.seq, letters: [hitch.letter], hitch }];
 }

@@ -3,11 +3,11 @@ import { isRain } from '../../engine/game/events.ts';
 import type { Setting } from '../../engine/game/header.ts';
 import { smallestSubset } from '../../engine/judge/smallest-subset.ts';
 import type { SortedViolations, Mistake } from '../../engine/replay/account.ts';
-import { moverOf, type MoveEvent, type ProtocolEvent } from './events.ts';
+import { seatOfAct, type MoveEvent, type ProtocolEvent } from './events.ts';
 import type { Finding, RuleId } from './outline.ts';
 import { isPossible, isProtocolEvent } from './record.ts';
 import { advance, isBroken, newReferee, seatIn, type Referee } from './referee.ts';
-import { effectOf, findingOn, rightState } from './rules.ts';
+import { effectOf, findingOn, requiredState } from './rules.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import { withCorrected } from '../../engine/replay/corrected-record.ts';
 
@@ -31,7 +31,7 @@ export function repairedGame(
   faults: SortedViolations<RuleId>,
 ): SessionRecord {
   const named = suspectsIn(faults).filter(({ seq }) => seqs.has(seq));
-  const repaired = repair(header, events.filter(isProtocolEvent), named).events;
+  const repaired = replayWithRepairs(header, events.filter(isProtocolEvent), named).events;
   return { header, events: withCorrected(events, isProtocolEvent, repaired) };
 }
 
@@ -41,7 +41,7 @@ export function blameFor(
   events: readonly ProtocolEvent[],
   suspects: readonly Suspect[],
 ): readonly Suspect[] {
-  const holds = (part: readonly Suspect[]): boolean => !isBroken(repair(setting, events, part).referee);
+  const holds = (part: readonly Suspect[]): boolean => !isBroken(replayWithRepairs(setting, events, part).referee);
   return smallestSubset(suspects.toReversed(), holds, Math.ceil(MOST_EVENTS / events.length)).toReversed();
 }
 
@@ -49,7 +49,7 @@ export function blameFor(
  * Plays the game with the same deliveries and raids, but with these mistakes corrected. Another move stays if it is
  * right, or wrong in the same way as before.
  */
-export function repair(
+export function replayWithRepairs(
   setting: Setting,
   events: readonly ProtocolEvent[],
   mistakes: readonly Suspect[],
@@ -61,7 +61,7 @@ export function repair(
   function stands(move: MoveEvent): boolean {
     const [before, now] = [findingIn(played, move), findingIn(referee, move)];
     if (now === null) return true;
-    return now.rule === before?.rule && now.root === before.root && !named.has(`${moverOf(move)} ${now.rule}`);
+    return now.rule === before?.rule && now.root === before.root && !named.has(`${seatOfAct(move)} ${now.rule}`);
   }
 
   const repaired = events.flatMap((event): readonly ProtocolEvent[] => {
@@ -78,15 +78,15 @@ const isMove = (event: ProtocolEvent): event is MoveEvent =>
   event.type === 'sent' || event.type === 'answered' || event.type === 'wrote';
 
 function findingIn(referee: Referee, move: MoveEvent): Finding | null {
-  const player = seatIn(referee, moverOf(move));
+  const player = seatIn(referee, seatOfAct(move));
   return findingOn(player, effectOf(player, move), referee.messages.armies);
 }
 
 /** The same letter with the right notebook entry, if that is no mistake. Otherwise nothing, because waiting is always allowed. */
 function corrected(referee: Referee, move: MoveEvent): readonly MoveEvent[] {
-  const player = seatIn(referee, moverOf(move));
+  const player = seatIn(referee, seatOfAct(move));
   const { sends } = effectOf(player, move);
-  const notebook = { state: rightState(player, sends) };
+  const notebook = { state: requiredState(player, sends) };
   const left = findingOn(player, { ...notebook, sends }, referee.messages.armies)?.severity;
   if (isRain(move) || left === 'unsafe' || left === 'belief') return [];
   if (move.type !== 'sent') return [{ ...move, notebook }];

@@ -52,6 +52,6 @@ export type PlayerEvent<C = Cue> =
   | (At & Pick<Answered, 'type' | 're' | 'notebook' | 'reply'>)
   | (At & Pick<Wrote, 'type' | 'notebook' | 'world'>);
 
-export function moverOf(act: Act): Seat {
+export function seatOfAct(act: Act): Seat {
   return act.type === 'sent' ? act.letter.from : act.by;
 }

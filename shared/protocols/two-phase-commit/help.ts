@@ -38,14 +38,14 @@ function intendedEffect({ notebook }: PlayerView, command: PlayerCommand): Effec
 }
 
 /** The letters that call for an answer, in order of arrival: requests, and a decision while the player has none. */
-export function unanswered({ received, duty }: PlayerView): readonly Letter[] {
+export function unansweredLetters({ received, duty }: PlayerView): readonly Letter[] {
   const isDue = ({ kind }: Letter): boolean =>
     kind === 'prepare' || kind === 'ask' || (isDecision(kind) && duty.decision === null);
   return [...received.values()].flatMap(({ letter, answered }) => (!answered && isDue(letter) ? [letter] : []));
 }
 
 /** The correct, cooperative answer to a letter. */
-export function adviceOn(view: PlayerView, letterId: string): Answer {
+export function advisedAnswer(view: PlayerView, letterId: string): Answer {
   const kind = view.received.get(letterId)?.letter.kind;
   const decision = decisionDue(view);
   const isFree = isAcceptor(view.seat) && decision === null && !view.duty.promised;
@@ -90,7 +90,7 @@ const MOST_PREPARES = 3;
 const MOST_REPEATS = 10;
 
 /** A bot's patience: a round trip, and the time that both sides take to think. */
-export function patienceIn({ walk }: NetworkSettings, pace: readonly [number, number]): number {
+export function botPatience({ walk }: NetworkSettings, pace: readonly [number, number]): number {
   return Math.max(PATIENCE, 2 * (walk[1] + pace[1]));
 }
 
@@ -100,9 +100,9 @@ export function patienceIn({ walk }: NetworkSettings, pace: readonly [number, nu
  */
 export function nextMove(view: PlayerView, now: number, patience = PATIENCE): PlayerCommand | null {
   if (view.ended || view.down) return null;
-  const letters = unanswered(view);
+  const letters = unansweredLetters(view);
   const letter = letters.find(({ kind }) => isDecision(kind)) ?? letters[0];
-  if (letter !== undefined) return { type: 'answer', re: letter.id, ...adviceOn(view, letter.id) };
+  if (letter !== undefined) return { type: 'answer', re: letter.id, ...advisedAnswer(view, letter.id) };
   const state = stateDue(view);
   if (state !== view.notebook.state) return { type: 'write', entry: { state } };
   // Each attempt waits longer than the one before, up to a limit.

@@ -5,10 +5,10 @@ import { letterId } from '../../engine/game/schemas.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { HostingDefinition } from '../../engine/room/hosting.ts';
 import type { PlayerCommand } from './events.ts';
-import { nextMove, patienceIn } from './help.ts';
+import { nextMove, botPatience } from './help.ts';
 import { lessons } from './lessons/lessons.ts';
 import { NOTEBOOK_STATES, REPLY_KINDS, SENT_KINDS } from './letters.ts';
-import { dealNight, missionIn, missionSettings } from './missions.ts';
+import { dealNight, missionHooks, missionSettings } from './missions.ts';
 import type { GameState } from './moves.ts';
 import { outline } from './outline.ts';
 import { protocol } from './protocol.ts';
@@ -41,9 +41,9 @@ const hosting: HostingDefinition<{ move: PlayerCommand; view: PlayerView; state:
   dealNight,
   missionSettings,
   forGame: (state) => ({
-    ...missionIn(state),
+    ...missionHooks(state),
     newBot(view, { settings, people, soloView }) {
-      const patience = patienceIn(settings.valley, settings.pace);
+      const patience = botPatience(settings.valley, settings.pace);
       const least = (): number => (people().length > 1 || soloView() !== null ? PATIENCE_WITH_PEOPLE : 0);
       return { hasTimeouts: true, next: (now) => nextMove(view, now, Math.max(patience, least())) };
     },

@@ -8,17 +8,17 @@ import {
   type Stars,
   type Verdict as EngineVerdict,
 } from '../../engine/game/verdict.ts';
-import { moverOf, type GameEvent } from './events.ts';
+import { seatOfAct, type GameEvent } from './events.ts';
 import type { Decision, NotebookState } from './letters.ts';
 import { OFFICER, outline, type RuleId, type Violation } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 import {
   advance,
-  inDoubt,
+  seatsInDoubt,
   newReferee,
   outcomeOf,
   seatIn,
-  type Decided,
+  type TimedDecision,
   type Outcome,
   type Referee,
   type RefereedSeat,
@@ -29,7 +29,7 @@ export interface Verdict extends EngineVerdict<RuleId> {
   readonly protocol: typeof outline.id;
   readonly outcome: Outcome;
   readonly broken: Readonly<Referee['broken']>;
-  readonly decided: Readonly<Record<Seat, Decided | null>>;
+  readonly decided: Readonly<Record<Seat, TimedDecision | null>>;
   readonly inDoubt: readonly Seat[];
   readonly violations: readonly Violation[];
 }
@@ -83,7 +83,7 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
     quadrant: quadrantOf(RESULTS[outcome], violations),
     broken: referee.broken,
     decided: bySeat(referee, ({ decided }) => decided),
-    inDoubt: inDoubt(referee),
+    inDoubt: seatsInDoubt(referee),
     violations,
   };
 }
@@ -107,7 +107,7 @@ export function* timeline({ header, events }: SessionRecord): Generator<Moment> 
       seq: event.seq,
       duty: bySeat(referee, ({ duty }) => duty),
       down: [...referee.seats.keys()].filter((seat) => referee.messages.down.has(seat)),
-      inDoubt: inDoubt(referee),
+      inDoubt: seatsInDoubt(referee),
       outcome: outcomeOf(referee),
       violations: violation === null ? [] : [violation.rule],
     };
@@ -117,7 +117,7 @@ export function* timeline({ header, events }: SessionRecord): Generator<Moment> 
 export function watcher(referee: Referee): (event: GameEvent) => JudgedEvent {
   return (event) => {
     const isMove = event.type === 'sent' || event.type === 'answered' || event.type === 'wrote';
-    const player = isMove ? seatIn(referee, moverOf(event)) : null;
+    const player = isMove ? seatIn(referee, seatOfAct(event)) : null;
     const before = player?.notebook.state;
     const violation = isProtocolEvent(event) ? advance(referee, event) : null;
     const move = player && {

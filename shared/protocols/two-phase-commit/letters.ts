@@ -51,7 +51,7 @@ export interface Notebook {
 export const EMPTY_NOTEBOOK: Notebook = { state: 'working' };
 
 /** What a seat can write in its notebook. Only a general can be prepared. */
-export function statesOf(seat: Seat): readonly NotebookState[] {
+export function writableStates(seat: Seat): readonly NotebookState[] {
   return isProposer(seat) ? ['working', 'committed', 'aborted'] : NOTEBOOK_STATES;
 }
 

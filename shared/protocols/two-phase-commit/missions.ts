@@ -9,7 +9,7 @@ import type { Settings } from './header.ts';
 import { isDecision } from './letters.ts';
 import type { GameState } from './moves.ts';
 import { OFFICER, outline } from './outline.ts';
-import { inDoubt, seatIn } from './referee.ts';
+import { seatsInDoubt, seatIn } from './referee.ts';
 
 interface Rung extends Pick<RoomSettings, 'level'> {
   /** Otherwise readiness is dealt at random. */
@@ -76,14 +76,14 @@ export function dealNight({ id, armies, people, red }: NightSetup): DealtNight &
 }
 
 /** What a room's timers ask of a game that is a mission. */
-export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
+export function missionHooks(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
   const { header, referee } = state;
   const { mission, campaign } = header;
   let isRaidPlanned = mission !== undefined && rungOf(campaign ? nightOf(outline, mission).number : mission).raid;
   return {
     isMoveDue: (seat) => isMoveDue(state, seat),
     takeRaid() {
-      if (!isRaidPlanned || inDoubt(referee).length === 0 || !haveAllVoted(state)) return null;
+      if (!isRaidPlanned || seatsInDoubt(referee).length === 0 || !haveAllVoted(state)) return null;
       isRaidPlanned = false;
       return OFFICER;
     },

@@ -4,7 +4,7 @@ import { letterOf } from '../../engine/game/message-log.ts';
 import type { Refusal } from '../../engine/game/refusal.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import { nextLetterChance, type GameState as EngineState } from '../../engine/game/state.ts';
-import { moverOf, type Act, type PlayerCommand } from './events.ts';
+import { seatOfAct, type Act, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { RECORD } from './record.ts';
 import { seatIn, type Referee } from './referee.ts';
@@ -50,7 +50,7 @@ function actsOf(state: GameState, command: PlayerCommand, from: Seat): readonly 
 /** A player whose notebook the rain has erased may follow it in good faith. */
 function blocked({ header, referee }: GameState, act: Act): Refusal | null {
   if (header.level !== 'guided') return null;
-  const player = seatIn(referee, moverOf(act));
+  const player = seatIn(referee, seatOfAct(act));
   const finding = findingOn(player, effectOf(player, act), header.armies);
   if (finding === null || (player.soaked && !finding.root)) return null;
   const { rule, severity } = finding;
@@ -63,7 +63,7 @@ const LAST_LOOK = 3000;
 /** A free game ends shortly after the last seat has decided. A scene ends with its last step. */
 export function dawnAfter({ referee, scene }: GameState, [act]: readonly Act[]): number | null {
   if (scene !== null || act === undefined) return null;
-  const mover = seatIn(referee, moverOf(act));
+  const mover = seatIn(referee, seatOfAct(act));
   const decides = decisionsOf(mover, effectOf(mover, act)).length > 0;
   const isOver = [...referee.seats.values()].every((one) => one.decided !== null || (one === mover && decides));
   return isOver ? LAST_LOOK : null;

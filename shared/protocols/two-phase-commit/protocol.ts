@@ -7,7 +7,7 @@ import { dawnAfter, decideMove, type GameState } from './moves.ts';
 import { outline } from './outline.ts';
 import { isProtocolEvent, RECORD } from './record.ts';
 import { advance, isBroken, newReferee, type Referee } from './referee.ts';
-import { atOnce, fateOf, owesAnswer, takeTurn, type SceneState, type Step, type Turn } from './scenes.ts';
+import { directNow, fateOf, owesAnswer, takeTurn, type SceneState, type SceneStep, type Turn } from './scenes.ts';
 import { newView, viewEvent, type PlayerView } from './view.ts';
 
 interface Types {
@@ -24,7 +24,7 @@ interface Types {
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
-  readonly step: Step;
+  readonly step: SceneStep;
   readonly turn: Turn;
 }
 
@@ -46,5 +46,5 @@ export const protocol = defineProtocol<Types>({
   playerHeader,
   newView,
   viewEvent,
-  scenes: { atOnce, owesAnswer, takeTurn, fateOf, isBroken },
+  scenes: { atOnce: directNow, owesAnswer, takeTurn, fateOf, isBroken },
 });

@@ -5,7 +5,7 @@ import { recordFormat, standardEvents } from '../../engine/game/record-format.ts
 import { expect, isPositive, type FieldFault } from '../../engine/game/record-validation.ts';
 import type { RecordEvent } from '../../engine/game/record.ts';
 import type { ProtocolAct, ProtocolEvent } from './events.ts';
-import { kindsSentBy, NOTEBOOK_STATES, REPLIES, statesOf } from './letters.ts';
+import { kindsSentBy, NOTEBOOK_STATES, REPLIES, writableStates } from './letters.ts';
 import { OFFICER, outline } from './outline.ts';
 
 const ROUTING: Routing = {
@@ -33,6 +33,6 @@ export const isPossible = (messages: MessageLog, event: ProtocolAct): boolean =>
 
 function preparedOfficer(event: ProtocolAct): FieldFault | null {
   if (event.type !== 'answered' && event.type !== 'wrote') return null;
-  if (event.by !== OFFICER || statesOf(OFFICER).includes(event.notebook.state)) return null;
+  if (event.by !== OFFICER || writableStates(OFFICER).includes(event.notebook.state)) return null;
   return { code: 'bad-field', params: { field: 'notebook.state', want: 'notebook-state' } };
 }

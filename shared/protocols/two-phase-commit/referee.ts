@@ -3,7 +3,7 @@ import { isRain } from '../../engine/game/events.ts';
 import type { Setting } from '../../engine/game/header.ts';
 import { addToLog, letterOf, newMessageLog, type MessageLog } from '../../engine/game/message-log.ts';
 import { acceptorsOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
-import { moverOf, type MoveEvent, type ProtocolEvent } from './events.ts';
+import { seatOfAct, type MoveEvent, type ProtocolEvent } from './events.ts';
 import { STATE_OF, type Decision, type Letter } from './letters.ts';
 import { OFFICER, outline, type RuleId, type Violation } from './outline.ts';
 import {
@@ -18,14 +18,14 @@ import {
   type SeatState,
 } from './rules.ts';
 
-export interface Decided {
+export interface TimedDecision {
   readonly value: Decision;
   readonly seq: number;
 }
 
 export interface RefereedSeat extends SeatState {
   /** Its first decision. */
-  decided: Decided | null;
+  decided: TimedDecision | null;
   /** Each rule is reported only once for a seat. */
   readonly reported: Set<RuleId>;
   /** Rain has erased its notebook at some point. */
@@ -91,7 +91,7 @@ export function advance(referee: Referee, event: ProtocolEvent): Violation | nul
 
 function judgeMove(referee: Referee, event: MoveEvent): Violation | null {
   const { seq } = event;
-  const player = seatIn(referee, moverOf(event));
+  const player = seatIn(referee, seatOfAct(event));
   const effect = effectOf(player, event);
   const finding = findingOn(player, effect, referee.messages.armies);
   const decisions = decisionsOf(player, effect);
@@ -110,7 +110,7 @@ function judgeMove(referee: Referee, event: MoveEvent): Violation | null {
 }
 
 /** Call this after the general's move has been applied, because a promise in the same move counts. */
-function checkSafety(referee: Referee, { value, seq }: Decided): void {
+function checkSafety(referee: Referee, { value, seq }: TimedDecision): void {
   const { decisions, broken } = referee;
   if (decisions.add(value).size > 1) broken.atomicity ??= seq;
   if (value === 'commit' && !generalsIn(referee).every(({ duty }) => duty.promised)) broken.validity ??= seq;
@@ -120,7 +120,7 @@ export function isBroken({ broken }: Referee): boolean {
   return broken.atomicity !== null || broken.validity !== null;
 }
 
-export function inDoubt(referee: Referee): readonly Seat[] {
+export function seatsInDoubt(referee: Referee): readonly Seat[] {
   return generalsIn(referee).flatMap(({ seat, duty }) => (isInDoubt(duty) ? [seat] : []));
 }
 

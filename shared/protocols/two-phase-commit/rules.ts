@@ -25,7 +25,7 @@ export interface Duty {
 }
 
 /** What a set of letters shows. */
-export interface Evidence {
+export interface LetterEvidence {
   readonly yes: Set<Seat>;
   readonly decisions: Set<Decision>;
 }
@@ -35,9 +35,9 @@ export interface SeatState {
   notebook: Notebook;
   duty: Duty;
   /** From every letter that it has received. */
-  heard: Evidence;
+  heard: LetterEvidence;
   /** From the letters that no raid has burnt. */
-  held: Evidence;
+  held: LetterEvidence;
 }
 
 /** A move as the rules read it: the notebook afterwards, and the kind of letter that leaves, if any. */
@@ -57,7 +57,7 @@ export function effectOf({ notebook }: SeatState, move: Moved): Effect {
   return { state: move.notebook.state, sends: move.type === 'answered' ? (move.reply?.kind ?? null) : null };
 }
 
-const noEvidence = (): Evidence => ({ yes: new Set(), decisions: new Set() });
+const noEvidence = (): LetterEvidence => ({ yes: new Set(), decisions: new Set() });
 
 export function newSeatState(seat: Seat): SeatState {
   const duty = { promised: false, decision: null };
@@ -99,7 +99,7 @@ function dutyAfter({ promised, decision }: Duty, { sends }: Effect, decisions: r
 }
 
 /** What the notebook must say once this letter has left. */
-export function rightState({ duty }: SeatState, sends: LetterKind | null): NotebookState {
+export function requiredState({ duty }: SeatState, sends: LetterKind | null): NotebookState {
   const decision = duty.decision ?? decisionSent(sends);
   if (decision !== null) return STATE_OF[decision];
   return duty.promised || sends === 'yes' ? 'prepared' : 'working';
@@ -124,9 +124,9 @@ function brokenRules(player: SeatState, duty: Duty, effect: Effect, armies: numb
   const sent = decisionSent(sends);
   const changesTo = state === player.notebook.state ? null : state;
 
-  const t1 = (letters: Evidence): boolean => isOfficer && commits && letters.yes.size < armies;
-  const t2 = (letters: Evidence): boolean => !isOfficer && commits && !letters.decisions.has('commit');
-  const t3 = (letters: Evidence): boolean => duty.promised && aborts && !letters.decisions.has('abort');
+  const t1 = (letters: LetterEvidence): boolean => isOfficer && commits && letters.yes.size < armies;
+  const t2 = (letters: LetterEvidence): boolean => !isOfficer && commits && !letters.decisions.has('commit');
+  const t3 = (letters: LetterEvidence): boolean => duty.promised && aborts && !letters.decisions.has('abort');
 
   const holds: Readonly<Record<RuleId, boolean>> = {
     T1: t1(player.heard),

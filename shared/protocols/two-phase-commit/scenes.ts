@@ -6,7 +6,7 @@ import { isTurn } from '../../engine/game/scene/scene.ts';
 import { acceptorsOf, type Seat } from '../../engine/game/seats.ts';
 import { viewAt, type SceneState as EngineSceneState } from '../../engine/game/state.ts';
 import type { PlayerCommand } from './events.ts';
-import { adviceOn, decisionDue, unanswered } from './help.ts';
+import { advisedAnswer, decisionDue, unansweredLetters } from './help.ts';
 import { isDecision, STATE_OF, type Letter, type LetterKind } from './letters.ts';
 import { outline } from './outline.ts';
 import { isInDoubt } from './rules.ts';
@@ -30,10 +30,10 @@ export interface Turn {
   readonly open?: boolean;
 }
 
-export type Step = Engine.SceneStep<Turn>;
+export type SceneStep = Engine.SceneStep<Turn>;
 export type Scene = Engine.Scene<Turn>;
 
-/** Letters are answered without a cue. `moveFor` gives the correct move for any cue. */
+/** Letters are answered without a cue. `moveForCue` gives the correct move for any cue. */
 export interface Cue extends Engine.Cue {
   /** `obey`: write down the decision that a letter has brought. */
   readonly task: Turn['do'] | 'obey' | 'ask' | 'play';
@@ -43,13 +43,13 @@ export interface SceneState extends EngineSceneState {
   readonly views: ReadonlyMap<Seat, PlayerView>;
 }
 
-export const owesAnswer = (view: PlayerView): boolean => unanswered(view).length > 0;
+export const owesAnswer = (view: PlayerView): boolean => unansweredLetters(view).length > 0;
 
-export function atOnce(_state: unknown, { people, views }: SceneState): DirectorAction | null {
+export function directNow(_state: unknown, { people, views }: SceneState): DirectorAction | null {
   for (const view of views.values()) {
-    const [letter] = people.has(view.seat) ? [] : unanswered(view);
+    const [letter] = people.has(view.seat) ? [] : unansweredLetters(view);
     if (letter === undefined) continue;
-    const answer: PlayerCommand = { type: 'answer', re: letter.id, ...adviceOn(view, letter.id) };
+    const answer: PlayerCommand = { type: 'answer', re: letter.id, ...advisedAnswer(view, letter.id) };
     return play(view, answer);
   }
   return null;
@@ -64,7 +64,7 @@ export function takeTurn(_state: unknown, scene: SceneState, turn: Turn): Direct
   if (scene.people.has(turn.by)) {
     return cue(scene, turn.by, { task: turn.do, ...(turn.open && { open: true }), ...(scene.cued && { again: true }) });
   }
-  const move = turn.do === 'wait' ? null : moveFor(view, turn.do);
+  const move = turn.do === 'wait' ? null : moveForCue(view, turn.do);
   return move === null ? 'done' : play(view, move);
 }
 
@@ -102,7 +102,7 @@ const hasAsked = ({ sent }: PlayerView, seat: Seat): boolean =>
   sent.some(({ kind, to }) => kind === 'ask' && to === seat);
 
 /** The correct move for a task. Null if the task asks for none. */
-export function moveFor(view: PlayerView, task: Cue['task']): PlayerCommand | null {
+export function moveForCue(view: PlayerView, task: Cue['task']): PlayerCommand | null {
   const decision = decisionDue(view) ?? 'abort';
   const write: PlayerCommand = { type: 'write', entry: { state: STATE_OF[decision] } };
   switch (task) {
@@ -124,7 +124,7 @@ export function moveFor(view: PlayerView, task: Cue['task']): PlayerCommand | nu
 }
 
 /** A letter that is sent out of turn waits in the valley until its turn comes, so a fast player can't overtake the scene. */
-export function fateOf(_scene: SceneState, step: Step, letter: Letter, waiting: boolean): LetterFate {
+export function fateOf(_scene: SceneState, step: SceneStep, letter: Letter, waiting: boolean): LetterFate {
   if ('re' in letter) return !waiting || step.do === 'release' ? 'pass' : 'hold';
   if (!isTurn(step) || step.by !== letter.from) return 'hold';
   if (!isDecision(letter.kind)) return 'pass';

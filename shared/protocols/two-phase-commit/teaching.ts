@@ -12,12 +12,12 @@ import type {
 import { isRain } from '../../engine/game/events.ts';
 import { acceptorsOf } from '../../engine/game/seats.ts';
 import { indexRecord } from '../../engine/replay/session-index.ts';
-import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
+import { seatOfAct, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { accountOf } from './account.ts';
 import { hintsOn, nextMove } from './help.ts';
 import type { Verdict } from './judge.ts';
-import { isDecision, REPLIES, statesOf } from './letters.ts';
+import { isDecision, REPLIES, writableStates } from './letters.ts';
 import { notation } from './notation.ts';
 import { OFFICER, RULES } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
@@ -25,7 +25,7 @@ import { advance, newReferee } from './referee.ts';
 import { isInDoubt } from './rules.ts';
 import type { PlayerView } from './view.ts';
 import { protocol } from './protocol.ts';
-import { questionBefore } from './questions/from-game.ts';
+import { questionBeforeMove } from './questions/from-game.ts';
 
 /** Marks also count a safe move that makes others wait. */
 const isMarkedWrong = (rule: AnyRuleId): boolean => RULES.some(({ id, severity }) => id === rule && severity !== 'odd');
@@ -58,7 +58,7 @@ function testOf(view: PlayerView, move: PlayerCommand): TestedConcept | null {
 
 const marking: MoveMarker<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
   moveIn(event, { seat, sent, sentBeforeRaid }) {
-    if (!isMove(event) || moverOf(event) !== seat) return null;
+    if (!isMove(event) || seatOfAct(event) !== seat) return null;
     const last = sent.slice(sentBeforeRaid ?? 0).at(-1);
     const isRepeat = event.type === 'sent' && last?.kind === event.letter.kind && !('re' in last);
     return isRepeat ? null : commandOf(event);
@@ -101,12 +101,12 @@ const discussing: DiscussionSource<PlayerCommand, GameEvent, GameHeader, Verdict
       const rule = violation?.root === true && isMistake(violation) ? violation.rule : null;
       // A letter to several seats is one decision.
       const broadcast =
-        event.type === 'sent' ? [moverOf(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
+        event.type === 'sent' ? [seatOfAct(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
       if (broadcasts.has(broadcast)) return [];
       broadcasts.add(broadcast);
       // Asking is the most interesting move, because a general in doubt is what the whole protocol is about.
       const interest = move.type === 'send' && move.kind === 'ask' ? 3 : move.type === 'write' ? 1 : 0;
-      return [{ seq: event.seq - 1, seat: moverOf(event), move, rule, interest }];
+      return [{ seq: event.seq - 1, seat: seatOfAct(event), move, rule, interest }];
     });
   },
   upsetIn(header, events, verdict) {
@@ -121,13 +121,13 @@ const discussing: DiscussionSource<PlayerCommand, GameEvent, GameHeader, Verdict
   isMistake: (rule) => isMistakeIn(protocol.outline, rule),
   questionBefore: (header, before, { seat, move, rule }, seed) => {
     const isAboutDeciding = rule === null ? move.type !== 'answer' : DECIDING.has(rule);
-    return isAboutDeciding ? questionBefore(header, before, seat, seed) : null;
+    return isAboutDeciding ? questionBeforeMove(header, before, seat, seed) : null;
   },
   fallbacks: ['blocking', 'doubt', 'asking', 'recovery', 'unanimity'],
 };
 
 function variantsOf({ seat, header, received }: PlayerView, move: PlayerCommand): readonly PlayerCommand[] {
-  const entries = statesOf(seat).map((state) => ({ state }));
+  const entries = writableStates(seat).map((state) => ({ state }));
   const writes = entries.map((entry): PlayerCommand => ({ type: 'write', entry }));
   if (move.type === 'answer') {
     const kinds = REPLIES[received.get(move.re)?.letter.kind ?? 'yes'];

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { loadGame } from '../../../server/commands/saved-games.ts';
-import { ROLES } from '../../../shared/protocols/labs.ts';
+import { LAB_ROLES } from '../../../shared/protocols/labs.ts';
 import { checkIn, PATIENT } from '../../support/programs/cli.ts';
 import { checkVariant } from '../../support/programs/raft-variants.ts';
 import { PAXOS_ROLES, roleNamed } from '../../support/programs/roles.ts';
@@ -56,7 +56,7 @@ describe.each([
     const failed = await failureOf(bug);
     const text = roleNamed(name).save(failed, 'game', null);
     const load = (content, role = name) =>
-      loadGame(path.join(folderWith({ game: content }), 'game'), roleNamed(role), ROLES);
+      loadGame(path.join(folderWith({ game: content }), 'game'), roleNamed(role), LAB_ROLES);
     const windows = `\uFEFF${text.replaceAll('\n', '\r\n')}`;
     for (const content of [text, windows, Buffer.from(windows, 'utf16le')])
       expect(load(content).steps).toEqual(failed.steps);
@@ -64,8 +64,8 @@ describe.each([
     for (const content of [...damaged, readFileSync('package.json')])
       expect(() => load(content)).toThrow('it is damaged');
     expect(() => load(text, 'proposer')).toThrow(`saved by "check ${name}"`);
-    expect(() => loadGame('absent', roleNamed(name), ROLES)).toThrow('no such file');
-    expect(() => loadGame('.', roleNamed(name), ROLES)).toThrow('not a file');
+    expect(() => loadGame('absent', roleNamed(name), LAB_ROLES)).toThrow('no such file');
+    expect(() => loadGame('.', roleNamed(name), LAB_ROLES)).toThrow('not a file');
   });
 });
 

@@ -2,7 +2,7 @@
 import { Breakdown } from '../../../shared/learning/lab/breakdown.ts';
 import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import { raftLab } from '../../../shared/protocols/raft/programs/lab.ts';
-import { beatsOf } from '../../../shared/protocols/raft/programs/story.ts';
+import { narrateMoves } from '../../../shared/protocols/raft/programs/story.ts';
 import { serverWith } from './raft-slips.ts';
 
 export const [raft] = raftLab.roles;
@@ -153,7 +153,7 @@ export function subjectOf(start) {
 }
 
 /** The length of a failed game's story. */
-export const movesIn = (trial) => beatsOf(trial, () => '').length;
+export const movesIn = (trial) => narrateMoves(trial, () => '').length;
 
 export const variant = (names) => subjectOf(() => serverWith(names.split(' ')));
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Slide } from '../../../../shared/class/model/plan.ts';
   import { game } from '../../../../shared/protocols/raft/moves.ts';
-  import { SOUND } from '../../../../shared/protocols/raft/questions/question.ts';
+  import { UNLIMITED_RAFT } from '../../../../shared/protocols/raft/questions/question.ts';
   import SlideBoard from '../../../learning/puzzles/SlideBoard.svelte';
   import { sceneFor } from '../board/scene.ts';
   import { viewOf } from '../puzzles/view.ts';
@@ -12,10 +12,15 @@
   let { slide, beat }: { slide: Slide; beat: number } = $props();
 
   const { before, moves } = $derived(lecture.slides[slide].story ?? { before: [], moves: [] });
-  const positions = $derived(game.positionsOf(SOUND, game.movesNamed(SOUND, [...before, ...moves.slice(0, beat)])));
+  const positions = $derived(
+    game.positionsOf(UNLIMITED_RAFT, game.movesNamed(UNLIMITED_RAFT, [...before, ...moves.slice(0, beat)])),
+  );
   const isCut = $derived(slide === CUT.slide && beat < CUT.healsAt);
   const scene = $derived.by(() => {
-    const { letters = [], ...view } = viewOf(isCut ? { ...SOUND, cutOff: CUT.general } : SOUND, positions);
+    const { letters = [], ...view } = viewOf(
+      isCut ? { ...UNLIMITED_RAFT, cutOff: CUT.general } : UNLIMITED_RAFT,
+      positions,
+    );
     // The board leaves idle letters out, but the story may be about to deliver one.
     const told = letters.map((letter) => (letter.id === moves[beat] ? { ...letter, state: undefined } : letter));
     return sceneFor({ ...view, letters: told });
@@ -24,7 +29,7 @@
 
 <div class="story">
   {#key slide}<SlideBoard {scene} />{/key}
-  <p aria-live="polite">{beat > 0 ? turnWords(SOUND, positions) : ''}</p>
+  <p aria-live="polite">{beat > 0 ? turnWords(UNLIMITED_RAFT, positions) : ''}</p>
 </div>
 
 <style>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Params } from '../../../../messages/format.ts';
-  import { ruleOf } from '../../../../shared/protocols/raft/programs/faults.ts';
-  import { beatsOf, moralOf, type Say } from '../../../../shared/protocols/raft/programs/story.ts';
+  import { ruleOfFault } from '../../../../shared/protocols/raft/programs/faults.ts';
+  import { narrateMoves, explainFault, type LabTranslator } from '../../../../shared/protocols/raft/programs/story.ts';
   import type { Trial } from '../../../../shared/protocols/raft/programs/trial.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { messageFor } from '../../../ui/words/by-id.ts';
@@ -15,16 +15,16 @@
   let { trial }: { trial: Trial } = $props();
   countInIndexes();
 
-  const say: Say = (name, facts) => messageFor(`raft_lab_${name}`, facts as Params) ?? '';
-  const beats = $derived(beatsOf(trial, say));
-  const moral = $derived(trial.fault && moralOf(trial, trial.fault, say));
+  const say: LabTranslator = (name, facts) => messageFor(`raft_lab_${name}`, facts as Params) ?? '';
+  const beats = $derived(narrateMoves(trial, say));
+  const moral = $derived(trial.fault && explainFault(trial, trial.fault, say));
   const error = $derived(trial.breakdown && m.raft_replay_error({ reason: trial.breakdown.reason }));
 
   function markOf(move: number): string | undefined {
     if (beats[move]?.slip !== undefined) return m.raft_replay_slip();
     if (move < beats.length - 1 || !trial.hasFailed) return undefined;
     if (trial.fault === null) return m.raft_replay_invalid();
-    const rule = ruleOf(trial.fault);
+    const rule = ruleOfFault(trial.fault);
     return rule === null ? m.raft_replay_stalled() : m.raft_replay_broken({ rule });
   }
 

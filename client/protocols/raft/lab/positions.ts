@@ -1,10 +1,10 @@
 /** A lab game's positions for the board. Storage is never read, so each server is drawn from what it has said. */
-import type { Message } from '../../../../shared/protocols/raft/programs/cluster.ts';
-import { ruleOf } from '../../../../shared/protocols/raft/programs/faults.ts';
+import type { ClusterMessage } from '../../../../shared/protocols/raft/programs/cluster.ts';
+import { ruleOfFault } from '../../../../shared/protocols/raft/programs/faults.ts';
 import type { Entry, Rpc } from '../../../../shared/protocols/raft/programs/lines.ts';
 import { entryId, logEndingAt } from '../../../../shared/protocols/raft/programs/logs.ts';
 import { Referee } from '../../../../shared/protocols/raft/programs/referee.ts';
-import { slipOf } from '../../../../shared/protocols/raft/programs/story.ts';
+import { stateLossIndex } from '../../../../shared/protocols/raft/programs/story.ts';
 import type { Trial } from '../../../../shared/protocols/raft/programs/trial.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { BoardView, EntryView, LetterBody, LetterView, ServerView } from '../board/view.ts';
@@ -47,7 +47,7 @@ export function positionAfter(trial: Trial, played: number): BoardView {
     });
     return {
       ...{ name, role: known.role, term, log },
-      isFaulty: name === mover && (isFailure || played - 1 === slipOf(trial)),
+      isFaulty: name === mover && (isFailure || played - 1 === stateLossIndex(trial)),
       votedFor: vote === undefined ? null : servers.indexOf(vote),
       route: applied.map(({ command }, i) => entryOf({ term: shown[i] ?? term, command })),
       outage: calm?.down.includes(name) ? 'down' : undefined,
@@ -68,13 +68,13 @@ export function positionAfter(trial: Trial, played: number): BoardView {
   }
 
   /** A message that will never arrive is drawn only in the move that sends it. */
-  function letterOf({ from, to, rpc, sentAt, deliveredAt }: Message, id: number): readonly LetterView[] {
+  function letterOf({ from, to, rpc, sentAt, deliveredAt }: ClusterMessage, id: number): readonly LetterView[] {
     const isComing = deliveredAt.some((at) => at >= played);
     if (calm !== undefined || sentAt >= played || !(isComing || sentAt === played - 1)) return [];
     const state = isComing || played === exchanges.length ? undefined : 'captured';
     const isIllegal =
       sentAt === exchanges.length - 1 && JSON.stringify({ ...fault?.message, to: undefined }) === JSON.stringify(rpc);
-    const brokenRule = isIllegal && fault ? m.raft_replay_broken({ rule: ruleOf(fault) ?? '' }) : undefined;
+    const brokenRule = isIllegal && fault ? m.raft_replay_broken({ rule: ruleOfFault(fault) ?? '' }) : undefined;
     return [
       {
         ...bodyOf(rpc),

@@ -1,6 +1,6 @@
 /** Five generals after the leader of term 2 has committed its own entry, as in section 5.4.3 of the Raft paper. */
 import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { isEligible, requestOf } from '../../../../shared/protocols/raft/moves.ts';
+import { isEligible, voteRequestOf } from '../../../../shared/protocols/raft/moves.ts';
 import type { Entry, Log } from '../../../../shared/protocols/raft/position.ts';
 
 export const FIVE: readonly string[] = ['A', 'B', 'C', 'D', 'E'];
@@ -18,7 +18,7 @@ export const holdersIn = (logs: readonly Log[]): readonly number[] =>
   logs.flatMap((log, id) => (log.includes(PASS) ? id : []));
 
 export function votersFor(candidate: number): readonly number[] {
-  const request = requestOf({ term: LAKE.term, log: LOGS[candidate] ?? [] });
+  const request = voteRequestOf({ term: LAKE.term, log: LOGS[candidate] ?? [] });
   return LOGS.flatMap((log, id) => (isEligible(RAFT.whom, request, { log, route: [] }) ? id : []));
 }
 

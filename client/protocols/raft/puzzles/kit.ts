@@ -1,7 +1,7 @@
 import {
   GENERALS,
   NAMES,
-  partingOf,
+  divergenceStep,
   termAt,
   type Challenge,
   type Move,
@@ -25,7 +25,7 @@ import searchScript from './search.worker.ts?worker&url';
 function hints(challenge: Challenge, position: Position, solution: readonly Move[]): readonly Hint<Types>[] {
   const positions = puzzles.positionsOf(challenge, solution, position);
   const end = positions.at(-1) ?? position;
-  const step = partingOf(end) ?? 0;
+  const step = divergenceStep(end) ?? 0;
   const armies = GENERALS.flatMap((id) =>
     end.generals[id].route
       .slice(step - 1, step)
@@ -88,7 +88,7 @@ const kit: Kit<Types> = {
   interludeAfter: (repair) => (repair === 'longest-log' ? Completeness : undefined),
   outcomeOf(challenge, positions) {
     const end = positions.at(-1) ?? puzzles.opening(challenge);
-    const step = partingOf(end);
+    const step = divergenceStep(end);
     if (!puzzles.isWon(challenge, end)) return { won: true, words: m.raft_outcome_together() };
     return { won: false, words: step === null ? m.raft_outcome_stuck() : m.raft_outcome_parted({ step }) };
   },

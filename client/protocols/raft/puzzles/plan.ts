@@ -2,7 +2,7 @@
 import type { Plan } from '../../../../shared/protocols/raft/design.ts';
 import { game } from '../../../../shared/protocols/raft/moves.ts';
 import type { Challenge } from '../../../../shared/protocols/raft/position.ts';
-import { puzzles, RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
+import { puzzles, CORE_PUZZLE_IDS } from '../../../../shared/protocols/raft/puzzles.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { PlanSection } from '../../../ui/parts/plan-sections.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
@@ -33,12 +33,12 @@ export const faultyLine = ({ puzzle }: Challenge): string | undefined =>
   puzzle === undefined ? undefined : puzzles.puzzle(puzzle).flaw?.line;
 
 function rungOf({ puzzle }: Challenge): number {
-  const rung = RUNGS.findIndex((id) => id === puzzle);
+  const rung = CORE_PUZZLE_IDS.findIndex((id) => id === puzzle);
   return rung === -1 ? Infinity : rung;
 }
 
 /** Whether the student has been told that a letter can arrive twice. */
-export const knowsCopies = (challenge: Challenge): boolean => rungOf(challenge) >= RUNGS.indexOf('late-copy');
+export const knowsCopies = (challenge: Challenge): boolean => rungOf(challenge) >= CORE_PUZZLE_IDS.indexOf('late-copy');
 
 function isMet(challenge: Challenge, line: LineId): boolean {
   if (line === 'store') return challenge.raids === true;

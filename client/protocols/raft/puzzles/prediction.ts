@@ -1,10 +1,10 @@
 /** What a student predicts about a repair. Each faulty line has its own question, and the repaired rules give the answer. */
-import { game, isEligible, requestOf } from '../../../../shared/protocols/raft/moves.ts';
+import { game, isEligible, voteRequestOf } from '../../../../shared/protocols/raft/moves.ts';
 import {
   GENERALS,
   moveId,
   NAMES,
-  twinOf,
+  toOtherAddressee,
   type Challenge,
   type Delivery,
   type Id,
@@ -50,7 +50,7 @@ function refusersOf({ challenge, before }: Turn, letter: Delivery): readonly Id[
 }
 
 /** Outlines the letter on its way to both others. */
-const toBoth = (letter: Delivery): string => [letter, twinOf(letter)].map(moveId).join(' ');
+const toBoth = (letter: Delivery): string => [letter, toOtherAddressee(letter)].map(moveId).join(' ');
 
 function whoLeads(turn: Turn, { from, to }: Delivery): Prediction {
   const ids = GENERALS.filter((id) => turn.after.generals[id].role === 'leader');
@@ -77,7 +77,7 @@ function whoRefuses(turn: Turn, letter: Delivery): Prediction {
 function whoCouldWin({ challenge: { plan }, before: { generals } }: Turn, letter: Delivery): Prediction {
   const { from } = letter;
   const backersOf = (id: Id): readonly Id[] =>
-    GENERALS.filter((voter) => voter !== id && isEligible(plan.whom, requestOf(generals[id]), generals[voter]));
+    GENERALS.filter((voter) => voter !== id && isEligible(plan.whom, voteRequestOf(generals[id]), generals[voter]));
   const ids = GENERALS.filter((id) => 1 + backersOf(id).length >= Number(plan.need));
   return {
     ...tapped(ids),

@@ -1,5 +1,5 @@
 /** Describes a position of the puzzles' model for the board. */
-import { game, ofTerm } from '../../../../shared/protocols/raft/moves.ts';
+import { game, findByTerm } from '../../../../shared/protocols/raft/moves.ts';
 import {
   GENERALS,
   moveId,
@@ -17,10 +17,10 @@ import { isRefusalMissed, moveWords } from './words.ts';
 /** A letter shows a field only if the plan has the rule that reads it. */
 function bodyOf({ plan }: Challenge, { generals }: Position, { kind, from, term, step }: Delivery): LetterBody {
   if (kind === 'request') {
-    const { length, lastTerm } = ofTerm(generals[from].requests, term);
+    const { length, lastTerm } = findByTerm(generals[from].requests, term);
     return plan.whom === 'anyone' ? { kind } : { kind, lastStep: length, lastTerm };
   }
-  const { log } = ofTerm(generals[from].reigns, term);
+  const { log } = findByTerm(generals[from].reigns, term);
   const entry = log[step - 1];
   if (entry === undefined) throw new RangeError(`no letter about step ${step} was sent in term ${term}`);
   const previousTerm = plan.check === 'length' ? undefined : log[step - 2]?.term;

@@ -1,5 +1,5 @@
 /** What happens in a game of Raft and why, in the reader's language. */
-import { game, holdersOf, ofTerm } from '../../../../shared/protocols/raft/moves.ts';
+import { game, holdersOf, findByTerm } from '../../../../shared/protocols/raft/moves.ts';
 import {
   lastTermOf,
   NAMES,
@@ -19,7 +19,7 @@ export const placesIn = (log: Log): string => listed(log.map(placeName));
 
 /** The log that a leader's letter was copied from. */
 export const logBehind = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
-  kind === 'request' ? [] : ofTerm(generals[from].reigns, term).log;
+  kind === 'request' ? [] : findByTerm(generals[from].reigns, term).log;
 
 type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
   Readonly<Record<'from' | 'to' | 'place', string>> & {
@@ -134,7 +134,7 @@ function voteWords({ challenge: { plan }, before, after }: Turn, letter: Deliver
       ? m.raft_turn_not_newer(facts)
       : m.raft_turn_voted({ ...facts, rival });
   }
-  const { length, lastTerm } = ofTerm(before.generals[letter.from].requests, letter.term);
+  const { length, lastTerm } = findByTerm(before.generals[letter.from].requests, letter.term);
   const ownTerm = lastTermOf(log);
   const logs = { ...facts, length, lastTerm, ownTerm, ownLength: log.length, marched: route.length };
   const [older, shorter] = [m.raft_turn_older(logs), m.raft_turn_shorter(logs)];

@@ -1,9 +1,9 @@
 import type { Design as AnyDesign } from '../../../../shared/learning/puzzles/workshop.ts';
-import { BOUND } from '../../../../shared/protocols/raft/attacks.ts';
+import { ATTACK_LIMITS } from '../../../../shared/protocols/raft/attacks.ts';
 import { CHOICES, type Design } from '../../../../shared/protocols/raft/design.ts';
 import type { Challenge } from '../../../../shared/protocols/raft/position.ts';
 import type { Types } from '../../../../shared/protocols/raft/puzzles.ts';
-import { DEMANDS, workshop } from '../../../../shared/protocols/raft/workshop.ts';
+import { WORKSHOP_DEMANDS, workshop } from '../../../../shared/protocols/raft/workshop.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { withGap, type PlanLine, type PlanSection } from '../../../ui/parts/plan-sections.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
@@ -27,7 +27,7 @@ function notes({ votes, store, commit }: AnyDesign): readonly string[] {
 }
 
 export const task: Task = {
-  ...DEMANDS['raft-workshop'],
+  ...WORKSHOP_DEMANDS['raft-workshop'],
   // These lines are prefilled, because their puzzles come after the workshop.
   given: ['follow', 'store'],
   answers: [
@@ -57,7 +57,7 @@ export const kit: WorkshopKit<Types, Design> = {
   lineIds: Object.fromEntries(SECTIONS.flatMap(([, ids]) => ids.map((id) => [id, id]))),
   reasonOf: (line, choice) => messageFor(`raft_flaw_${line}_${choice}`),
   words: {
-    searched: () => m.raft_workshop_searched(BOUND),
+    searched: () => m.raft_workshop_searched(ATTACK_LIMITS),
     split: m.raft_workshop_split,
     unbroken: m.raft_workshop_unbroken,
     undecided: m.raft_workshop_undecided,

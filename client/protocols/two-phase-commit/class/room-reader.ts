@@ -6,11 +6,11 @@ import { redact } from '../../../../shared/engine/game/redact.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../../shared/engine/room/settings.ts';
 import type { PlayerCommand, PlayerEvent } from '../../../../shared/protocols/two-phase-commit/events.ts';
-import { nextMove, unanswered } from '../../../../shared/protocols/two-phase-commit/help.ts';
+import { nextMove, unansweredLetters } from '../../../../shared/protocols/two-phase-commit/help.ts';
 import { isDecision } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { OFFICER, outline } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import {
-  inDoubt,
+  seatsInDoubt,
   outcomeOf,
   type Outcome,
   type Referee,
@@ -64,12 +64,12 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const task = taskOf(view, scene !== undefined, lastAct, now);
       // A timeout allows a move, but waiting is equally right while a classmate still has a letter to answer.
       const isTimeOut = taskOf(view, scene !== undefined, lastAct, view.waitingSince) === null;
-      const isAwaited = [...views.values()].some((one) => !one.down && unanswered(one).length > 0);
+      const isAwaited = [...views.values()].some((one) => !one.down && unansweredLetters(one).length > 0);
       return task && isTimeOut && isAwaited ? { ...task, mayWait: true } : task;
     },
     holding(seat) {
       const state = views.get(seat)?.notebook.state;
-      const doubt = inDoubt(referee).some((one) => one === seat) ? [m.tpc_in_doubt()] : [];
+      const doubt = seatsInDoubt(referee).some((one) => one === seat) ? [m.tpc_in_doubt()] : [];
       return { lines: state === undefined ? [] : [stateWords(state), ...doubt] };
     },
     read(): Reading {
@@ -81,7 +81,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       return {
         outcome: { kind: KINDS[result] },
         result,
-        inDoubt: inDoubt(referee),
+        inDoubt: seatsInDoubt(referee),
         down: [...down],
         votes,
       };
@@ -92,7 +92,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
 /** `isDirected`: a scene says whose turn it is. */
 function taskOf(view: PlayerView, isDirected: boolean, lastAct: number, now: number): Task | null {
   const task = (todo: Todo, since: number): Task => ({ seat: view.seat, todo, since, begins: false });
-  const [letter] = unanswered(view);
+  const [letter] = unansweredLetters(view);
   if (letter !== undefined) return task('letter', view.received.get(letter.id)?.firstAt ?? view.at);
   if (view.cue?.task === 'ask') return task('question', view.at);
   const move = isDirected && view.cue === null ? null : nextMove(view, isDirected ? Infinity : now);

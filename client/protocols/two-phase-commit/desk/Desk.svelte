@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
   import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
-  import { adviceOn, hintsOn } from '../../../../shared/protocols/two-phase-commit/help.ts';
+  import { advisedAnswer, hintsOn } from '../../../../shared/protocols/two-phase-commit/help.ts';
   import { lessons } from '../../../../shared/protocols/two-phase-commit/lessons/lessons.ts';
   import {
     REPLIES,
@@ -97,7 +97,7 @@
   const advice = $derived.by((): PlayerCommand | null => {
     const isUnaided = header.level === 'exam' || (header.level === 'coached' && !desk.lesson && sentHint.id === null);
     if (isUnaided || play.view.cue?.open === true) return null;
-    if (letter !== null) return { type: 'answer', re: letter.id, ...adviceOn(play.view, letter.id) };
+    if (letter !== null) return { type: 'answer', re: letter.id, ...advisedAnswer(play.view, letter.id) };
     return task === null || task === 'prepare' ? null : adviceFor(play.view, task);
   });
   let shownIn = $state<string | null>(null);

@@ -5,7 +5,7 @@
   import {
     kindsSentBy,
     REPLIES,
-    statesOf,
+    writableStates,
     type NotebookState,
     type ReplyKind,
     type SentKind,
@@ -86,7 +86,7 @@
     <label>
       {m.general_notebook()}
       <select class="select" bind:value={form.state}>
-        {#each statesOf(play.seat) as state (state)}<option value={state}>{stateWords(state)}</option>{/each}
+        {#each writableStates(play.seat) as state (state)}<option value={state}>{stateWords(state)}</option>{/each}
       </select>
     </label>
   {:else}

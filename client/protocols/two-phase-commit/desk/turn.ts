@@ -5,14 +5,14 @@ import { nextMove } from '../../../../shared/protocols/two-phase-commit/help.ts'
 import {
   isDecision,
   kindsSentBy,
-  statesOf,
+  writableStates,
   type Letter,
   type NotebookState,
   type SentKind,
 } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { outline } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import { isInDoubt } from '../../../../shared/protocols/two-phase-commit/rules.ts';
-import { moveFor, type Cue } from '../../../../shared/protocols/two-phase-commit/scenes.ts';
+import { moveForCue, type Cue } from '../../../../shared/protocols/two-phase-commit/scenes.ts';
 import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
 
 /** The tasks of a scene's cues, which also arise in free play. */
@@ -73,7 +73,7 @@ interface Stamps {
 /** The moves that a player would weigh at this point, right or wrong. `letter` is the one on the desk. */
 export function stampsOf(view: PlayerView, letter: Letter | null, task: Task | null, directed: boolean): Stamps {
   const { seat, duty, sent, down } = view;
-  const states = statesOf(seat).filter((state) => state !== 'working');
+  const states = writableStates(seat).filter((state) => state !== 'working');
   if (letter !== null) return { states, kinds: [] };
   if (down || (directed && task === null)) return { states: [], kinds: [] };
   if (!isAcceptor(seat))
@@ -97,5 +97,5 @@ export function stampsOfStep({ cue, duty }: PlayerView, letter: Letter | null, t
 
 /** The correct move for a player who doesn't want to wait any longer. */
 export function adviceFor(view: PlayerView, task: Task | null): PlayerCommand | null {
-  return task !== null && view.cue?.task === task ? moveFor(view, task) : nextMove(view, view.at, 0);
+  return task !== null && view.cue?.task === task ? moveForCue(view, task) : nextMove(view, view.at, 0);
 }

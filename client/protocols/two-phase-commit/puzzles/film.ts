@@ -3,7 +3,7 @@ import { decisionIn } from '../../../../shared/protocols/two-phase-commit/letter
 import {
   campIn,
   GAME,
-  seatAt,
+  seatOfCamp,
   type Challenge,
   type Position,
 } from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
@@ -38,7 +38,7 @@ export function predictionOf(challenge: Challenge, positions: readonly Position[
       ? [m.tpc_puzzle_predict_commit(), m.tpc_puzzle_predict_abort()]
       : [m.tpc_puzzle_predict_attack(), m.tpc_puzzle_predict_leave()];
   const answers = { commit, abort, wait: m.tpc_puzzle_predict_wait() };
-  const who = cast.label(seatAt(camp));
+  const who = cast.label(seatOfCamp(camp));
   return {
     move: GAME.moveId(after.move),
     question: kind === 'time-out' ? m.tpc_puzzle_predict_time_out({ who }) : m.tpc_puzzle_predict_vote({ who }),

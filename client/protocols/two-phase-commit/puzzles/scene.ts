@@ -4,7 +4,7 @@ import {
   campIn,
   GAME,
   generalsIn,
-  seatAt,
+  seatOfCamp,
   type Challenge,
   type Move,
   type Position,
@@ -16,8 +16,8 @@ import { kindWords, stateWords } from '../words.ts';
 import { isAboutDoubt, moveWords } from './words.ts';
 
 /** A vote waits near its general, and the officer's letter near the officer. */
-const voteFrom = (camp: number): Stop => ({ from: seatAt(camp), to: seatAt(0), row: 0 });
-const letterTo = (camp: number): Stop => ({ from: seatAt(0), to: seatAt(camp), row: 1 });
+const voteFrom = (camp: number): Stop => ({ from: seatOfCamp(camp), to: seatOfCamp(0), row: 0 });
+const letterTo = (camp: number): Stop => ({ from: seatOfCamp(0), to: seatOfCamp(camp), row: 1 });
 
 export function sceneOf(challenge: Challenge, positions: readonly Position[]): Scene {
   const position = positions.at(-1) ?? GAME.opening(challenge);
@@ -56,11 +56,11 @@ export function sceneOf(challenge: Challenge, positions: readonly Position[]): S
   const delivered = isVote ? voteFrom(move.camp) : move?.kind === 'deliver' ? letterTo(move.camp) : undefined;
   return {
     turn: positions.length - 1,
-    far: generalsIn(position).map(seatAt),
-    near: [seatAt(0)],
+    far: generalsIn(position).map(seatOfCamp),
+    near: [seatOfCamp(0)],
     campOf: (seat) => campOf(isAcceptor(seat) ? armyOf(seat) : 0),
-    down: position.camps.flatMap(({ isDown }, camp) => (isDown ? [seatAt(camp)] : [])),
-    active: move === null ? undefined : (delivered?.to ?? seatAt(move.camp)),
+    down: position.camps.flatMap(({ isDown }, camp) => (isDown ? [seatOfCamp(camp)] : [])),
+    active: move === null ? undefined : (delivered?.to ?? seatOfCamp(move.camp)),
     targets: 'all',
     rows: 2,
     stops: generalsIn(position).flatMap(stopsOf),
@@ -89,5 +89,5 @@ function standingOf({ ready }: Challenge, position: Position, camp: number): Lin
   if (campIn(position, camp).isDown) return { entry: m.tpc_puzzle_down(), look: 'alarm' };
   if (camp > 0) return ready[camp - 1] ? { label: m.tpc_puzzle_ready() } : { entry: m.tpc_puzzle_unready() };
   if (position.yes.length === 0) return { label: m.tpc_puzzle_no_votes() };
-  return { label: m.tpc_puzzle_votes(), badges: position.yes.map(seatAt) };
+  return { label: m.tpc_puzzle_votes(), badges: position.yes.map(seatOfCamp) };
 }

@@ -5,7 +5,7 @@ import {
   campIn,
   GAME,
   generalsIn,
-  seatAt,
+  seatOfCamp,
   type Challenge,
   type Move,
   type Position,
@@ -87,8 +87,8 @@ function linesRun(position: Position): readonly LineId[] {
   if (move.camp === 0) return [hasAborted ? 'give-up' : 'commit'];
   if (!campIn(position, move.camp).hasPromised) return ['unvoted'];
   // A camp that was still free to abort has done so on being asked.
-  const asked = acts.flatMap((act) => (act.type === 'wrote' && act.by !== seatAt(move.camp) ? [act.by] : []));
-  if (asked.length > 0) return ['ask', asked.includes(seatAt(0)) ? 'give-up' : 'unvoted'];
+  const asked = acts.flatMap((act) => (act.type === 'wrote' && act.by !== seatOfCamp(move.camp) ? [act.by] : []));
+  if (asked.length > 0) return ['ask', asked.includes(seatOfCamp(0)) ? 'give-up' : 'unvoted'];
   return informant(position) === null ? ['ask', 'doubt'] : ['ask'];
 }
 
@@ -98,7 +98,7 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
   const [before = GAME.opening(challenge), after = before] = positions.slice(-2);
   if (after.move === null) return '';
   const { kind, camp } = after.move;
-  const who = cast.label(seatAt(camp));
+  const who = cast.label(seatOfCamp(camp));
   const { letter, vote, state } = campIn(before, camp);
   const both = (first: string, second: string): string => sentences([capitalised(first), second]);
   switch (kind) {
@@ -143,7 +143,7 @@ export function lossWords(challenge: Challenge, positions: readonly Position[]):
 
 /** A move as an instruction, without a capital letter. */
 export function moveWords({ kind, camp }: Move, position: Position): string {
-  const who = cast.label(seatAt(camp));
+  const who = cast.label(seatOfCamp(camp));
   const { letter, vote } = campIn(position, camp);
   if (kind === 'deliver') return m.tpc_puzzle_move_deliver({ who, letter: nameOf(letter) });
   if (kind === 'vote') return m.tpc_puzzle_move_vote({ who, letter: nameOf(vote) });

@@ -1,6 +1,6 @@
 /** The turning points of a game of two-phase commit, and its phases. No stop reveals a later event. */
 import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
-import type { Account, Point } from '../../../../shared/protocols/two-phase-commit/account.ts';
+import type { Account, AccountPoint } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import type { JudgedEvent } from '../../../../shared/protocols/two-phase-commit/judge.ts';
 import { STATE_OF, type Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
@@ -36,7 +36,7 @@ export function stops({ header: { armies } }: SessionIndex, account: Account): r
   return [{ seq: 0, words: () => m.tpc_tour_start({ armies }) }, ...turning];
 }
 
-function reasonOf(point: Point): string | null {
+function reasonOf(point: AccountPoint): string | null {
   switch (point.type) {
     case 'asked':
       return null;

@@ -1,7 +1,7 @@
 /** Puts the account of a game of two-phase commit into words. Each call reads the current language, so callers redraw. */
 import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { seatingAt, type Move } from '../../../../shared/engine/replay/account.ts';
-import type { Account, Point } from '../../../../shared/protocols/two-phase-commit/account.ts';
+import type { Account, AccountPoint } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import type { Decision, Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import type { Battle } from '../../../ui/board/battle.ts';
@@ -111,7 +111,7 @@ function causeWords(account: Account, voice: Voice<Letter>): readonly string[] {
   }
 }
 
-export function beatOf(point: Point, voice: Voice<Letter>): Pick<Beat, 'words' | 'seats' | 'tone'> {
+export function beatOf(point: AccountPoint, voice: Voice<Letter>): Pick<Beat, 'words' | 'seats' | 'tone'> {
   const who = (seat: Seat): string => voice.who(seat, point.seq);
   switch (point.type) {
     case 'asked':

@@ -1,9 +1,9 @@
 /** The tests of progress. In a calm, every new message arrives and timers run, except at the servers that are down. */
 import { Dice } from '../../../engine/game/dice.ts';
-import { command, delivery, heartbeat, timeout, type Cluster, type Move } from './cluster.ts';
+import { command, deliveryMove, heartbeat, timeout, type Cluster, type ClusterMove } from './cluster.ts';
 import type { Fault } from './faults.ts';
 import type { Server } from './lines.ts';
-import { stallIn } from './stall.ts';
+import { stallFaultOf } from './stall.ts';
 
 /**
  *  leader   somebody sends appends
@@ -11,11 +11,11 @@ import { stallIn } from './stall.ts';
  *  steady   once every survivor has heard from a leader, nobody stands against it
  *  quiet    after one heartbeat, and with the clock stopped, the messages come to an end
  */
-export const GOALS = ['leader', 'command', 'steady', 'quiet'] as const;
+export const PROGRESS_GOALS = ['leader', 'command', 'steady', 'quiet'] as const;
 
-export interface Calm {
+export interface ProgressTest {
   readonly do: 'calm';
-  readonly goal: (typeof GOALS)[number];
+  readonly goal: (typeof PROGRESS_GOALS)[number];
   readonly down: readonly Server[];
   readonly seed: string;
 }
@@ -28,7 +28,10 @@ const QUIET_HOPS = 100;
 const LINK_CAPACITY = 32;
 
 /** Returns why the goal wasn't reached, or null if it was. */
-export function* calmMoves(cluster: Cluster, { goal, down, seed }: Calm): Generator<Move, Fault | null> {
+export function* progressTestMoves(
+  cluster: Cluster,
+  { goal, down, seed }: ProgressTest,
+): Generator<ClusterMove, Fault | null> {
   const { messages, exchanges, referee } = cluster;
   const up = cluster.servers.filter((server) => !down.includes(server));
   const dice = new Dice(seed);
@@ -40,7 +43,7 @@ export function* calmMoves(cluster: Cluster, { goal, down, seed }: Calm): Genera
   const fresh = new Map<number, string>();
   let [unsent, tick] = [messages.length, 0];
 
-  function* make(move: Move): Generator<Move> {
+  function* make(move: ClusterMove): Generator<ClusterMove> {
     yield move;
     const { server } = move;
     const output = exchanges.at(-1)?.output;
@@ -49,7 +52,7 @@ export function* calmMoves(cluster: Cluster, { goal, down, seed }: Calm): Genera
     if (term !== undefined && !leaders.has(term)) leaders.set(term, { server, since: tick });
   }
 
-  function* hops(count: number): Generator<Move> {
+  function* hops(count: number): Generator<ClusterMove> {
     for (let left = count; left > 0; left -= 1) {
       const links = new Map<string, Set<string>>();
       const batch = messages.slice(unsent).filter(({ to }) => up.includes(to));
@@ -59,7 +62,7 @@ export function* calmMoves(cluster: Cluster, { goal, down, seed }: Calm): Genera
         const carried = links.get(link) ?? new Set<string>();
         if (carried.has(text) || carried.size >= LINK_CAPACITY || cluster.isFlooded) continue;
         links.set(link, carried.add(text));
-        yield* make(delivery(message));
+        yield* make(deliveryMove(message));
       }
     }
   }
@@ -104,5 +107,5 @@ export function* calmMoves(cluster: Cluster, { goal, down, seed }: Calm): Genera
       yield* make(command(server));
     }
   }
-  return stallIn(referee, exchanges.slice(start), up);
+  return stallFaultOf(referee, exchanges.slice(start), up);
 }

@@ -14,12 +14,12 @@ interface Delivery {
 }
 
 /** One input line for one server. Moves name no terms or entries, so they fit any program, and survive the removal of others. */
-export type Move = { readonly id?: number } & (
+export type ClusterMove = { readonly id?: number } & (
   | { readonly do: 'timeout' | 'heartbeat' | 'command' | 'crash'; readonly server: Server }
   | Delivery
 );
 
-export interface Message extends Pick<Delivery, 'from' | 'cause' | 'nth'> {
+export interface ClusterMessage extends Pick<Delivery, 'from' | 'cause' | 'nth'> {
   readonly to: Server;
   readonly rpc: Rpc;
   /** For a reply, the term of its request. */
@@ -29,18 +29,18 @@ export interface Message extends Pick<Delivery, 'from' | 'cause' | 'nth'> {
   readonly deliveredAt: number[];
 }
 
-export const timeout = (server: Server): Move => ({ do: 'timeout', server });
-export const heartbeat = (server: Server): Move => ({ do: 'heartbeat', server });
-export const command = (server: Server): Move => ({ do: 'command', server });
-export const crash = (server: Server): Move => ({ do: 'crash', server });
+export const timeout = (server: Server): ClusterMove => ({ do: 'timeout', server });
+export const heartbeat = (server: Server): ClusterMove => ({ do: 'heartbeat', server });
+export const command = (server: Server): ClusterMove => ({ do: 'command', server });
+export const crash = (server: Server): ClusterMove => ({ do: 'crash', server });
 
-export function delivery({ from, to, rpc, cause, nth }: Message): Move {
+export function deliveryMove({ from, to, rpc, cause, nth }: ClusterMessage): ClusterMove {
   return { do: 'deliver', server: to, from, type: rpc.type, cause, nth };
 }
 
-export const isRefusal = ({ rpc }: Message): boolean => rpc.type === 'appendEntriesReply' && !rpc.success;
+export const isAppendRefusal = ({ rpc }: ClusterMessage): boolean => rpc.type === 'appendEntriesReply' && !rpc.success;
 
-export const isUnderWay = ({ deliveredAt }: Message): boolean => deliveredAt.length === 0;
+export const isUnderWay = ({ deliveredAt }: ClusterMessage): boolean => deliveredAt.length === 0;
 
 /** A game's messages may take this many characters. A correct program needs a small fraction of them. */
 const MOST_TRAFFIC = 8_000_000;
@@ -49,7 +49,7 @@ export class Cluster {
   readonly servers: readonly Server[];
   readonly referee: Referee;
   readonly exchanges: Exchange[] = [];
-  readonly messages: Message[] = [];
+  readonly messages: ClusterMessage[] = [];
   #traffic = 0;
 
   constructor(servers: readonly Server[], isAboutElections: boolean) {
@@ -81,8 +81,8 @@ export class Cluster {
   }
 
   /** The message that a delivery names. If its cause is gone or the program has changed, the latest such message in transit. */
-  protected toDeliver({ server, from, type, cause, nth }: Delivery): Message | undefined {
-    const fits = (one: Message): boolean => one.to === server && one.from === from && one.rpc.type === type;
+  protected toDeliver({ server, from, type, cause, nth }: Delivery): ClusterMessage | undefined {
+    const fits = (one: ClusterMessage): boolean => one.to === server && one.from === from && one.rpc.type === type;
     return (
       this.messages.findLast((one) => fits(one) && one.cause === cause && one.nth === nth) ??
       this.messages.findLast((one) => fits(one) && isUnderWay(one))

@@ -5,9 +5,9 @@
 import type { TestedProgram } from '../../../learning/lab/breakdown.ts';
 import { LOSSES } from './faults.ts';
 import { SERVERS, type Input, type Output, type Server } from './lines.ts';
-import { contains, logEndingAt } from './logs.ts';
+import { hasPrefix, logEndingAt } from './logs.ts';
 import { Referee } from './referee.ts';
-import { movesOf } from './story.ts';
+import { moveRanges } from './story.ts';
 import type { Observation, Trial } from './trial.ts';
 
 /** Each question repeats the server's inputs, so only the end of a very long game is examined. */
@@ -15,7 +15,7 @@ const MOST_MOVES = 60;
 
 type Ask = (...inputs: readonly Input[]) => Promise<Output['send']>;
 
-export async function examine(
+export async function probeServerStates(
   trial: Trial,
   subject: TestedProgram<Input, Output>,
   debug: readonly string[],
@@ -23,7 +23,7 @@ export async function examine(
   const { servers, exchanges, setup, stalledAt } = trial;
   const observations = debug.slice(0, stalledAt ?? undefined).map((text): Observation => (text ? { debug: text } : {}));
   trial.observations = observations;
-  const told = movesOf(trial)
+  const told = moveRanges(trial)
     .slice(-MOST_MOVES)
     .map(([, last]) => last);
   const referee = new Referee(servers, setup.elections);
@@ -64,7 +64,7 @@ async function question(ask: Ask, referee: Referee, server: Server, servers: rea
   } as const;
   const log = logEndingAt(referee.reigns, lastLogIndex, lastLogTerm);
   const isLost = {
-    entry: log !== null && !contains(log, kept),
+    entry: log !== null && !hasPrefix(log, kept),
     vote: votes.has(term) && (await ask(rival)).some((rpc) => rpc.type === 'requestVoteReply' && rpc.voteGranted),
     term: request.term <= sentTerm,
   };

@@ -52,17 +52,17 @@ export interface Fault {
   readonly message?: Output['send'][number];
 }
 
-export const ruleOf = ({ kind }: Fault): string | null => FAULTS[kind][0];
+export const ruleOfFault = ({ kind }: Fault): string | null => FAULTS[kind][0];
 
-export const isAboutTimers = (fault: Fault): boolean => ruleOf(fault) === 'R10';
+export const isAboutTimers = (fault: Fault): boolean => ruleOfFault(fault) === 'R10';
 
-export const isAboutElections = (fault: Fault): boolean => ['R1', 'R2', 'R3'].includes(ruleOf(fault) ?? '');
+export const isAboutElections = (fault: Fault): boolean => ['R1', 'R2', 'R3'].includes(ruleOfFault(fault) ?? '');
 
 export const LOSSES = ['entry', 'vote', 'term'] as const;
-export type Loss = (typeof LOSSES)[number];
+export type StateLoss = (typeof LOSSES)[number];
 
 /** For each fault that lost state can cause, what the server would have lost. */
-export const LOSS_BEHIND: Partial<Record<Fault['kind'], Loss>> = {
+export const LOSS_BY_FAULT: Partial<Record<Fault['kind'], StateLoss>> = {
   two_votes: 'vote',
   old_term: 'term',
   stale_vote: 'term',
@@ -71,4 +71,4 @@ export const LOSS_BEHIND: Partial<Record<Fault['kind'], Loss>> = {
   behind: 'entry',
 };
 
-export const isForgetful = ({ kind }: Fault): boolean => kind in LOSS_BEHIND;
+export const mayBeFromLostState = ({ kind }: Fault): boolean => kind in LOSS_BY_FAULT;

@@ -1,38 +1,43 @@
 /** The games that `check raft` plays: scenes that are the same for every seed, and then random games. */
 import { Dice } from '../../../engine/game/dice.ts';
 import { withTests, type Game as LabGame } from '../../../learning/lab/role.ts';
-import type { Calm } from './calm.ts';
-import { command, crash, delivery, heartbeat, isRefusal, isUnderWay, timeout } from './cluster.ts';
-import { Director, type Moves, type Style } from './director.ts';
+import type { ProgressTest } from './calm.ts';
+import { command, crash, deliveryMove, heartbeat, isAppendRefusal, isUnderWay, timeout } from './cluster.ts';
+import { Director, type MoveScript, type AppendStyle } from './director.ts';
 import { SERVERS, type Server } from './lines.ts';
 import {
-  COMMITS,
-  diverge,
-  ELECTIONS,
-  LOGS,
-  LONG_LOGS,
-  longReign,
+  COMMIT_SCENES,
+  divergeLogs,
+  ELECTION_SCENES,
+  LOG_SCENES,
+  LONG_LOG_SCENES,
+  replicateLongLog,
   slowFollowers,
   slowReply,
-  type Scene,
+  type LabScene,
 } from './scenes.ts';
-import type { Setup, Step, Trial } from './trial.ts';
+import type { Setup, TrialStep, Trial } from './trial.ts';
 
 type Game = LabGame<Trial>;
-type Script = (d: Director) => Iterable<Step>;
+type Script = (d: Director) => Iterable<TrialStep>;
 
 const SIZES = [3, 5, 4];
-const STYLES: readonly Style[] = [{}, { lossy: true }, { lossy: true, echoes: 2 }, { echoes: 3 }];
-const CRASHES: Style = { crashes: 'before' };
+const STYLES: readonly AppendStyle[] = [{}, { lossy: true }, { lossy: true, echoes: 2 }, { echoes: 3 }];
+const CRASHES: AppendStyle = { crashes: 'before' };
 /** The maximum number of late replies that are delivered before one calm. */
 const MOST_LATE = 24;
 
-const calm = (goal: Calm['goal'], down: readonly Server[] = [], seed = ''): Calm => ({ do: 'calm', goal, down, seed });
+const calm = (goal: ProgressTest['goal'], down: readonly Server[] = [], seed = ''): ProgressTest => ({
+  do: 'calm',
+  goal,
+  down,
+  seed,
+});
 const elect: Script = (d) => d.elect('A', ...d.cluster.servers.slice(1));
 const reveal: Script = (d) => d.reveal();
 const revealStorage: Script = ({ cluster }) => new Director(cluster, CRASHES).reveal();
 
-function gameOf(size: number, style: Style, ...scripts: readonly (Script | Calm)[]): Game {
+function gameOf(size: number, style: AppendStyle, ...scripts: readonly (Script | ProgressTest)[]): Game {
   return {
     setup: { servers: SERVERS.slice(0, size), timers: true },
     *steps(cluster) {
@@ -42,8 +47,11 @@ function gameOf(size: number, style: Style, ...scripts: readonly (Script | Calm)
   };
 }
 
-const staged = (scenes: readonly Scene[], style: Style, ...ending: readonly (Script | Calm)[]): readonly Game[] =>
-  scenes.map(([size, play]) => gameOf(size, style, play, ...ending));
+const staged = (
+  scenes: readonly LabScene[],
+  style: AppendStyle,
+  ...ending: readonly (Script | ProgressTest)[]
+): readonly Game[] => scenes.map(([size, play]) => gameOf(size, style, play, ...ending));
 
 const withSetup = (game: Game, setup: Partial<Setup>): Game => ({ ...game, setup: { ...game.setup, ...setup } });
 
@@ -58,7 +66,7 @@ export function scriptedGames(): readonly Game[] {
     ...stage(
       'election',
       SIZES.map((size) => gameOf(size, {}, elect, calm('leader'))),
-      [...staged(ELECTIONS, {}), ...scrambles],
+      [...staged(ELECTION_SCENES, {}), ...scrambles],
     ).map((game) => withSetup(game, { elections: true })),
     ...stage(
       'replication',
@@ -72,7 +80,7 @@ export function scriptedGames(): readonly Game[] {
 }
 
 /** Games of single events alternate with games of episodes. Each kind gets about 10,000 input lines. */
-export const RANDOM_GAMES = 160;
+export const RANDOM_GAME_COUNT = 160;
 
 export function randomGame(seed: string, index: number): Game {
   const dice = new Dice(seed);
@@ -87,19 +95,19 @@ export function randomGame(seed: string, index: number): Game {
 function networkGames(): readonly Game[] {
   return [
     // This time, the terms of appends and their replies count too.
-    ...staged(ELECTIONS, {}),
+    ...staged(ELECTION_SCENES, {}),
     { ...gameOf(3, {}, elect, (d) => d.commands('A'), calm('quiet')), tests: ['progress'] },
-    ...STYLES.flatMap((style) => staged(LOGS, style, reveal)),
-    ...staged(LONG_LOGS, {}, reveal),
+    ...STYLES.flatMap((style) => staged(LOG_SCENES, style, reveal)),
+    ...staged(LONG_LOG_SCENES, {}, reveal),
   ];
 }
 
 function crashGames(): readonly Game[] {
   return [
-    ...staged([...ELECTIONS, ...LOGS], CRASHES, reveal),
-    ...staged(LOGS, {}, revealStorage, calm('command')),
-    ...staged([...ELECTIONS, ...LOGS, ...LONG_LOGS], { crashes: 'after' }, reveal),
-    ...staged(COMMITS, {}),
+    ...staged([...ELECTION_SCENES, ...LOG_SCENES], CRASHES, reveal),
+    ...staged(LOG_SCENES, {}, revealStorage, calm('command')),
+    ...staged([...ELECTION_SCENES, ...LOG_SCENES, ...LONG_LOG_SCENES], { crashes: 'after' }, reveal),
+    ...staged(COMMIT_SCENES, {}),
     ...restartGames(),
   ];
 }
@@ -111,7 +119,7 @@ function progressGames(): readonly Game[] {
     d.deliver(
       d
         .sent('appendEntriesReply', 'C', 'B')
-        .filter((one) => !isRefusal(one))
+        .filter((one) => !isAppendRefusal(one))
         .slice(0, 4)
         .toReversed(),
     );
@@ -131,13 +139,13 @@ function progressGames(): readonly Game[] {
       ),
     ),
     // Only the shorter log, which ends in the later term, can win.
-    gameOf(3, {}, (d) => diverge(d, 1, 3, 1), calm('command', ['B'])),
-    gameOf(3, {}, (d) => diverge(d, 0, 12, 12), calm('command', ['B']), calm('steady')),
-    ...staged(LOGS, { echoes: 3 }, calm('command'), stragglers),
+    gameOf(3, {}, (d) => divergeLogs(d, 1, 3, 1), calm('command', ['B'])),
+    gameOf(3, {}, (d) => divergeLogs(d, 0, 12, 12), calm('command', ['B']), calm('steady')),
+    ...staged(LOG_SCENES, { echoes: 3 }, calm('command'), stragglers),
     ...[4, 16, 128].flatMap((length) =>
       [lateRefusals, lateAcks].map((late) =>
         gameOf(3, {}, function* (d) {
-          if (!(yield* longReign(d, length))) return;
+          if (!(yield* replicateLongLog(d, length))) return;
           yield* late(d);
           yield calm('command');
         }),
@@ -150,10 +158,10 @@ function progressGames(): readonly Game[] {
  * Redelivers old replies to the leader once the logs are repaired. Refusals and other replies each get their own calm,
  * since one kind may undo the other's harm.
  */
-function* stragglers(d: Director): Iterable<Step> {
+function* stragglers(d: Director): Iterable<TrialStep> {
   const replies = d.repliesToLeaders();
-  const refusals = replies.filter(isRefusal).slice(-MOST_LATE / 3);
-  const others = replies.filter((one) => !isRefusal(one)).slice(0, MOST_LATE);
+  const refusals = replies.filter(isAppendRefusal).slice(-MOST_LATE / 3);
+  const others = replies.filter((one) => !isAppendRefusal(one)).slice(0, MOST_LATE);
   for (const late of [[...refusals, ...refusals, ...refusals], others.toReversed()]) {
     yield* d.deliver(late);
     if (late.length > 0) yield calm('command');
@@ -176,7 +184,7 @@ function restartGames(): readonly Game[] {
 function endingOf(dice: Dice, size: number): Script {
   const down = dice.shuffled(SERVERS.slice(0, size)).slice(0, dice.below(Math.ceil(size / 2)));
   const peace = calm('command', down.toSorted(), String(dice.below(1000)));
-  function* recover(d: Director): Iterable<Step> {
+  function* recover(d: Director): Iterable<TrialStep> {
     // Do it twice: the first calm repairs the logs, so the same replies are even more out of date before the second.
     for (let left = 2; left > 0; left -= 1) {
       const replies = d.repliesToLeaders();
@@ -188,7 +196,7 @@ function endingOf(dice: Dice, size: number): Script {
 }
 
 /** Random single events, at rates in percent. Each game draws its own rates, because different bugs need different ones. */
-function* events({ cluster }: Director, dice: Dice, commands: number, crashes: number): Moves {
+function* events({ cluster }: Director, dice: Dice, commands: number, crashes: number): MoveScript {
   const { servers, messages, referee } = cluster;
   const [timeouts, copies, window] = [
     dice.pick([3, 8, 15]),
@@ -205,7 +213,7 @@ function* events({ cluster }: Director, dice: Dice, commands: number, crashes: n
     else if (happens(crashes)) yield crash(dice.pick(servers));
     else if (happens(commands)) yield command(mostlyLeader());
     else if (happens(15) || underWay.length === 0) yield heartbeat(mostlyLeader());
-    else yield delivery(dice.pick(happens(copies) ? messages : underWay));
+    else yield deliveryMove(dice.pick(happens(copies) ? messages : underWay));
   }
 }
 
@@ -213,7 +221,7 @@ function* events({ cluster }: Director, dice: Dice, commands: number, crashes: n
  * Random episodes in which leaders with bare majorities replicate part of their logs. Single events would rarely make
  * logs differ so much.
  */
-function* episodes(d: Director, dice: Dice): Moves {
+function* episodes(d: Director, dice: Dice): MoveScript {
   const { servers, messages, referee } = d.cluster;
   const crashes = dice.pick([0, 1]);
   for (let left = 3 + dice.below(4); left > 0; left -= 1) {

@@ -5,16 +5,16 @@ import english from '../../../../messages/protocols/raft/lab/en.json' with { typ
 import type { Observer } from '../../../learning/lab/breakdown.ts';
 import { explainIgnored } from '../../../learning/lab/ignored-fields.ts';
 import type { Lab, Role } from '../../../learning/lab/role.ts';
-import { examine } from './examine.ts';
-import { isAboutElections, isAboutTimers, isForgetful, ruleOf } from './faults.ts';
-import { RANDOM_GAMES, randomGame, scriptedGames } from './games.ts';
-import { FIELDS, readOutput, type Init, type Input, type Output } from './lines.ts';
+import { probeServerStates } from './examine.ts';
+import { isAboutElections, isAboutTimers, mayBeFromLostState, ruleOfFault } from './faults.ts';
+import { RANDOM_GAME_COUNT, randomGame, scriptedGames } from './games.ts';
+import { OUTPUT_FIELDS, readOutput, type Init, type Input, type Output } from './lines.ts';
 import { loadGame, saveGame } from './saved-game.ts';
-import { beatsOf, moralOf, type Say } from './story.ts';
+import { narrateMoves, explainFault, type LabTranslator } from './story.ts';
 import { Trial } from './trial.ts';
 
 /** The replay page tells the same story, so its words are among the page's messages. */
-const say: Say = (name, facts) =>
+const say: LabTranslator = (name, facts) =>
   formatMessage(compile(english[`raft_lab_${name}` as keyof typeof english]), 'en', facts as Params);
 
 const role: Role<Trial, Input, Output> = {
@@ -31,10 +31,10 @@ const role: Role<Trial, Input, Output> = {
   nodeName: ({ id }: Init) => `server ${id}`,
   observer,
   scriptedGames,
-  randomGames: RANDOM_GAMES,
+  randomGames: RANDOM_GAME_COUNT,
   randomGame,
   play: (setup, subject, steps) => Trial.play(setup, subject, steps),
-  brokenRules: ({ fault }) => [fault && ruleOf(fault)].filter((rule) => rule !== null),
+  brokenRules: ({ fault }) => [fault && ruleOfFault(fault)].filter((rule) => rule !== null),
   isStall: ({ stalledAt }) => stalledAt !== null,
   chargeKeys,
   areaOf,
@@ -46,7 +46,7 @@ const role: Role<Trial, Input, Output> = {
     covers: ({ fault }) => fault !== null && isAboutTimers(fault),
     overlook: (setup) => ({ ...setup, timers: false }),
   },
-  examine,
+  examine: probeServerStates,
   explainFailure,
   explainBreakdown: (trial) => storyLines(trial).join('\n'),
   explainRemark: (id) =>
@@ -61,7 +61,7 @@ export const raftLab: Lab = { name: 'raft', roles: [role], handout: 'raft-lab' }
 function chargeKeys({ fault, steps }: Trial): readonly string[] {
   if (fault === null) return [];
   const hasCrashed = steps.some((step) => step.do === 'crash' && step.server === fault.server);
-  return [hasCrashed && isForgetful(fault) ? `${fault.kind} after a crash` : fault.kind];
+  return [hasCrashed && mayBeFromLostState(fault) ? `${fault.kind} after a crash` : fault.kind];
 }
 
 /**
@@ -102,20 +102,20 @@ function storyLines(trial: Trial): readonly string[] {
   const { servers, exchanges } = trial;
   return [
     `The shortest game found, with ${servers.length} servers. A message that no move delivers is lost:`,
-    ...beatsOf(trial, say).flatMap(({ event, actions, slip }, i) => [
+    ...narrateMoves(trial, say).flatMap(({ event, actions, slip }, i) => [
       `${String(i + 1).padStart(3)}. ${event}`,
       ...[...actions, ...(slip === undefined ? [] : [slip])].map((action) => `       ${action}`),
     ]),
     ...explainIgnored(
       exchanges.flatMap(({ output }) => output.ignored ?? []),
-      FIELDS,
+      OUTPUT_FIELDS,
     ),
   ];
 }
 
 function explainFailure(trial: Trial): string {
   if (trial.fault === null) return '';
-  const [rule, { fault, notes }] = [ruleOf(trial.fault), moralOf(trial, trial.fault, say)];
+  const [rule, { fault, notes }] = [ruleOfFault(trial.fault), explainFault(trial, trial.fault, say)];
   return [
     `${rule === null ? 'No progress' : `Rule ${rule} is broken`}. ${fault}`,
     '',

@@ -50,7 +50,7 @@ export type Input =
   | { readonly type: 'command'; readonly command: string }
   | (Rpc & { readonly from: Server });
 
-export interface Applied extends Pick<Entry, 'command'> {
+export interface AppliedEntry extends Pick<Entry, 'command'> {
   readonly index: number;
 }
 
@@ -59,12 +59,12 @@ export interface Output {
   /** Absent if the storage is unchanged. */
   readonly store?: unknown;
   readonly send: readonly (Rpc & { readonly to: Server })[];
-  readonly apply: readonly Applied[];
+  readonly apply: readonly AppliedEntry[];
   readonly resetTimer: boolean;
   readonly ignored?: readonly string[];
 }
 
-export const FIELDS: FieldPatterns = {
+export const OUTPUT_FIELDS: FieldPatterns = {
   ...COMMON_FIELDS,
   apply: /^(app?l|commit|exec)/i,
   resetTimer: /^(rese?t|timer)/i,
@@ -78,7 +78,7 @@ const [MOST_MESSAGES, HIGHEST_INDEX] = [1000, 10_000];
  * instead.
  */
 export function readOutput(line: string, init: Init, input: Input): Output | string {
-  return readAnswer(line, FIELDS, (answer): Output => {
+  return readAnswer(line, OUTPUT_FIELDS, (answer): Output => {
     const messages = messagesIn(answer);
     if (messages.length > MOST_MESSAGES) {
       throw new MalformedAnswer(

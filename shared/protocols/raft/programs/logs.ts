@@ -5,47 +5,50 @@
 import type { Server } from './lines.ts';
 
 /** The terms of a log's entries. */
-export type Log = readonly number[];
+export type LogTerms = readonly number[];
 
 /** A term that somebody has won. */
-export interface Reign {
+export interface LeaderTerm {
   readonly term: number;
   readonly leader: Server;
   /** The log with which the leader was elected. */
-  readonly base: Log;
+  readonly base: LogTerms;
   /** The highest index that each follower has acknowledged in this term, whether or not the reply arrived. */
   readonly acknowledged: Map<Server, number>;
   /** The same, when a message from that follower last reached the leader. The leader can't know of more. */
   readonly heard: Map<Server, number>;
 }
 
-export const lastTermOf = (log: Log): number => log.at(-1) ?? 0;
+export const lastTermOf = (log: LogTerms): number => log.at(-1) ?? 0;
 
-export const termAt = ({ term, base }: Reign, index: number): number => (index === 0 ? 0 : (base[index - 1] ?? term));
+export const termAt = ({ term, base }: LeaderTerm, index: number): number =>
+  index === 0 ? 0 : (base[index - 1] ?? term);
 
 /** The leader's log up to this index. */
-export const logOf = (reign: Reign, index: number): Log =>
+export const leaderLogUpTo = (reign: LeaderTerm, index: number): LogTerms =>
   Array.from({ length: index }, (_, i) => termAt(reign, i + 1));
 
 /** The log that ends with this entry, or null if no leader can have created the entry. */
-export function logEndingAt(reigns: ReadonlyMap<number, Reign>, index: number, term: number): Log | null {
+export function logEndingAt(reigns: ReadonlyMap<number, LeaderTerm>, index: number, term: number): LogTerms | null {
   if (index === 0) return term === 0 ? [] : null;
   const reign = reigns.get(term);
-  return reign !== undefined && index > reign.base.length ? logOf(reign, index) : null;
+  return reign !== undefined && index > reign.base.length ? leaderLogUpTo(reign, index) : null;
 }
 
 /** The length of two logs' common prefix. */
-export function agreement(a: Log, b: Log): number {
+export function commonPrefixLength(a: LogTerms, b: LogTerms): number {
   const differing = a.findIndex((term, i) => term !== b[i]);
   return differing === -1 ? a.length : differing;
 }
 
-export const contains = (log: Log, prefix: Log): boolean => agreement(prefix, log) === prefix.length;
+export const hasPrefix = (log: LogTerms, prefix: LogTerms): boolean =>
+  commonPrefixLength(prefix, log) === prefix.length;
 
 /** What a log becomes once it is known to start with `prefix`. It loses entries only if they conflict with that. */
-export const including = (log: Log, prefix: Log): Log => (contains(log, prefix) ? log : prefix);
+export const withPrefix = (log: LogTerms, prefix: LogTerms): LogTerms => (hasPrefix(log, prefix) ? log : prefix);
 
 /** Whether log `a` is less up to date than `b` (§5.4.1). */
-export const isBehind = (a: Log, b: Log): boolean => (lastTermOf(a) - lastTermOf(b) || a.length - b.length) < 0;
+export const isLogBehind = (a: LogTerms, b: LogTerms): boolean =>
+  (lastTermOf(a) - lastTermOf(b) || a.length - b.length) < 0;
 
 export const entryId = (index: number, term: number): string => `${index} ${term}`;

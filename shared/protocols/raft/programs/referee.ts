@@ -7,19 +7,19 @@
  */
 import { quorumOf } from '../../../engine/game/seats.ts';
 import type { Fault } from './faults.ts';
-import type { Applied, Input, Output, Rpc, RpcOf, Server } from './lines.ts';
+import type { AppliedEntry, Input, Output, Rpc, RpcOf, Server } from './lines.ts';
 import {
-  agreement,
-  contains,
+  commonPrefixLength,
+  hasPrefix,
   entryId,
-  including,
-  isBehind,
+  withPrefix,
+  isLogBehind,
   lastTermOf,
   logEndingAt,
-  logOf,
+  leaderLogUpTo,
   termAt,
-  type Log,
-  type Reign,
+  type LogTerms,
+  type LeaderTerm,
 } from './logs.ts';
 
 export interface Exchange {
@@ -39,14 +39,14 @@ export class ServerState {
   /** Since its last message, it may have moved to a later term without showing it, and so have left that role. */
   mayHaveMovedOn = false;
   readonly votes = new Map<number, Server>();
-  readonly candidacies = new Map<number, { log: Log; readonly voters: Set<Server> }>();
+  readonly candidacies = new Map<number, { log: LogTerms; readonly voters: Set<Server> }>();
   /** The entries that it must keep: those that it acknowledged or counted its own copy of, unless a later leader replaced them. */
-  kept: Log = [];
+  kept: LogTerms = [];
   /** Every entry that has reached it, by `entryId`. */
   readonly received = new Set<string>();
   /** Its log as its messages last showed it. No rule depends on this. */
-  shown: Log = [];
-  applied: Applied['command'][] = [];
+  shown: LogTerms = [];
+  applied: AppliedEntry['command'][] = [];
 }
 
 type Finding = Omit<Fault, 'server'> | null;
@@ -55,13 +55,13 @@ const found = (kind: Fault['kind'], facts: Fault['facts'] = {}): Finding => ({ k
 export const commandName = (command: string | null): string => command?.slice(0, 40) ?? 'no-op';
 
 export class Referee {
-  readonly reigns = new Map<number, Reign>();
+  readonly reigns = new Map<number, LeaderTerm>();
   /** The command of each entry that has been sent, by `entryId`. */
   readonly commands = new Map<string, string | null>();
   /** The commands that clients have given. */
   readonly given = new Set<string>();
   /** What some server has rightly applied, or announced as committed. */
-  #committed: Log = [];
+  #committed: LogTerms = [];
   readonly #states: ReadonlyMap<Server, ServerState>;
   readonly isAboutElections: boolean;
 
@@ -80,7 +80,7 @@ export class Referee {
   }
 
   /** The term that this server leads, unless it has stepped down. */
-  reignOf(server: Server): Reign | undefined {
+  reignOf(server: Server): LeaderTerm | undefined {
     const { role, term } = this.stateOf(server);
     return role === 'leader' ? this.reigns.get(term) : undefined;
   }
@@ -127,7 +127,7 @@ export class Referee {
       state.received.add(entryId(input.prevLogIndex + i + 1, entry.term));
     if (term < state.term) return;
     state.role = 'follower';
-    state.kept = state.kept.slice(0, agreement(state.kept, logOf(reign, state.kept.length)));
+    state.kept = state.kept.slice(0, commonPrefixLength(state.kept, leaderLogUpTo(reign, state.kept.length)));
   }
 
   #term(server: Server, rpc: Rpc, input: Input): Finding {
@@ -169,7 +169,7 @@ export class Referee {
     if (log === null || this.#firstMissing(server, log) > 0) return found('false_log', { lastLogIndex, lastLogTerm });
     state.shown = log;
     state.candidacies.set(term, { log, voters: state.candidacies.get(term)?.voters ?? new Set([server]) });
-    const index = agreement(state.kept, log) + 1;
+    const index = commonPrefixLength(state.kept, log) + 1;
     const lost = state.kept[index - 1];
     return lost === undefined ? twice : found('lost_entry', { index, term: lost, lastLogIndex, lastLogTerm });
   }
@@ -180,7 +180,7 @@ export class Referee {
     if (votes.get(term) === candidate) return null;
     const log = logEndingAt(this.reigns, lastLogIndex, lastLogTerm) ?? [];
     const facts = { candidate, lastLogIndex, lastLogTerm, index: kept.length, term: lastTermOf(kept) };
-    return this.#vote(server, term, candidate) ?? (isBehind(log, kept) ? found('behind', facts) : null);
+    return this.#vote(server, term, candidate) ?? (isLogBehind(log, kept) ? found('behind', facts) : null);
   }
 
   #lead(server: Server, { term, prevLogIndex, prevLogTerm, entries, leaderCommit }: RpcOf<'appendEntries'>): Finding {
@@ -212,16 +212,16 @@ export class Referee {
       }
       if (entry.command !== null && !this.given.has(entry.command)) return found('invented', { command });
     }
-    state.shown = including(state.shown, logOf(reign, prevLogIndex + entries.length));
+    state.shown = withPrefix(state.shown, leaderLogUpTo(reign, prevLogIndex + entries.length));
     return this.#commitsEarly(reign, leaderCommit);
   }
 
   /** The server treats this index as committed. Returns the committed log, or null if the acknowledgements don't allow that. */
-  #commit(server: Server, index: number): Log | null {
+  #commit(server: Server, index: number): LogTerms | null {
     if (index <= this.#committed.length) return this.#committed;
     const reigns = [...this.reigns.values()].sort((a, b) => b.term - a.term);
     /** `ends` says how far each follower's copy reaches, and `own` counts the leader's. */
-    const areEnough = ({ base }: Reign, ends: Reign['heard'], own: 0 | 1): boolean =>
+    const areEnough = ({ base }: LeaderTerm, ends: LeaderTerm['heard'], own: 0 | 1): boolean =>
       [...ends.values()].some((reached, _, all) => {
         const needed = reached > base.length ? this.quorum : this.#states.size;
         return reached >= index && own + all.filter((end) => end >= reached).length >= needed;
@@ -230,22 +230,22 @@ export class Referee {
     const able = reigns.filter(
       (reign, i) =>
         areEnough(reign, reign.acknowledged, 1) &&
-        reigns.slice(0, i).every(({ base }) => contains(base, logOf(reign, index))),
+        reigns.slice(0, i).every(({ base }) => hasPrefix(base, leaderLogUpTo(reign, index))),
     );
     const byFollowersAlone = able.find((reign) =>
       areEnough(reign, reign.leader === server ? reign.heard : reign.acknowledged, 0),
     );
     const reign = byFollowersAlone ?? able.find(({ leader }) => leader === server) ?? able[0];
-    if (reign === undefined || !contains(logOf(reign, index), this.#committed)) return null;
-    this.#committed = logOf(reign, index);
+    if (reign === undefined || !hasPrefix(leaderLogUpTo(reign, index), this.#committed)) return null;
+    this.#committed = leaderLogUpTo(reign, index);
     const leader = this.stateOf(reign.leader);
-    if (byFollowersAlone === undefined) leader.kept = including(leader.kept, this.#committed);
+    if (byFollowersAlone === undefined) leader.kept = withPrefix(leader.kept, this.#committed);
     return this.#committed;
   }
 
-  #commitsEarly(reign: Reign, index: number): Finding {
-    if (contains(this.#commit(reign.leader, index) ?? [], logOf(reign, index))) return null;
-    const count = holdersOf(reign, index);
+  #commitsEarly(reign: LeaderTerm, index: number): Finding {
+    if (hasPrefix(this.#commit(reign.leader, index) ?? [], leaderLogUpTo(reign, index))) return null;
+    const count = holderCount(reign, index);
     // Two entries have been committed at one index, which shows when this one is applied.
     if (count >= this.quorum && index > reign.base.length) return null;
     return count < this.quorum
@@ -255,19 +255,19 @@ export class Referee {
 
   #acknowledge(server: Server, append: RpcOf<'appendEntries'>, matchIndex: number): Finding {
     const state = this.stateOf(server);
-    const reign = this.reigns.get(append.term) as Reign;
+    const reign = this.reigns.get(append.term) as LeaderTerm;
     const end = append.prevLogIndex + append.entries.length;
-    const log = logOf(reign, end);
+    const log = leaderLogUpTo(reign, end);
     const index = this.#firstMissing(server, log);
     if (index > 0) return found('false_ack', { index, term: termAt(reign, index), end });
     if (matchIndex !== end) return found('match_index', { matchIndex, end });
-    [state.kept, state.shown] = [including(state.kept, log), including(state.shown, log)];
+    [state.kept, state.shown] = [withPrefix(state.kept, log), withPrefix(state.shown, log)];
     reign.acknowledged.set(server, Math.max(end, reign.acknowledged.get(server) ?? 0));
     return null;
   }
 
   /** `highest` is the last index that this answer applies. A leader counts copies of that entry, which commits the earlier ones. */
-  #apply(server: Server, { index, command }: Applied, highest: number): Finding {
+  #apply(server: Server, { index, command }: AppliedEntry, highest: number): Finding {
     const state = this.stateOf(server);
     const expected = state.applied.length + 1;
     if (index !== expected) return found('apply_order', { index, expected });
@@ -281,16 +281,16 @@ export class Referee {
     const known = this.commands.get(entryId(index, lastTermOf(log))) ?? null;
     if (command !== null && !this.given.has(command)) return found('invented', facts);
     if (command !== known || this.#firstMissing(server, log) > 0) {
-      const kind = contains(state.kept, log) ? 'kept_conflict' : 'wrong_command';
+      const kind = hasPrefix(state.kept, log) ? 'kept_conflict' : 'wrong_command';
       return found(kind, { ...facts, known: commandName(known), term: lastTermOf(log) });
     }
     if (command !== null && state.applied.indexOf(command) < index - 1) return found('repeated', facts);
-    state.shown = including(state.shown, log);
+    state.shown = withPrefix(state.shown, log);
     return null;
   }
 
   /** The first index of this log that the server has neither received nor created, or 0. */
-  #firstMissing(server: Server, log: Log): number {
+  #firstMissing(server: Server, log: LogTerms): number {
     const { received } = this.stateOf(server);
     return (
       log.findIndex((term, i) => this.reigns.get(term)?.leader !== server && !received.has(entryId(i + 1, term))) + 1
@@ -299,5 +299,5 @@ export class Referee {
 }
 
 /** How many servers hold this index, including the leader. */
-export const holdersOf = ({ acknowledged }: Reign, index: number): number =>
+export const holderCount = ({ acknowledged }: LeaderTerm, index: number): number =>
   1 + [...acknowledged.values()].filter((reached) => reached >= index).length;

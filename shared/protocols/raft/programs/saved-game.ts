@@ -7,7 +7,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { Breakdown } from '../../../learning/lab/breakdown.ts';
 import type { SavedGame } from '../../../learning/lab/role.ts';
-import { GOALS } from './calm.ts';
+import { PROGRESS_GOALS } from './calm.ts';
 import { LOSSES } from './faults.ts';
 import { SERVERS, type Input, type Output } from './lines.ts';
 import { Trial } from './trial.ts';
@@ -45,7 +45,7 @@ const HEADER = v.pipe(
           ...{ do: v.literal('deliver'), server, id: count, from: server, cause: count, nth: count },
           type: v.picklist(['requestVote', 'requestVoteReply', 'appendEntries', 'appendEntriesReply']),
         }),
-        v.object({ do: v.literal('calm'), goal: v.picklist(GOALS), down: v.array(server), seed: v.string() }),
+        v.object({ do: v.literal('calm'), goal: v.picklist(PROGRESS_GOALS), down: v.array(server), seed: v.string() }),
       ]),
     ),
   }),

@@ -1,23 +1,23 @@
 /** Directed scenes, each of which provokes one kind of mistake. The simplest come first, and games.ts plays them in several styles. */
-import { command, crash, heartbeat, isUnderWay, timeout, type Move } from './cluster.ts';
-import type { Director, Moves } from './director.ts';
-import { agreement } from './logs.ts';
+import { command, crash, heartbeat, isUnderWay, timeout, type ClusterMove } from './cluster.ts';
+import type { Director, MoveScript } from './director.ts';
+import { commonPrefixLength } from './logs.ts';
 
-export type Scene = readonly [servers: number, play: (d: Director) => Moves];
+export type LabScene = readonly [servers: number, play: (d: Director) => MoveScript];
 
-function* rivals(d: Director): Moves {
+function* rivals(d: Director): MoveScript {
   yield* d.stand('A', 'B');
   yield* d.canvass('A', 'B');
   yield* d.canvass('A', 'C');
   yield* d.canvass('B', 'C', 'A');
 }
 
-function* repeatedVote(d: Director): Moves {
+function* repeatedVote(d: Director): MoveScript {
   yield* d.stand('A');
   yield* d.canvass('A', 'B', 'B', 'B');
 }
 
-function* lateVote(d: Director): Moves {
+function* lateVote(d: Director): MoveScript {
   yield* d.stand('A');
   yield* d.deliver(d.last('requestVote', 'A', 'B'));
   yield* d.stand('A');
@@ -25,14 +25,14 @@ function* lateVote(d: Director): Moves {
   yield heartbeat('A');
 }
 
-function* votesOfTwoTerms(d: Director): Moves {
+function* votesOfTwoTerms(d: Director): MoveScript {
   yield* d.stand('A');
   yield* d.canvass('A', 'B');
   yield* d.stand('A');
   yield* d.canvass('A', 'C');
 }
 
-function* voteAfterSteppingDown(d: Director): Moves {
+function* voteAfterSteppingDown(d: Director): MoveScript {
   yield* d.stand('A', 'C', 'C');
   yield* d.deliver([...d.last('requestVote', 'A', 'B'), ...d.last('requestVote', 'C', 'A')]);
   yield* d.deliver(d.last('requestVoteReply', 'B', 'A'));
@@ -40,7 +40,7 @@ function* voteAfterSteppingDown(d: Director): Moves {
 }
 
 /** A voter and a beaten candidate hear from the leader, and then from another candidate of that term. */
-function* requestAfterAppend(d: Director): Moves {
+function* requestAfterAppend(d: Director): MoveScript {
   yield* d.stand('A', 'B');
   yield* d.canvass('A', 'C');
   yield* d.sync('A', 'C', 'B');
@@ -49,7 +49,7 @@ function* requestAfterAppend(d: Director): Moves {
 }
 
 /** B has not voted in its term, and C has voted for the same candidate. */
-function* staleRequest(d: Director): Moves {
+function* staleRequest(d: Director): MoveScript {
   yield* d.stand('A');
   const stale = [...d.last('requestVote', 'A', 'B'), ...d.last('requestVote', 'A', 'C')];
   yield* d.elect('A', 'C');
@@ -58,14 +58,14 @@ function* staleRequest(d: Director): Moves {
   yield* d.call(stale);
 }
 
-function* staleCandidate(d: Director): Moves {
+function* staleCandidate(d: Director): MoveScript {
   yield* d.stand('A', 'B', 'B');
   yield* d.canvass('A', 'B', 'C');
 }
 
 /** The old leader learns of the new term from a refusal, an append or a request. */
 const deposed = (by: 'refusal' | 'appendEntries' | 'requestVote') =>
-  function* (d: Director): Moves {
+  function* (d: Director): MoveScript {
     yield* d.elect('A', 'B');
     yield* d.elect('B', 'C');
     yield* d.call(by === 'refusal' ? d.last('appendEntries', 'A', 'C') : d.last(by, 'B', 'A'));
@@ -73,7 +73,7 @@ const deposed = (by: 'refusal' | 'appendEntries' | 'requestVote') =>
   };
 
 /** The scenes about elections, which have no client commands. */
-export const ELECTIONS: readonly Scene[] = [
+export const ELECTION_SCENES: readonly LabScene[] = [
   [3, rivals],
   [4, repeatedVote],
   [5, repeatedVote],
@@ -89,7 +89,7 @@ export const ELECTIONS: readonly Scene[] = [
 ];
 
 /** The followers hear of each command one by one. */
-export function* slowFollowers(d: Director): Moves {
+export function* slowFollowers(d: Director): MoveScript {
   const followers = d.cluster.servers.slice(1);
   yield* d.elect('A', ...followers);
   for (const count of [1, 2]) {
@@ -100,7 +100,7 @@ export function* slowFollowers(d: Director): Moves {
 }
 
 /** The log grows while a reply is on its way. */
-export function* slowReply(d: Director): Moves {
+export function* slowReply(d: Director): MoveScript {
   yield* d.elect('A', 'B');
   yield* d.sync('A', 'B');
   yield* d.deliver(d.last('appendEntries', 'A', 'B'));
@@ -111,7 +111,7 @@ export function* slowReply(d: Director): Moves {
 
 /** The copy is the oldest append, or the oldest that has entries. */
 const lateCopy = (fewestEntries: number) =>
-  function* (d: Director): Moves {
+  function* (d: Director): MoveScript {
     yield* d.elect('A', 'B');
     for (const count of [1, 1]) {
       yield* d.commands('A', count);
@@ -125,7 +125,7 @@ const lateCopy = (fewestEntries: number) =>
     yield heartbeat('A');
   };
 
-function* shorterCandidate(d: Director): Moves {
+function* shorterCandidate(d: Director): MoveScript {
   yield* d.elect('A', 'B');
   yield* d.commands('A');
   yield* d.sync('A', 'B', 'C');
@@ -136,7 +136,7 @@ function* shorterCandidate(d: Director): Moves {
 }
 
 /** As in `requestAfterAppend`, but C has to refuse the append, so not even a no-op puts it ahead of the rival. */
-function* requestAfterRefusal(d: Director): Moves {
+function* requestAfterRefusal(d: Director): MoveScript {
   yield* d.elect('A', 'B');
   yield* d.commands('A');
   yield* d.sync('A', 'B');
@@ -147,7 +147,7 @@ function* requestAfterRefusal(d: Director): Moves {
 }
 
 /** A learns of the term from a candidate that it refuses, so its vote is all that changes when the next one asks. */
-function* voteInKnownTerm(d: Director): Moves {
+function* voteInKnownTerm(d: Director): MoveScript {
   yield* d.elect('A', 'B', 'C');
   yield* d.commands('A');
   yield* d.sync('A', 'B', 'C');
@@ -156,7 +156,7 @@ function* voteInKnownTerm(d: Director): Moves {
 }
 
 /** All share some entries. Then A gets a tail of its own, and B commits other entries with C. */
-export function* diverge(d: Director, shared: number, stale: number, fresh: number): Moves {
+export function* divergeLogs(d: Director, shared: number, stale: number, fresh: number): MoveScript {
   yield* d.elect('A', 'B');
   yield* d.commands('A', shared);
   if (shared > 0) yield* d.sync('A', 'B', 'C');
@@ -166,15 +166,15 @@ export function* diverge(d: Director, shared: number, stale: number, fresh: numb
   yield* d.sync('B', 'C');
 }
 
-function* longerCandidate(d: Director): Moves {
-  yield* diverge(d, 0, 2, 1);
+function* longerCandidate(d: Director): MoveScript {
+  yield* divergeLogs(d, 0, 2, 1);
   yield* d.elect('A', 'C');
 }
 
 /** B repairs A's tail, or else the next leader does, which has to back up first. */
 const repair = (leader: 'B' | 'C', shared: number, stale: number, fresh: number) =>
-  function* (d: Director): Moves {
-    yield* diverge(d, shared, stale, fresh);
+  function* (d: Director): MoveScript {
+    yield* divergeLogs(d, shared, stale, fresh);
     if (leader === 'C') {
       yield* d.round('B', 'C');
       yield* d.elect('C', 'B');
@@ -184,14 +184,14 @@ const repair = (leader: 'B' | 'C', shared: number, stale: number, fresh: number)
   };
 
 /** A refuses one append, and nothing follows that would replace what it may have deleted. */
-function* unfinishedRepair(d: Director): Moves {
-  yield* diverge(d, 1, 2, 1);
+function* unfinishedRepair(d: Director): MoveScript {
+  yield* divergeLogs(d, 1, 2, 1);
   yield* d.elect('C', 'B');
   yield* d.call(d.sent('appendEntries', 'C', 'A').slice(0, 1));
 }
 
 /** A's refusal may tell B how long its log is, but none of those entries are B's. */
-function* refusalBeforeCommit(d: Director): Moves {
+function* refusalBeforeCommit(d: Director): MoveScript {
   yield* d.elect('A', 'B', 'C');
   yield* d.commands('A');
   yield* d.elect('B', 'C', 'D');
@@ -203,7 +203,7 @@ function* refusalBeforeCommit(d: Director): Moves {
 }
 
 /** A later leader copies an old entry to a majority, and then over an entry of a newer term. */
-function* figure8(d: Director): Moves {
+function* figure8(d: Director): MoveScript {
   yield* d.elect('A', 'B');
   yield* d.commands('A');
   yield* d.elect('B', 'C');
@@ -213,7 +213,7 @@ function* figure8(d: Director): Moves {
 }
 
 /** The old entry is on a majority already, and the leader has a newer one. */
-function* inheritedEntry(d: Director): Moves {
+function* inheritedEntry(d: Director): MoveScript {
   yield* d.elect('A', 'B', 'C');
   yield* d.commands('A', 2);
   yield* d.sync('A', 'B');
@@ -226,7 +226,7 @@ function* inheritedEntry(d: Director): Moves {
 }
 
 /** A leads again after losing the entries that B acknowledged, and then B's old reply arrives. */
-function* secondReign(d: Director): Moves {
+function* secondReign(d: Director): MoveScript {
   yield* d.elect('A', 'C', 'D');
   yield* d.commands('A', 4);
   yield* d.sync('A', 'B');
@@ -241,7 +241,7 @@ function* secondReign(d: Director): Moves {
 }
 
 /** An append from A's first reign is refused during its second. */
-function* delayedAppend(d: Director): Moves {
+function* delayedAppend(d: Director): MoveScript {
   yield* d.elect('A', 'B');
   yield* d.commands('A');
   const delayed = d.last('appendEntries', 'A', 'C');
@@ -252,7 +252,7 @@ function* delayedAppend(d: Director): Moves {
 }
 
 /** C backs up until one of its batches ends before A's stale tail, although its leaderCommit covers that tail. */
-function* batchBeforeTail(d: Director, length: number): Moves {
+function* batchBeforeTail(d: Director, length: number): MoveScript {
   const { referee } = d.cluster;
   yield* d.elect('A', 'B');
   yield* d.commands('A', length);
@@ -262,12 +262,12 @@ function* batchBeforeTail(d: Director, length: number): Moves {
   yield* d.commands('B');
   yield* d.drain('B', 'C');
   yield* d.elect('C', 'B');
-  const shared = agreement(referee.stateOf('A').shown, referee.stateOf('C').shown);
+  const shared = commonPrefixLength(referee.stateOf('A').shown, referee.stateOf('C').shown);
   yield* d.backUp('C', 'A', shared);
 }
 
 /** As in Figure 8, a majority acknowledges a batch of old entries. It ends before any no-op of the leader's own term. */
-function* batchOfOldEntries(d: Director, length: number): Moves {
+function* batchOfOldEntries(d: Director, length: number): MoveScript {
   yield* d.elect('A', 'B');
   yield* d.commands('A', length);
   yield* d.stand('B');
@@ -277,8 +277,8 @@ function* batchOfOldEntries(d: Director, length: number): Moves {
 
 /** A stands in the term that C wins, and has to refuse C's append: its log is too short, or ends in a stale tail. */
 const beatenCandidate = (stale: number) =>
-  function* (d: Director): Moves {
-    yield* diverge(d, 0, stale, 1);
+  function* (d: Director): MoveScript {
+    yield* divergeLogs(d, 0, stale, 1);
     yield* d.stand('A');
     yield* d.elect('C', 'B');
     yield* d.sync('C', 'A');
@@ -286,10 +286,10 @@ const beatenCandidate = (stale: number) =>
 
 /** A leader with a bare majority crashes right after the nth commit that needs its own copy, before it can store the entry late. */
 const crashOnCommit = (nth: number, isRushed: boolean) =>
-  function* (d: Director): Moves {
+  function* (d: Director): MoveScript {
     const { servers, referee } = d.cluster;
     const followers = servers.slice(1, referee.quorum);
-    function* replicate(): Moves {
+    function* replicate(): MoveScript {
       yield* d.elect('A', ...followers);
       for (let left = nth; left > 0; left -= 1) {
         // A heartbeat or an earlier reply is a chance to store.
@@ -317,15 +317,15 @@ const crashOnCommit = (nth: number, isRushed: boolean) =>
     yield* [crash('A'), timeout('A'), heartbeat('A')];
   };
 
-export const COMMITS: readonly Scene[] = [3, 5, 4].flatMap((size) =>
-  [1, 2, 3].flatMap((nth) => [true, false].map((isRushed): Scene => [size, crashOnCommit(nth, isRushed)])),
+export const COMMIT_SCENES: readonly LabScene[] = [3, 5, 4].flatMap((size) =>
+  [1, 2, 3].flatMap((nth) => [true, false].map((isRushed): LabScene => [size, crashOnCommit(nth, isRushed)])),
 );
 
 /**
  * C refuses B's first append, and then B replicates a long log, so C's first replies are far out of date. Returns whether B has
  * finished, which shows that it could also do so again within a calm.
  */
-export function* longReign(d: Director, length: number): Generator<Move, boolean> {
+export function* replicateLongLog(d: Director, length: number): Generator<ClusterMove, boolean> {
   yield* d.elect('A', 'B');
   yield* d.commands('A');
   yield* d.drain('A', 'B');
@@ -345,14 +345,14 @@ const TAILS = [
   [3, 2, 2],
 ] as const;
 
-export const LOGS: readonly Scene[] = [
+export const LOG_SCENES: readonly LabScene[] = [
   [3, lateCopy(0)],
   [3, lateCopy(1)],
   [3, shorterCandidate],
   [3, longerCandidate],
   [3, requestAfterRefusal],
   ...TAILS.flatMap(([shared, stale, fresh]) =>
-    (['B', 'C'] as const).map((leader): Scene => [3, repair(leader, shared, stale, fresh)]),
+    (['B', 'C'] as const).map((leader): LabScene => [3, repair(leader, shared, stale, fresh)]),
   ),
   [3, figure8],
   [5, slowFollowers],
@@ -371,7 +371,7 @@ export const LOGS: readonly Scene[] = [
  * Each length tests the batch limits up to that length with which `drain` can finish. No calm may follow, because a
  * correct leader may be too slow.
  */
-export const LONG_LOGS: readonly Scene[] = [16, 128].flatMap((length): Scene[] => [
+export const LONG_LOG_SCENES: readonly LabScene[] = [16, 128].flatMap((length): LabScene[] => [
   [3, (d) => batchBeforeTail(d, length)],
   [3, (d) => batchOfOldEntries(d, length)],
 ]);

@@ -1,7 +1,7 @@
 /** Finds the first thing that failed to happen in a calm without progress. */
 import type { Fault } from './faults.ts';
 import type { Server } from './lines.ts';
-import { logOf, contains, type Reign } from './logs.ts';
+import { leaderLogUpTo, hasPrefix, type LeaderTerm } from './logs.ts';
 import type { Exchange, Referee } from './referee.ts';
 
 /** A leader that sends one batch more often than this in a calm is stuck on it. */
@@ -10,7 +10,7 @@ const MOST_RETRIES = 50;
 const sentIn = (exchanges: readonly Exchange[]) =>
   exchanges.flatMap(({ server, output }) => output.send.map((rpc) => ({ ...rpc, from: server })));
 
-export function stallIn(referee: Referee, calm: readonly Exchange[], up: readonly Server[]): Fault {
+export function stallFaultOf(referee: Referee, calm: readonly Exchange[], up: readonly Server[]): Fault {
   const late = calm.slice(calm.length / 2);
   const terms = [...new Set(sentIn(late).flatMap(({ type, term }) => (type === 'appendEntries' ? term : [])))];
   // If leaders keep changing, examine the last but one, because the last has hardly had time.
@@ -32,7 +32,7 @@ function leaderless({ reigns, quorum }: Referee, late: readonly Exchange[], [fir
     : { kind: 'no_votes', server, facts: { quorum } };
 }
 
-function stuck(referee: Referee, reign: Reign, calm: readonly Exchange[], up: readonly Server[]): Fault {
+function stuck(referee: Referee, reign: LeaderTerm, calm: readonly Exchange[], up: readonly Server[]): Fault {
   const { leader, term, acknowledged } = reign;
   const fault = (kind: Fault['kind'], server: Server, facts: Fault['facts']): Fault => ({
     kind,
@@ -71,7 +71,7 @@ function stuck(referee: Referee, reign: Reign, calm: readonly Exchange[], up: re
         return fault('resent', leader, { follower, end, command });
       continue;
     }
-    return contains(referee.stateOf(follower).kept, logOf(reign, prevLogIndex))
+    return hasPrefix(referee.stateOf(follower).kept, leaderLogUpTo(reign, prevLogIndex))
       ? fault('wrongly_refused', follower, { prevLogIndex })
       : fault('refused', leader, { follower, prevLogIndex });
   }

@@ -2,15 +2,15 @@
 import { cut } from '../../../learning/lab/phrases.ts';
 import { MOST_TICKS } from './calm.ts';
 import { isUnderWay } from './cluster.ts';
-import { FAULTS, isForgetful, LOSS_BEHIND, ruleOf, type Fault } from './faults.ts';
+import { FAULTS, mayBeFromLostState, LOSS_BY_FAULT, ruleOfFault, type Fault } from './faults.ts';
 import type { Entry, Input, Output, Server } from './lines.ts';
 import { commandName, type Exchange } from './referee.ts';
 import type { Trial } from './trial.ts';
 
 /** Formats the message whose key is `raft_lab_` and this name. */
-export type Say = (name: string, facts?: object) => string;
+export type LabTranslator = (name: string, facts?: object) => string;
 
-export interface Beat {
+export interface NarratedMove {
   /** What happens to a server, and what it does. */
   readonly event: string;
   readonly actions: readonly string[];
@@ -20,7 +20,7 @@ export interface Beat {
   readonly slip?: string;
 }
 
-export interface Moral {
+export interface FaultExplanation {
   readonly fault: string;
   readonly notes: readonly (readonly [heading: string, text: string])[];
 }
@@ -32,7 +32,7 @@ const LONGEST_LIST = 3;
 const LAST_OF_CALM = 5;
 
 /** The exchanges before any stall, as the first and last index of each move. A long run of like exchanges is one move. */
-export function movesOf({
+export function moveRanges({
   exchanges,
   servers,
   stalledAt,
@@ -58,24 +58,24 @@ export function movesOf({
 }
 
 /** The number of the move that contains this exchange. */
-const moveOf = (trial: Trial, at: number): number => movesOf(trial).filter(([first]) => first <= at).length;
+const moveOf = (trial: Trial, at: number): number => moveRanges(trial).filter(([first]) => first <= at).length;
 
 /** The index of the exchange since which the faulty server has lacked the entry, vote or term that its fault is about. */
-export function slipOf(trial: Trial): number | undefined {
+export function stateLossIndex(trial: Trial): number | undefined {
   const { fault, exchanges, observations } = trial;
-  const loss = fault && LOSS_BEHIND[fault.kind];
+  const loss = fault && LOSS_BY_FAULT[fault.kind];
   if (!loss) return undefined;
-  const own = movesOf(trial)
+  const own = moveRanges(trial)
     .slice(0, -1)
     .flatMap(([, last]) => (exchanges[last]?.server === fault.server ? last : []));
   return own[own.findLastIndex((at) => !observations[at]?.lost?.includes(loss)) + 1];
 }
 
-export function beatsOf(trial: Trial, say: Say): readonly Beat[] {
+export function narrateMoves(trial: Trial, say: LabTranslator): readonly NarratedMove[] {
   const { exchanges, servers, stalledAt, steps, breakdown, fault } = trial;
   const hasCrash = steps.some((step) => step.do === 'crash');
-  const slip = slipOf(trial);
-  const beats = movesOf(trial).map(([first, last]): Beat => {
+  const slip = stateLossIndex(trial);
+  const beats = moveRanges(trial).map(([first, last]): NarratedMove => {
     const [{ server, input }, end] = [exchanges[first] as Exchange, exchanges[last] as Exchange];
     const count = last - first + 1;
     const once = eventWords(trial, server, input, first, say);
@@ -89,7 +89,7 @@ export function beatsOf(trial: Trial, say: Say): readonly Beat[] {
       actions: [...stores, ...actionWords(end.output, say)].slice(0, MOST_ACTIONS),
       played: last + 1,
       ...(last === slip &&
-        fault && { slip: say(`slip_${LOSS_BEHIND[fault.kind]}`, { ...trial.observations[last]?.state, server }) }),
+        fault && { slip: say(`slip_${LOSS_BY_FAULT[fault.kind]}`, { ...trial.observations[last]?.state, server }) }),
     };
   });
   const last = steps.at(-1);
@@ -130,7 +130,7 @@ function isInReign({ server, input, output }: Exchange, { server: blamed, facts 
 }
 
 /** `at` is the index of the exchange. */
-function eventWords(trial: Trial, server: Server, input: Input, at: number, say: Say): string {
+function eventWords(trial: Trial, server: Server, input: Input, at: number, say: LabTranslator): string {
   const { messages, servers, stalledAt } = trial;
   if (input.type === 'init')
     return say(at < servers.length ? 'start' : 'crash', { server, stored: cut(JSON.stringify(input.stored), 200) });
@@ -152,7 +152,7 @@ function namesOf(entries: readonly Pick<Entry, 'command'>[]): string {
   return (names.length > LONGEST_LIST + 1 ? [names[0], '…', ...names.slice(-2)] : names).join(', ');
 }
 
-function actionWords({ send, apply }: Output, say: Say): readonly string[] {
+function actionWords({ send, apply }: Output, say: LabTranslator): readonly string[] {
   const wordsFor = (rpc: Output['send'][number], to: string): string => {
     if (rpc.type === 'requestVote') return say('stands', rpc);
     if (rpc.type === 'requestVoteReply') return say(rpc.voteGranted ? 'grants' : 'refuses', rpc);
@@ -176,19 +176,19 @@ function actionWords({ send, apply }: Output, say: Say): readonly string[] {
  * Explains the fault, the clause that it breaks and its harm, with a hint. It assumes a shrunk game, where every move is
  * needed.
  */
-export function moralOf(trial: Trial, fault: Fault, say: Say): Moral {
+export function explainFault(trial: Trial, fault: Fault, say: LabTranslator): FaultExplanation {
   const { kind, server, facts } = fault;
   const own = trial.exchanges.slice(trial.servers.length).filter((one) => one.server === server);
-  const hasForgotten = isForgetful(fault) && own.some(({ input }) => input.type === 'init');
+  const hasForgotten = mayBeFromLostState(fault) && own.some(({ input }) => input.type === 'init');
   const suspect = suspectAppend(trial, fault, own);
   const isOwnEntry =
-    LOSS_BEHIND[kind] === 'entry' && trial.referee.reigns.get(Number(facts['term']))?.leader === server;
+    LOSS_BY_FAULT[kind] === 'entry' && trial.referee.reigns.get(Number(facts['term']))?.leader === server;
   const hint = hasForgotten ? (isOwnEntry ? 'own_copy' : 'crash') : (suspect?.hint ?? hintOn(trial, fault, own));
   return {
     fault: say(`fault_${kind}`, { ...facts, server }),
     notes: [
       [say('clause'), say(`clause_${hasForgotten ? 'persist' : FAULTS[kind][1]}`)],
-      [say('harm'), say(`harm_${kind === 'old_entry' ? kind : (ruleOf(fault) ?? 'stall')}`)],
+      [say('harm'), say(`harm_${kind === 'old_entry' ? kind : (ruleOfFault(fault) ?? 'stall')}`)],
       ...(hint === null ? [] : [[say('hint'), say(`hint_${hint}`, { ...facts, ...suspect, server })] as const]),
     ],
   };
@@ -196,7 +196,8 @@ export function moralOf(trial: Trial, fault: Fault, say: Say): Moral {
 
 /** A damaged log shows only later, in an election. Unless the move is known, the last append is the likely cause. */
 function suspectAppend(trial: Trial, { kind, facts }: Fault, own: readonly Exchange[]) {
-  const last = trial.exchanges[slipOf(trial) ?? -1] ?? own.findLast(({ input }) => input.type === 'appendEntries');
+  const last =
+    trial.exchanges[stateLossIndex(trial) ?? -1] ?? own.findLast(({ input }) => input.type === 'appendEntries');
   if (last?.input.type !== 'appendEntries' || (kind !== 'lost_entry' && kind !== 'behind')) return null;
   const move = moveOf(trial, trial.exchanges.indexOf(last));
   const end = last.input.prevLogIndex + last.input.entries.length;

@@ -3,9 +3,9 @@
  * network once it is sent. It is lost if no step delivers it, and repeated if several do.
  */
 import { Breakdown, type TestedProgram } from '../../../learning/lab/breakdown.ts';
-import { calmMoves, type Calm } from './calm.ts';
-import { Cluster, type Move } from './cluster.ts';
-import { isAboutElections, isAboutTimers, type Fault, type Loss } from './faults.ts';
+import { progressTestMoves, type ProgressTest } from './calm.ts';
+import { Cluster, type ClusterMove } from './cluster.ts';
+import { isAboutElections, isAboutTimers, type Fault, type StateLoss } from './faults.ts';
 import { SERVERS, type Input, type Output, type Server } from './lines.ts';
 import { resetsNeedlessly, timerFault } from './timers.ts';
 
@@ -27,10 +27,10 @@ export interface Observation {
   /** Its term and the last entry of its log, as an election would show them. */
   readonly state?: { readonly term: number; readonly lastLogIndex: number; readonly lastLogTerm: number };
   /** What it should still have, but doesn't. */
-  readonly lost?: readonly Loss[];
+  readonly lost?: readonly StateLoss[];
 }
 
-export type Step = Move | Calm;
+export type TrialStep = ClusterMove | ProgressTest;
 
 /** A long calm would hold thousands of copies of the log, so its later exchanges drop their `store`. */
 const EXCHANGES_WITH_STORE = 200;
@@ -38,7 +38,7 @@ const EXCHANGES_WITH_STORE = 200;
 export class Trial extends Cluster {
   readonly setup: Setup;
   /** The steps that had an effect. A calm is listed as its moves, unless it ended without progress. */
-  readonly steps: Step[] = [];
+  readonly steps: TrialStep[] = [];
   fault: Fault | null = null;
   /** The index of the exchange at which a calm without progress began. */
   stalledAt: number | null = null;
@@ -61,7 +61,7 @@ export class Trial extends Cluster {
   static async play(
     setup: Setup,
     subject: TestedProgram<Input, Output>,
-    steps: (trial: Trial) => Iterable<Step>,
+    steps: (trial: Trial) => Iterable<TrialStep>,
   ): Promise<Trial> {
     const trial = new Trial(setup, subject);
     try {
@@ -89,10 +89,10 @@ export class Trial extends Cluster {
     return this.fault !== null || this.breakdown !== null;
   }
 
-  async #calm(calm: Calm): Promise<void> {
+  async #calm(calm: ProgressTest): Promise<void> {
     const [steps, exchanges] = [this.steps.length, this.exchanges.length];
     this.#keepsStoreUntil = exchanges + EXCHANGES_WITH_STORE;
-    const moves = calmMoves(this, calm);
+    const moves = progressTestMoves(this, calm);
     let next = moves.next();
     for (; !next.done; next = moves.next()) {
       await this.#move(next.value);
@@ -105,7 +105,7 @@ export class Trial extends Cluster {
   }
 
   /** A move is listed before it is made, because the program may break down in it. */
-  async #move(move: Move): Promise<void> {
+  async #move(move: ClusterMove): Promise<void> {
     const { server, id = this.#lastId + 1 } = move;
     this.#lastId = Math.max(this.#lastId, id);
     if (move.do === 'deliver') {

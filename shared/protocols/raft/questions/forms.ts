@@ -2,7 +2,7 @@
 import type { Concept, Misconception } from '../concepts.ts';
 import { game } from '../moves.ts';
 import { GENERALS, lastTermOf, termAt, type Delivery, type Id, type Log, type Position } from '../position.ts';
-import { SOUND, type Choice, type Prompt, type Reason } from './question.ts';
+import { UNLIMITED_RAFT, type Choice, type Prompt, type Reason } from './question.ts';
 
 export interface Draft {
   readonly prompt: Prompt;
@@ -23,7 +23,7 @@ export const FORMS: Readonly<Record<Concept, (position: Position) => readonly Dr
 /** Only letters of their sender's present term, so that what they say can be seen in the picture. */
 function lettersIn(position: Position, ...kinds: readonly Delivery['kind'][]): readonly Delivery[] {
   return game
-    .legalMoves(SOUND, position)
+    .legalMoves(UNLIMITED_RAFT, position)
     .filter((move) => 'from' in move)
     .filter(({ kind, from, term }) => kinds.includes(kind) && term === position.generals[from].term);
 }
@@ -63,7 +63,7 @@ function vote({ generals }: Position, letter: Delivery): Draft | null {
 function standing(position: Position, letter: Delivery): Draft | null {
   const { role, term } = position.generals[letter.to];
   if (role === 'follower' || term === letter.term) return null;
-  const { generals, refusal } = game.play(SOUND, position, letter);
+  const { generals, refusal } = game.play(UNLIMITED_RAFT, position, letter);
   const after = generals[letter.to];
   const isStale = refusal === 'stale';
   return {
@@ -97,7 +97,7 @@ function append(position: Position, letter: Delivery): Draft | null {
   return {
     prompt: { form: 'append', letter },
     reason: { code, who: to },
-    answer: logOf(game.play(SOUND, position, letter).generals[to].log),
+    answer: logOf(game.play(UNLIMITED_RAFT, position, letter).generals[to].log),
     guesses: [
       [logOf(log), code === 'extends' ? 'written-once-committed' : 'entries-are-final'],
       ...(code === 'mismatch' ? [[logOf(head.slice(0, -1)), 'refusal-truncates'] as const] : []),

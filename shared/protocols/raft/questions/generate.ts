@@ -6,7 +6,7 @@ import type { Concept } from '../concepts.ts';
 import { game } from '../moves.ts';
 import { GENERALS, moveId, type Id, type Move, type Position } from '../position.ts';
 import { FORMS, type Draft } from './forms.ts';
-import { REASONS, SOUND, positionAfter, type Choice, type PosedQuestion, type Question } from './question.ts';
+import { REASONS, UNLIMITED_RAFT, positionAfter, type Choice, type PosedQuestion, type Question } from './question.ts';
 
 const ELECTIONS = 6;
 /** The longest log that fits on a phone. */
@@ -16,8 +16,8 @@ const FEWEST_OPTIONS = 3;
 /** The position after each move of a game in which leaders change often and most appends are lost, so that logs differ. */
 function randomGame(dice: Dice): readonly Position[] {
   const positions: Position[] = [];
-  let now = game.opening(SOUND);
-  const play = (move: Move): void => void positions.push((now = game.play(SOUND, now, move)));
+  let now = game.opening(UNLIMITED_RAFT);
+  const play = (move: Move): void => void positions.push((now = game.play(UNLIMITED_RAFT, now, move)));
   const leads = (id: Id): boolean => now.generals[id].role === 'leader';
 
   for (let election = 0; election < ELECTIONS; election += 1) {

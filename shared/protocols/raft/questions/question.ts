@@ -3,13 +3,15 @@ import type { QuestionFront, Solution } from '../../../learning/questions/part.t
 import type { Concept, Misconception } from '../concepts.ts';
 import { RAFT } from '../design.ts';
 import { game } from '../moves.ts';
-import type { Challenge, Delivery, General, Id, Position, Refusal } from '../position.ts';
+import type { Challenge, Delivery, General, Id, Position, RefusalReason } from '../position.ts';
 
 /** Raft itself, without limits. */
-export const SOUND: Challenge = { plan: RAFT, start: [], terms: Infinity };
+export const UNLIMITED_RAFT: Challenge = { plan: RAFT, start: [], terms: Infinity };
 
 export function positionAfter(moves: readonly string[]): Position {
-  return game.positionsOf(SOUND, game.movesNamed(SOUND, moves)).at(-1) ?? game.opening(SOUND);
+  return (
+    game.positionsOf(UNLIMITED_RAFT, game.movesNamed(UNLIMITED_RAFT, moves)).at(-1) ?? game.opening(UNLIMITED_RAFT)
+  );
 }
 
 export type Prompt =
@@ -18,7 +20,7 @@ export type Prompt =
   | { readonly form: 'committed'; readonly leader: Id };
 
 export type Choice =
-  | { readonly kind: 'reply'; readonly reply: Exclude<Refusal, 'mismatch'> | 'granted' }
+  | { readonly kind: 'reply'; readonly reply: Exclude<RefusalReason, 'mismatch'> | 'granted' }
   | ({ readonly kind: 'standing' } & Pick<General, 'role' | 'term'>)
   | { readonly kind: 'log'; readonly terms: readonly number[] }
   | { readonly kind: 'generals'; readonly ids: readonly Id[] }

@@ -1,5 +1,5 @@
 /** Why a commit takes every vote: the officer holds three yes letters from two generals, and the lost vote was no. */
-import { ask, card, courseLesson, DECIDE, PREPARE, TELL, text } from './notation.ts';
+import { askStep, card, courseLesson, DECIDE, PREPARE, TELL, text } from './notation.ts';
 
 export const allOrNone = courseLesson('all-or-none', {
   idea: text(
@@ -53,7 +53,7 @@ export const allOrNone = courseLesson('all-or-none', {
         },
       },
       TELL,
-      ask('unanimity'),
+      askStep('unanimity'),
     ],
   },
   decisions: [{ by: 'P1', act: 'decide' }],

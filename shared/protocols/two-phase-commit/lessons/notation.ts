@@ -10,7 +10,7 @@ import {
 import type { Concept } from '../concepts.ts';
 import type { Settings } from '../header.ts';
 import { OFFICER } from '../outline.ts';
-import type { Scene, Step } from '../scenes.ts';
+import type { Scene, SceneStep } from '../scenes.ts';
 
 export { card, text };
 
@@ -24,9 +24,9 @@ export function courseLesson(id: LessonId, written: LessonSource<Lesson, typeof 
   return { ...LESSON_DEFAULTS, ...lessonOutlineOf(id), ...written };
 }
 
-export const PREPARE = { do: 'prepare', by: OFFICER } as const satisfies Step;
-export const DECIDE = { do: 'decide', by: OFFICER } as const satisfies Step;
-export const TELL = { do: 'tell', by: OFFICER } as const satisfies Step;
+export const PREPARE = { do: 'prepare', by: OFFICER } as const satisfies SceneStep;
+export const DECIDE = { do: 'decide', by: OFFICER } as const satisfies SceneStep;
+export const TELL = { do: 'tell', by: OFFICER } as const satisfies SceneStep;
 
-export const raid = (on: Seat): Step => ({ do: 'raid', on });
-export const ask = (topic: Concept): Step => ({ do: 'ask', topic });
+export const raidStep = (on: Seat): SceneStep => ({ do: 'raid', on });
+export const askStep = (topic: Concept): SceneStep => ({ do: 'ask', topic });

@@ -1,5 +1,5 @@
 /** Why two-phase commit blocks: everyone who knows the decision is down. The course then plays the same raid under Paxos. */
-import { ask, card, courseLesson, DECIDE, PREPARE, raid, TELL, text } from './notation.ts';
+import { askStep, card, courseLesson, DECIDE, PREPARE, raidStep, TELL, text } from './notation.ts';
 
 export const oneRaid = courseLesson('one-raid', {
   idea: text(
@@ -30,8 +30,8 @@ export const oneRaid = courseLesson('one-raid', {
       PREPARE,
       DECIDE,
       { ...TELL, reach: ['A1'] },
-      raid('P1'),
-      raid('A1'),
+      raidStep('P1'),
+      raidStep('A1'),
       {
         do: 'time-out',
         by: 'A2',
@@ -43,7 +43,7 @@ export const oneRaid = courseLesson('one-raid', {
         },
       },
       { do: 'wait', by: 'A2', open: true },
-      ask('blocking'),
+      askStep('blocking'),
     ],
   },
   decisions: [{ by: 'A2', act: 'time-out' }],

@@ -1,5 +1,5 @@
 /** Why the decision is written before it is sent: a raid burns the votes after one army has been told to attack. */
-import { ask, card, courseLesson, DECIDE, PREPARE, raid, TELL, text } from './notation.ts';
+import { askStep, card, courseLesson, DECIDE, PREPARE, raidStep, TELL, text } from './notation.ts';
 
 export const theNotebook = courseLesson('the-notebook', {
   idea: text(
@@ -33,8 +33,8 @@ export const theNotebook = courseLesson('the-notebook', {
   headline: text('The decision survived the raid', '营地被袭，决定还在'),
   seats: ['P1'],
   scene: {
-    prologue: [PREPARE, DECIDE, { ...TELL, reach: ['A1'] }, raid('P1'), { do: 'recover', on: 'P1' }],
-    steps: [{ ...TELL, open: true }, ask('recovery')],
+    prologue: [PREPARE, DECIDE, { ...TELL, reach: ['A1'] }, raidStep('P1'), { do: 'recover', on: 'P1' }],
+    steps: [{ ...TELL, open: true }, askStep('recovery')],
   },
   decisions: [{ by: 'P1', act: 'tell' }],
   goals: [{ kind: 'committed' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],

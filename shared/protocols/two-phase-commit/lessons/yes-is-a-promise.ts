@@ -1,5 +1,5 @@
 /** Why a general in doubt can't time out: the officer has committed, and only this general's letter is lost. */
-import { ask, card, courseLesson, DECIDE, PREPARE, TELL, text } from './notation.ts';
+import { askStep, card, courseLesson, DECIDE, PREPARE, TELL, text } from './notation.ts';
 
 export const yesIsAPromise = courseLesson('yes-is-a-promise', {
   idea: text(
@@ -43,8 +43,8 @@ export const yesIsAPromise = courseLesson('yes-is-a-promise', {
       DECIDE,
       { ...TELL, reach: ['A1', 'A3'] },
       { do: 'time-out', by: 'A2', open: true },
-      ask('doubt'),
-      ask('asking'),
+      askStep('doubt'),
+      askStep('asking'),
     ],
   },
   decisions: [{ by: 'A2', act: 'time-out' }],

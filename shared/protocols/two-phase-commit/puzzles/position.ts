@@ -63,7 +63,7 @@ export interface Position {
 
 const FRESH: Camp = { state: 'working', hasPromised: false, isDown: false, hasWaited: false, letter: null, vote: null };
 
-export const seatAt = (camp: number): Seat => (camp === 0 ? OFFICER : acceptorOf(camp));
+export const seatOfCamp = (camp: number): Seat => (camp === 0 ? OFFICER : acceptorOf(camp));
 export const campIn = ({ camps }: Position, camp: number): Camp => camps[camp] ?? FRESH;
 export const generalsIn = ({ camps }: Position): readonly number[] => armiesOf(camps.length - 1);
 
@@ -170,7 +170,7 @@ function timeOut({ plan, ready }: Challenge, before: Position, camp: number): Po
 
 /** A question and its answer get through at once. A seat that is still free to abort does so first. */
 function ask(before: Position, asker: number, other: number): Position {
-  const [from, to, asked] = [seatAt(asker), seatAt(other), before.asked + 1];
+  const [from, to, asked] = [seatOfCamp(asker), seatOfCamp(other), before.asked + 1];
   const re = `ask-${asked}`;
   const arrived = recorded(
     { ...before, asked },
@@ -188,7 +188,7 @@ function ask(before: Position, asker: number, other: number): Position {
 }
 
 function raid(before: Position, camp: number): Position {
-  const down = recorded(withCamp(before, camp, { isDown: true }), { type: 'crashed', seat: seatAt(camp) });
+  const down = recorded(withCamp(before, camp, { isDown: true }), { type: 'crashed', seat: seatOfCamp(camp) });
   return (camp === 0 ? generalsIn(down) : [camp]).reduce(
     (position, general) => capture(capture(position, general, 'letter'), general, 'vote'),
     down,
@@ -198,13 +198,13 @@ function raid(before: Position, camp: number): Position {
 /** The officer also sends its decision to every general. */
 function decide(before: Position, camp: number, decision: Decision): Position {
   const notebook = { state: STATE_OF[decision] };
-  const position = recorded(withCamp(before, camp, notebook), { type: 'wrote', by: seatAt(camp), notebook });
+  const position = recorded(withCamp(before, camp, notebook), { type: 'wrote', by: seatOfCamp(camp), notebook });
   return camp === 0 ? broadcast(position, decision) : position;
 }
 
 function broadcast(before: Position, kind: 'prepare' | Decision): Position {
   return generalsIn(before).reduce((position, general) => {
-    const letter = { id: `${kind}-${general}`, from: OFFICER, to: seatAt(general), kind } as const;
+    const letter = { id: `${kind}-${general}`, from: OFFICER, to: seatOfCamp(general), kind } as const;
     const sent = recorded(withCamp(capture(position, general, 'letter'), general, { letter }), {
       type: 'sent',
       letter,

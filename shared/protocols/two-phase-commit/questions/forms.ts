@@ -10,22 +10,25 @@ import { STATE_OF, type Decision, type LetterKind, type NotebookState } from '..
 import { OFFICER } from '../outline.ts';
 import { outcomeOf } from '../referee.ts';
 import { conclusionOn } from './knowledge.ts';
-import type { Choice, Position, Prompt, Reason, Statement, Witnesses } from './question.ts';
-import { Scene } from './scene.ts';
+import type { Choice, Position, Prompt, Reason, Statement, WitnessPair } from './question.ts';
+import { BoardScene } from './scene.ts';
 
 export interface Draft {
   readonly prompt: Prompt;
   readonly position: Position;
   readonly candidates: readonly Candidate<Choice, Misconception>[];
   readonly reason: Reason;
-  readonly witnesses?: Witnesses | null;
+  readonly witnesses?: WitnessPair | null;
 }
 
-export type Form = (dice: Dice) => Draft;
+export type DraftGenerator = (dice: Dice) => Draft;
 
 const DECISIONS = ['commit', 'abort'] as const;
 
-export const because = (code: Reason['code'], ...seats: readonly Seat[]): Reason => ({ code, seats: seats.toSorted() });
+export const keyReason = (code: Reason['code'], ...seats: readonly Seat[]): Reason => ({
+  code,
+  seats: seats.toSorted(),
+});
 
 /**
  * The misconceptions behind the answers "either", "only commit", "only abort" and "neither". Null where the answer may be
@@ -36,7 +39,7 @@ type Beliefs = readonly [Misconception | null, Misconception | null, Misconcepti
 /** Asks which decisions the seat may write now. */
 export function mayDecide(
   form: Prompt['form'] & `${string}-may`,
-  scene: Pick<Scene, 'allows' | 'position'>,
+  scene: Pick<BoardScene, 'allows' | 'position'>,
   reason: Reason,
   beliefs: Beliefs,
 ): Draft {
@@ -54,7 +57,7 @@ type Move = readonly [state: NotebookState, sends: LetterKind | null, belief: Mi
 /** Asks what to write and what to send. */
 function whichMove(
   form: 'answer-prepare' | 'answer-ask' | 'after-raid',
-  scene: Scene,
+  scene: BoardScene,
   reason: Reason,
   moves: readonly Move[],
 ): Draft {
@@ -66,14 +69,19 @@ function whichMove(
 }
 
 /** Asks whether something is true of the other camps. */
-function canTell(prompt: Statement, scene: Scene, reason: Reason, beliefs: Record<YesNoUnknown, Misconception>): Draft {
+function canTell(
+  prompt: Statement,
+  scene: BoardScene,
+  reason: Reason,
+  beliefs: Record<YesNoUnknown, Misconception>,
+): Draft {
   const position = scene.position();
   const { verdict, witnesses } = conclusionOn(prompt, position);
   return { prompt, position, candidates: verdicts(verdict, beliefs), reason, witnesses };
 }
 
 /** The officer hears yes from all generals but one, whose vote is a no, is lost, or seems to be made up for by a copy. */
-function oneVoteShort(scene: Scene, dice: Dice, how: 'no' | 'silence' | 'copy'): Misconception {
+function oneVoteShort(scene: BoardScene, dice: Dice, how: 'no' | 'silence' | 'copy'): Misconception {
   const [last, ...rest] = scene.others;
   const votes = scene.collect(rest);
   if (how === 'no') scene.deliver(scene.vote(last, 'no'));
@@ -82,84 +90,84 @@ function oneVoteShort(scene: Scene, dice: Dice, how: 'no' | 'silence' | 'copy'):
 }
 
 /** The officer hears yes from every general, and perhaps gets a copy too. */
-function everyVote(scene: Scene, dice: Dice): void {
+function everyVote(scene: BoardScene, dice: Dice): void {
   const votes = scene.collect(scene.generals);
   if (dice.below(2) === 0) scene.deliver(dice.pick(votes));
 }
 
-export const HOLDS_EVERY_VOTE: Beliefs = [null, 'votes-force-commit', 'votes-never-suffice', 'officer-must-wait'];
+export const ALL_VOTES_BELIEFS: Beliefs = [null, 'votes-force-commit', 'votes-never-suffice', 'officer-must-wait'];
 
-export const countVotes: Form = (dice) => {
-  const scene = new Scene(dice, 'officer');
+export const countVotesForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'officer');
   const how = dice.pick(['all', 'all', 'all', 'committed', 'committed', 'no', 'silence', 'copy'] as const);
   if (how === 'all' || how === 'committed') {
     everyVote(scene, dice);
-    if (how === 'all') return mayDecide('officer-may', scene, because('all-yes'), HOLDS_EVERY_VOTE);
+    if (how === 'all') return mayDecide('officer-may', scene, keyReason('all-yes'), ALL_VOTES_BELIEFS);
     scene.write(OFFICER, 'commit');
     const beliefs = ['decision-can-change', null, 'decision-can-change', 'votes-never-suffice'] as const;
-    return mayDecide('officer-may', scene, because('committed'), beliefs);
+    return mayDecide('officer-may', scene, keyReason('committed'), beliefs);
   }
   const belief = oneVoteShort(scene, dice, how);
-  const reason = because(how === 'no' ? 'vote-no' : 'votes-missing', scene.others[0]);
+  const reason = keyReason(how === 'no' ? 'vote-no' : 'votes-missing', scene.others[0]);
   return mayDecide('officer-may', scene, reason, [belief, belief, null, 'officer-must-wait']);
 };
 
-export const allAgreed: Form = (dice) => {
-  const scene = new Scene(dice, 'officer');
+export const allAgreedForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'officer');
   const prompt = { form: 'all-agreed' } as const;
   const unknown = 'letters-prove-nothing';
   const how = dice.pick(['all', 'all', 'no', 'no', 'silence', 'copy'] as const);
   if (how === 'all') {
     everyVote(scene, dice);
     const beliefs = { yes: 'silence-is-yes', no: 'votes-never-suffice', unknown } as const;
-    return canTell(prompt, scene, because('know-all-yes'), beliefs);
+    return canTell(prompt, scene, keyReason('know-all-yes'), beliefs);
   }
   const yes = oneVoteShort(scene, dice, how);
-  const reason = because(how === 'no' ? 'know-no' : 'know-silent', scene.others[0]);
+  const reason = keyReason(how === 'no' ? 'know-no' : 'know-silent', scene.others[0]);
   return canTell(prompt, scene, reason, { yes, no: 'silence-is-no', unknown });
 };
 
 /** Every general votes yes, and the officer decides. The seat's letter is not delivered yet. */
-function decided(scene: Scene, decision: Decision, told: readonly Seat[] = []): void {
+function decided(scene: BoardScene, decision: Decision, told: readonly Seat[] = []): void {
   scene.collect(scene.generals);
   scene.decide(decision, told);
 }
 
-export const IN_DOUBT: Beliefs = ['general-chooses', 'yes-means-commit', 'time-out-frees', null];
+export const IN_DOUBT_BELIEFS: Beliefs = ['general-chooses', 'yes-means-commit', 'time-out-frees', null];
 
-function told(form: 'general-may' | 'survivors-may', scene: Scene, decision: Decision, by: Seat): Draft {
+function told(form: 'general-may' | 'survivors-may', scene: BoardScene, decision: Decision, by: Seat): Draft {
   const stuck =
     by === OFFICER ? 'letters-prove-nothing' : form === 'general-may' ? 'only-officer-tells' : 'always-blocks';
   const beliefs = ['general-chooses', 'yes-means-commit', 'time-out-frees', stuck] as const;
-  return mayDecide(form, scene, because(`told-${decision}`, by), beliefs);
+  return mayDecide(form, scene, keyReason(`told-${decision}`, by), beliefs);
 }
 
-export const timeOut: Form = (dice) => {
-  const scene = new Scene(dice, 'general');
+export const timeOutForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'general');
   const how = dice.pick(['unvoted', 'abort', 'commit', 'commit', 'silence', 'silence'] as const);
   if (how === 'unvoted') {
     if (dice.below(2) === 0) scene.arrive(scene.seat);
     const beliefs = ['general-chooses', 'silence-is-yes', null, 'unvoted-must-wait'] as const;
-    return mayDecide('general-may', scene, because('unvoted'), beliefs);
+    return mayDecide('general-may', scene, keyReason('unvoted'), beliefs);
   }
   if (how === 'silence') {
     scene.vote(scene.seat);
     if (dice.below(2) === 0) scene.askAround([]);
-    return mayDecide('general-may', scene, because('in-doubt'), IN_DOUBT);
+    return mayDecide('general-may', scene, keyReason('in-doubt'), IN_DOUBT_BELIEFS);
   }
   decided(scene, how);
   scene.arrive(scene.seat);
   return told('general-may', scene, how, OFFICER);
 };
 
-export const answerPrepare: Form = (dice) => {
-  const scene = new Scene(dice, 'general');
+export const answerPrepareForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'general');
   const how = dice.pick(['first', 'again', 'late', 'late'] as const);
   if (how === 'again') scene.vote(scene.seat);
   if (how === 'late') scene.write(scene.seat, 'abort');
   scene.arrive(scene.seat);
   const isLate = how === 'late';
-  return whichMove('answer-prepare', scene, because(`vote-${how}`), [
+  return whichMove('answer-prepare', scene, keyReason(`vote-${how}`), [
     ['prepared', 'yes', 'decision-can-change'],
     ['committed', 'yes', 'yes-means-commit'],
     [isLate ? 'aborted' : 'working', 'yes', isLate ? 'decision-can-change' : 'sending-is-enough'],
@@ -168,29 +176,29 @@ export const answerPrepare: Form = (dice) => {
   ]);
 };
 
-export const officerCommitted: Form = (dice) => {
-  const scene = new Scene(dice, 'general');
+export const officerCommittedForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'general');
   const prompt = { form: 'officer-committed' } as const;
   const beliefs = { yes: 'yes-means-commit', no: 'no-news-means-abort', unknown: 'letters-prove-nothing' } as const;
   const how = dice.pick(['unvoted', 'abort', 'commit', 'commit', 'silence', 'unsure'] as const);
   if (how === 'unvoted') {
     if (dice.below(2) === 0) scene.vote(scene.seat, 'no');
     else scene.arrive(scene.seat);
-    return canTell(prompt, scene, because('know-needs-you'), { ...beliefs, yes: 'majority-commits' });
+    return canTell(prompt, scene, keyReason('know-needs-you'), { ...beliefs, yes: 'majority-commits' });
   }
   if (how === 'silence' || how === 'unsure') {
     scene.collect(scene.generals);
     if (how === 'unsure') scene.askAround(scene.others);
-    return canTell(prompt, scene, because('know-in-doubt'), beliefs);
+    return canTell(prompt, scene, keyReason('know-in-doubt'), beliefs);
   }
   const [neighbour] = scene.others;
   decided(scene, how, [neighbour]);
   scene.askAround([neighbour]);
-  return canTell(prompt, scene, because(`know-${how}`, neighbour), { ...beliefs, no: 'only-officer-tells' });
+  return canTell(prompt, scene, keyReason(`know-${how}`, neighbour), { ...beliefs, no: 'only-officer-tells' });
 };
 
-export const answerAsk: Form = (dice) => {
-  const scene = new Scene(dice, 'general');
+export const answerAskForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'general');
   const [asker] = scene.others;
   const how = dice.pick(['unvoted', 'abort', 'commit', 'commit', 'in-doubt', 'in-doubt'] as const);
   if (how === 'unvoted') scene.vote(asker);
@@ -200,7 +208,7 @@ export const answerAsk: Form = (dice) => {
   const { notebook } = scene.position();
   const isDecided = how === 'commit' || how === 'abort';
   const unwritten: Move = ['working', 'abort', 'sending-is-enough'];
-  return whichMove('answer-ask', scene, because(isDecided ? 'ask-decided' : `ask-${how}`), [
+  return whichMove('answer-ask', scene, keyReason(isDecided ? 'ask-decided' : `ask-${how}`), [
     [notebook, 'unsure', isDecided ? 'only-officer-tells' : 'unsure-is-always-safe'],
     ['committed', 'commit', isDecided ? 'decision-can-change' : 'yes-means-commit'],
     ['aborted', 'abort', isDecided ? 'decision-can-change' : 'no-news-means-abort'],
@@ -208,19 +216,19 @@ export const answerAsk: Form = (dice) => {
   ]);
 };
 
-export const hearAnswers: Form = (dice) => {
-  const scene = new Scene(dice, 'general');
+export const hearAnswersForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'general');
   const how = dice.pick(['commit', 'abort', 'unsure'] as const);
   const [neighbour] = scene.others;
   if (how === 'unsure') scene.collect(scene.generals);
   else decided(scene, how, [neighbour]);
   scene.askAround(scene.others.slice(0, 1 + dice.below(scene.others.length)));
-  if (how === 'unsure') return mayDecide('general-may', scene, because('in-doubt'), IN_DOUBT);
+  if (how === 'unsure') return mayDecide('general-may', scene, keyReason('in-doubt'), IN_DOUBT_BELIEFS);
   return told('general-may', scene, how, neighbour);
 };
 
-export const generalCommitted: Form = (dice) => {
-  const scene = new Scene(dice, 'general');
+export const generalCommittedForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'general');
   const [general, neighbour] = scene.others;
   const prompt = { form: 'general-committed', general } as const;
   const beliefs = { yes: 'decided-is-known', no: 'no-news-means-abort', unknown: 'letters-prove-nothing' } as const;
@@ -228,16 +236,16 @@ export const generalCommitted: Form = (dice) => {
   if (how === 'abort') {
     decided(scene, 'abort', [neighbour]);
     scene.askAround(dice.pick([[neighbour], [general, neighbour]]));
-    return canTell(prompt, scene, because('know-abort', neighbour), { ...beliefs, yes: 'general-chooses' });
+    return canTell(prompt, scene, keyReason('know-abort', neighbour), { ...beliefs, yes: 'general-chooses' });
   }
   decided(scene, 'commit', [how === 'own-word' ? general : neighbour]);
   scene.askAround(how === 'own-word' ? [general, neighbour] : dice.pick([[neighbour], [general, neighbour]]));
   const no = how === 'own-word' ? 'decision-can-change' : beliefs.no;
-  return canTell(prompt, scene, because(`know-${how}`, general), { ...beliefs, no });
+  return canTell(prompt, scene, keyReason(`know-${how}`, general), { ...beliefs, no });
 };
 
-export const burntVotes: Form = (dice) => {
-  const scene = new Scene(dice, 'officer', 3);
+export const burntVotesForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'officer', 3);
   const how = dice.pick(['burnt', 'again', 'committed'] as const);
   const [first, ...rest] = scene.generals as readonly [Seat, ...Seat[]];
   const early = how === 'committed' ? scene.generals : dice.pick([[first], rest]);
@@ -246,20 +254,20 @@ export const burntVotes: Form = (dice) => {
   scene.raid();
   if (how === 'committed') {
     const beliefs = ['decision-can-change', null, 'raid-resets', 'raid-resets'] as const;
-    return mayDecide('officer-may', scene, because('committed'), beliefs);
+    return mayDecide('officer-may', scene, keyReason('committed'), beliefs);
   }
   if (how === 'again') {
     scene.broadcast('prepare');
     scene.collect(scene.generals);
-    return mayDecide('officer-may', scene, because('all-yes'), HOLDS_EVERY_VOTE);
+    return mayDecide('officer-may', scene, keyReason('all-yes'), ALL_VOTES_BELIEFS);
   }
   scene.collect(scene.generals.filter((general) => !early.includes(general)));
   const beliefs = ['burnt-letters-count', 'burnt-letters-count', null, 'officer-must-wait'] as const;
-  return mayDecide('officer-may', scene, because('votes-burnt', ...early), beliefs);
+  return mayDecide('officer-may', scene, keyReason('votes-burnt', ...early), beliefs);
 };
 
-export const raidedOfficer: Form = (dice) => {
-  const scene = new Scene(dice, 'officer', 3);
+export const raidedOfficerForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'officer', 3);
   const decision = dice.pick(['commit', 'commit', 'abort', null] as const);
   scene.collect(scene.generals);
   if (decision !== null) scene.write(OFFICER, decision);
@@ -274,22 +282,22 @@ export const raidedOfficer: Form = (dice) => {
           ['working', 'prepare', 'raid-resets'],
           [STATE_OF[decision], 'prepare', 'raid-resets'],
         ];
-  return whichMove('after-raid', scene, because(decision === null ? 'raid-undecided' : 'raid-resend'), [
+  return whichMove('after-raid', scene, keyReason(decision === null ? 'raid-undecided' : 'raid-resend'), [
     ['committed', 'commit', decision === null ? 'burnt-letters-count' : 'decision-can-change'],
     ['aborted', 'abort', 'decision-can-change'],
     ...moves,
   ]);
 };
 
-export const raidedGeneral: Form = (dice) => {
-  const scene = new Scene(dice, 'general');
+export const raidedGeneralForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'general');
   const how = dice.pick(['silence', 'burnt', 'commit', 'commit', 'abort', 'abort'] as const);
   const isSettled = how === 'commit' || how === 'abort';
   decided(scene, isSettled ? how : 'commit', isSettled ? [scene.seat] : []);
   if (how === 'burnt') scene.arrive(scene.seat);
   scene.raid();
   const trusting = how === 'burnt' ? 'burnt-letters-count' : 'yes-means-commit';
-  return whichMove('after-raid', scene, because(isSettled ? 'raid-settled' : 'raid-in-doubt'), [
+  return whichMove('after-raid', scene, keyReason(isSettled ? 'raid-settled' : 'raid-in-doubt'), [
     ['prepared', 'ask', 'raid-resets'],
     ['committed', null, isSettled ? 'decision-can-change' : trusting],
     ['aborted', null, isSettled ? 'decision-can-change' : 'time-out-frees'],
@@ -301,7 +309,7 @@ export const raidedGeneral: Form = (dice) => {
  * The officer's camp and some generals' camps fall, and the seat asks the generals who are left. `news` is what one of
  * those can tell it.
  */
-function survivors(scene: Scene, fallen: number, news: Decision | null): Seat {
+function survivors(scene: BoardScene, fallen: number, news: Decision | null): Seat {
   const [neighbour, ...rest] = scene.others;
   const down = rest.slice(0, fallen);
   if (news === 'abort') scene.collect(scene.generals.filter((general) => general !== neighbour));
@@ -311,19 +319,19 @@ function survivors(scene: Scene, fallen: number, news: Decision | null): Seat {
   return neighbour;
 }
 
-export const isBlocked: Form = (dice) => {
-  const scene = new Scene(dice, 'general');
+export const isBlockedForm: DraftGenerator = (dice) => {
+  const scene = new BoardScene(dice, 'general');
   const news = dice.pick(['commit', 'abort', null] as const);
   const neighbour = survivors(scene, dice.pick([0, 1, 1]), news);
   if (news !== null) return told('survivors-may', scene, news, neighbour);
   const beliefs = ['survivors-decide', 'yes-means-commit', 'survivors-decide', null] as const;
-  return mayDecide('survivors-may', scene, because('blocked'), beliefs);
+  return mayDecide('survivors-may', scene, keyReason('blocked'), beliefs);
 };
 
 /** Paxos goes on exactly while a majority of the generals are up. */
-export const whichProtocol: Form = (dice) => {
+export const whichProtocolForm: DraftGenerator = (dice) => {
   const fallen = dice.pick([1, 2, 3, 3]);
-  const scene = new Scene(dice, 'general', fallen === 1 ? 3 : 5);
+  const scene = new BoardScene(dice, 'general', fallen === 1 ? 3 : 5);
   survivors(scene, fallen, dice.pick(['commit', 'abort', null, null] as const));
   const canCommit = outcomeOf(scene.referee) !== 'blocked';
   const canChoose = scene.armies - fallen >= quorumOf(scene.armies);
@@ -337,6 +345,6 @@ export const whichProtocol: Form = (dice) => {
     ),
     ({ commit, paxos }) => commit === canCommit && paxos === canChoose,
   );
-  const reason = because(`${canCommit ? 'free' : 'blocked'}-${canChoose ? 'majority' : 'minority'}`);
+  const reason = keyReason(`${canCommit ? 'free' : 'blocked'}-${canChoose ? 'majority' : 'minority'}`);
   return { prompt: { form: 'which-protocol' }, position: scene.position(), candidates, reason };
 };

@@ -10,22 +10,22 @@ import { OFFICER } from '../outline.ts';
 import { isProtocolEvent } from '../record.ts';
 import { advance, newReferee, seatIn } from '../referee.ts';
 import { findingOn, isInDoubt, type Effect } from '../rules.ts';
-import { because, HOLDS_EVERY_VOTE, IN_DOUBT, mayDecide } from './forms.ts';
+import { keyReason, ALL_VOTES_BELIEFS, IN_DOUBT_BELIEFS, mayDecide } from './forms.ts';
 import { questionOf } from './generate.ts';
-import type { Entry, Question } from './question.ts';
+import type { HistoryEntry, Question } from './question.ts';
 
 /** Longer positions don't fit on a projector. */
 const MAX_HISTORY = 9;
 
 /** Asks what an undecided officer, or a general in doubt, may decide after these events. Null for any other position. */
-export function questionBefore(
+export function questionBeforeMove(
   { armies }: Setting,
   before: readonly GameEvent[],
   seat: Seat,
   seed: string,
 ): Question | null {
   const referee = newReferee({ armies });
-  const history: Entry[] = [];
+  const history: HistoryEntry[] = [];
   for (const event of before) {
     if (!isProtocolEvent(event)) continue;
     advance(referee, event);
@@ -46,19 +46,20 @@ export function questionBefore(
     position: () => ({ armies, seat, history, notebook: notebook.state, down: [] }),
   };
   const dice = new Dice(seed);
-  if (isInDoubt(duty)) return questionOf('doubt', mayDecide('general-may', scene, because('in-doubt'), IN_DOUBT), dice);
+  if (isInDoubt(duty))
+    return questionOf('doubt', mayDecide('general-may', scene, keyReason('in-doubt'), IN_DOUBT_BELIEFS), dice);
   if (seat !== OFFICER) return null;
   const [missing] = acceptorsOf(armies).filter((general) => !held.yes.has(general));
   if (missing === undefined)
-    return questionOf('unanimity', mayDecide('officer-may', scene, because('all-yes'), HOLDS_EVERY_VOTE), dice);
+    return questionOf('unanimity', mayDecide('officer-may', scene, keyReason('all-yes'), ALL_VOTES_BELIEFS), dice);
   const [refuser] = history.flatMap((entry) => (entry.type === 'received' && entry.kind === 'no' ? [entry.from] : []));
   const burnt = [...heard.yes].filter((general) => !held.yes.has(general));
   const [concept, reason, belief] =
     refuser !== undefined
-      ? (['unanimity', because('vote-no', refuser), 'majority-commits'] as const)
+      ? (['unanimity', keyReason('vote-no', refuser), 'majority-commits'] as const)
       : burnt.length > 0
-        ? (['recovery', because('votes-burnt', ...burnt), 'burnt-letters-count'] as const)
-        : (['unanimity', because('votes-missing', missing), 'silence-is-yes'] as const);
+        ? (['recovery', keyReason('votes-burnt', ...burnt), 'burnt-letters-count'] as const)
+        : (['unanimity', keyReason('votes-missing', missing), 'silence-is-yes'] as const);
   return questionOf(
     concept,
     mayDecide('officer-may', scene, reason, [belief, belief, null, 'officer-must-wait']),
@@ -67,7 +68,7 @@ export function questionBefore(
 }
 
 /** The same letter sent to several seats is one entry. */
-function noteSent(history: Entry[], kind: LetterKind, to: Seat): void {
+function noteSent(history: HistoryEntry[], kind: LetterKind, to: Seat): void {
   const last = history.at(-1);
   const earlier = last?.type === 'sent' && last.kind === kind && !last.to.includes(to) ? last.to : [];
   if (earlier.length > 0) history.pop();

@@ -4,35 +4,35 @@ import { buildOptions } from '../../../learning/questions/candidates.ts';
 import type { QuestionGenerator } from '../../../learning/questions/part.ts';
 import type { Concept } from '../concepts.ts';
 import {
-  allAgreed,
-  answerAsk,
-  answerPrepare,
-  burntVotes,
-  countVotes,
-  generalCommitted,
-  hearAnswers,
-  isBlocked,
-  officerCommitted,
-  raidedGeneral,
-  raidedOfficer,
-  timeOut,
-  whichProtocol,
+  allAgreedForm,
+  answerAskForm,
+  answerPrepareForm,
+  burntVotesForm,
+  countVotesForm,
+  generalCommittedForm,
+  hearAnswersForm,
+  isBlockedForm,
+  officerCommittedForm,
+  raidedGeneralForm,
+  raidedOfficerForm,
+  timeOutForm,
+  whichProtocolForm,
   type Draft,
-  type Form,
+  type DraftGenerator,
 } from './forms.ts';
 import type { Choice, Question, PosedQuestion } from './question.ts';
 import { solve } from './solve.ts';
 
 /** A form that is listed twice is drawn twice as often. Classes store seeds, so a released list must not change. */
-const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
-  unanimity: [countVotes, countVotes, allAgreed],
-  doubt: [timeOut, timeOut, answerPrepare, officerCommitted],
-  asking: [answerAsk, answerAsk, hearAnswers, generalCommitted],
-  recovery: [burntVotes, raidedOfficer, raidedGeneral],
-  blocking: [isBlocked, whichProtocol],
+const FORMS: Readonly<Record<Concept, readonly DraftGenerator[]>> = {
+  unanimity: [countVotesForm, countVotesForm, allAgreedForm],
+  doubt: [timeOutForm, timeOutForm, answerPrepareForm, officerCommittedForm],
+  asking: [answerAskForm, answerAskForm, hearAnswersForm, generalCommittedForm],
+  recovery: [burntVotesForm, raidedOfficerForm, raidedGeneralForm],
+  blocking: [isBlockedForm, whichProtocolForm],
 };
 
-export function questionAbout(concept: Concept, seed: string): Question {
+export function standaloneQuestion(concept: Concept, seed: string): Question {
   const dice = new Dice(`${concept} ${seed}`);
   return questionOf(concept, dice.pick(FORMS[concept])(dice), dice);
 }
@@ -44,7 +44,7 @@ export function questionOf(concept: Concept, draft: Draft, dice: Dice): Question
 }
 
 export const questions: QuestionGenerator = {
-  generate: (topic, seed) => questionAbout(topic as Concept, seed),
+  generate: (topic, seed) => standaloneQuestion(topic as Concept, seed),
   solve: (question) => solve(question as PosedQuestion),
 };
 

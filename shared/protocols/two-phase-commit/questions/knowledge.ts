@@ -6,9 +6,9 @@ import { acceptorsOf, type Seat } from '../../../engine/game/seats.ts';
 import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 import type { LetterKind } from '../letters.ts';
 import { OFFICER } from '../outline.ts';
-import type { Position, Statement, Witness, Witnesses } from './question.ts';
+import type { Position, Statement, WitnessGame, WitnessPair } from './question.ts';
 
-type Camp = Omit<Witness[number], 'seat'>;
+type Camp = Omit<WitnessGame[number], 'seat'>;
 
 /** The first game that fits becomes a witness, so the states that make the point best come first. */
 const OFFICER_CAMPS = (['aborted', 'committed', 'working'] as const).map((state) => ({ state, promised: false }));
@@ -23,7 +23,7 @@ const GENERAL_CAMPS: readonly Camp[] = [
 export function conclusionOn(
   statement: Statement,
   position: Position,
-): { readonly verdict: YesNoUnknown; readonly witnesses: Witnesses | null } {
+): { readonly verdict: YesNoUnknown; readonly witnesses: WitnessPair | null } {
   const games = gamesThatFit(position);
   const yes = games.find((game) => holds(statement, game));
   const no = games.find((game) => !holds(statement, game));
@@ -31,17 +31,17 @@ export function conclusionOn(
   return { verdict: no === undefined ? 'yes' : 'no', witnesses: null };
 }
 
-function holds(statement: Statement, game: Witness): boolean {
+function holds(statement: Statement, game: WitnessGame): boolean {
   if (statement.form === 'all-agreed') return allPromised(game);
   const who = statement.form === 'general-committed' ? statement.general : OFFICER;
   return game.some(({ seat, state }) => seat === who && state === 'committed');
 }
 
-const allPromised = (game: Witness): boolean => game.every(({ seat, promised }) => seat === OFFICER || promised);
+const allPromised = (game: WitnessGame): boolean => game.every(({ seat, promised }) => seat === OFFICER || promised);
 
-function gamesThatFit(position: Position): readonly Witness[] {
+function gamesThatFit(position: Position): readonly WitnessGame[] {
   const seats: readonly Seat[] = [OFFICER, ...acceptorsOf(position.armies)];
-  let games: readonly Witness[] = [[]];
+  let games: readonly WitnessGame[] = [[]];
   for (const seat of seats) {
     const camps = (seat === OFFICER ? OFFICER_CAMPS : GENERAL_CAMPS).filter((camp) => fits(seat, camp, position));
     games = games.flatMap((game) => camps.map((camp) => [...game, { seat, ...camp }]));
@@ -65,7 +65,7 @@ function hasSent({ state, promised }: Camp, kind: LetterKind): boolean {
 }
 
 /** Commit starts with the officer, after every promise. Abort starts with a seat that has made no promise. */
-function isReachable(game: Witness): boolean {
+function isReachable(game: WitnessGame): boolean {
   const anyIs = (wanted: Camp['state']): boolean => game.some(({ state }) => state === wanted);
   if (anyIs('committed')) return game[0]?.state === 'committed' && allPromised(game) && !anyIs('aborted');
   return !anyIs('aborted') || game.some(({ state, promised }) => state === 'aborted' && !promised);

@@ -7,7 +7,7 @@ import type { Decision, LetterKind, NotebookState } from '../letters.ts';
 import type { Effect } from '../rules.ts';
 
 /** Something that happened at a seat. A letter that arrived twice is listed twice. */
-export type Entry =
+export type HistoryEntry =
   | { readonly type: 'sent'; readonly kind: LetterKind; readonly to: readonly Seat[] }
   | { readonly type: 'received'; readonly kind: LetterKind; readonly from: Seat }
   /** A raid, which destroyed every letter that had arrived. */
@@ -17,7 +17,7 @@ export type Entry =
 export interface Position {
   readonly armies: number;
   readonly seat: Seat;
-  readonly history: readonly Entry[];
+  readonly history: readonly HistoryEntry[];
   readonly notebook: NotebookState;
   /** The camps that have fallen for good. No real player sees this, so only questions about blocking have any. */
   readonly down: readonly Seat[];
@@ -59,8 +59,8 @@ export interface Reason {
 }
 
 /** The state of every camp in one game, the officer's first. */
-export type Witness = readonly { readonly seat: Seat; readonly state: NotebookState; readonly promised: boolean }[];
-export type Witnesses = readonly [yes: Witness, no: Witness];
+export type WitnessGame = readonly { readonly seat: Seat; readonly state: NotebookState; readonly promised: boolean }[];
+export type WitnessPair = readonly [yes: WitnessGame, no: WitnessGame];
 
 export type PosedQuestion = QuestionFront<Concept, Prompt, Position, Option>;
-export type Question = PosedQuestion & Solution<Misconception, Reason, Witness>;
+export type Question = PosedQuestion & Solution<Misconception, Reason, WitnessGame>;

@@ -17,9 +17,9 @@ import { OFFICER } from '../outline.ts';
 import { RECORD } from '../record.ts';
 import { advance, newReferee, seatIn, type Referee } from '../referee.ts';
 import { findingOn, type Effect } from '../rules.ts';
-import type { Entry, Position } from './question.ts';
+import type { HistoryEntry, Position } from './question.ts';
 
-export class Scene {
+export class BoardScene {
   readonly referee: Referee;
   readonly armies: number;
   /** The seat that is asked. */
@@ -28,7 +28,7 @@ export class Scene {
   readonly generals: readonly Seat[];
   /** The same without the seat. */
   readonly others: readonly [Seat, Seat, ...Seat[]];
-  readonly #history: Entry[] = [];
+  readonly #history: HistoryEntry[] = [];
   /** The officer's latest letter to each general. */
   readonly #orders = new Map<Seat, SentLetter>();
   #seq = 0;

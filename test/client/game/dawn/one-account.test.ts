@@ -11,7 +11,7 @@ import OwnVerdict from '../../../../client/game/room/OwnVerdict.svelte';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
-import { repair } from '../../../../shared/protocols/two-phase-commit/blame.ts';
+import { replayWithRepairs } from '../../../../shared/protocols/two-phase-commit/blame.ts';
 import { isProtocolEvent } from '../../../../shared/protocols/two-phase-commit/record.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { randomNight } from '../../../support/random-night.ts';
@@ -46,7 +46,7 @@ const ORACLES = {
     attackers: ({ decided }) =>
       Object.keys(decided).filter((seat) => seat[0] === 'A' && decided[seat]?.value === 'commit'),
     outcomeWithout({ header, events }, faults) {
-      const repaired = repair(header, events.filter(isProtocolEvent), faults).events;
+      const repaired = replayWithRepairs(header, events.filter(isProtocolEvent), faults).events;
       return naiveVerdict({ header, events: repaired.map((event, i) => ({ ...event, seq: i + 1 })) }).outcome;
     },
   },

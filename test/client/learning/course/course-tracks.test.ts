@@ -12,7 +12,7 @@ import QuietTerm from '../../../../client/protocols/raft/course/QuietTerm.svelte
 import RaftAndPaxos from '../../../../client/protocols/raft/course/RaftAndPaxos.svelte';
 import { readMessages } from '../../../../messages/catalogue.ts';
 import { FIRST_TRACK, trackProgressOf, trackWith } from '../../../../shared/learning/course/course.ts';
-import { RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
+import { CORE_PUZZLE_IDS } from '../../../../shared/protocols/raft/puzzles.ts';
 
 beforeEach(() => {
   history.replaceState(null, '', '/');
@@ -101,7 +101,7 @@ test('the page on the paper goes through Figure 8 and compares Paxos, without re
 });
 
 test('a Raft track that was finished before it ended in the workshop stays finished, and offers what is new', () => {
-  const ids = ['replicas', 'quiet-term', ...RUNGS, 'raft-and-paxos'];
+  const ids = ['replicas', 'quiet-term', ...CORE_PUZZLE_IDS, 'raft-and-paxos'];
   progress.add(JSON.stringify({ ...progress.kept, items: Object.fromEntries(ids.map((id) => [id, {}])) }));
   render(CourseStart, { track: trackWith('raft') });
   expect(screen.getByText('Raft track complete')).toBeTruthy();

@@ -8,7 +8,7 @@ import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
 import { readMessages } from '../../../../messages/catalogue.ts';
 import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
-import { attackOn, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
+import { attackChallenge, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
 import { outline } from '../../../../shared/protocols/raft/outline.ts';
 import { isLong } from '../../../support/seeds.ts';
@@ -52,7 +52,7 @@ test('searched and stored attacks on a sample of designs play on the board', asy
     numRuns: isLong ? 120 : 12,
     unbiased: true,
   });
-  const attacks = [...sample, { ...RAFT, commit: 'any' }].map(attackOn).flatMap((challenge) => {
+  const attacks = [...sample, { ...RAFT, commit: 'any' }].map(attackChallenge).flatMap((challenge) => {
     const { moves } = runSearch(searchForWin(model, challenge, undefined, 20_000));
     return [moves, storedAttack(challenge)].filter(Boolean).map((attack) => [challenge, attack]);
   });
@@ -83,12 +83,12 @@ test.each(outline.puzzles.slice(0, 8))('the shortest win of %s needs no letter f
 
 test('a crowded gate folds idle letters away, until they are asked for or hinted at', async () => {
   const crowd = 'tA vAB1 oA oA aAB1-1 aAB1-2 tB vBC2 aBA2-2 tA';
-  const rerender = await playOnBoard(attackOn(RAFT), crowd.split(' '));
+  const rerender = await playOnBoard(attackChallenge(RAFT), crowd.split(' '));
   expect([control('vAC3'), control('aBC2-1')]).not.toContain(null);
   expect(control('aBC2-2')).toBeNull();
   await rerender({ hinted: 'aBC2-2' });
   expect(control('aBC2-2')).not.toBeNull();
-  await playOnBoard(attackOn(RAFT), `${crowd} aBC2-2`.split(' '));
+  await playOnBoard(attackChallenge(RAFT), `${crowd} aBC2-2`.split(' '));
 });
 
 test.each([
@@ -100,7 +100,7 @@ test.each([
   ['tA vAB1 oA rA tA vAB2', 'Its old entries keep their terms'],
   ['tA vAB1 oA tB vBC2 oB aBA2-1', 'A drops Mill, which was never committed'],
 ])('the last move of %s is told with its reason', (ids, words) => {
-  const { challenge, positions } = Attempt.after(kit, attackOn(RAFT), ids.split(' '));
+  const { challenge, positions } = Attempt.after(kit, attackChallenge(RAFT), ids.split(' '));
   expect(kit.turnWords(challenge, positions)).toContain(words);
 });
 
@@ -158,7 +158,7 @@ test('a vote request shows where the candidate’s log ends, once voters look at
   expect(control('vAB3').getAttribute('aria-label')).toContain('a log that ends at step 2 in term 1');
   await playOnBoard(model.puzzle('two-leaders'), ['tA']);
   expect(control('vAB1').outerHTML).not.toContain('log');
-  await playOnBoard(attackOn(RAFT), ['tA']);
+  await playOnBoard(attackChallenge(RAFT), ['tA']);
   expect(control('vAB1').textContent).toMatch(/A, term 1\s+empty log/);
   expect(control('vAB1').getAttribute('aria-label')).toContain('an empty log');
 });
@@ -171,8 +171,9 @@ test('an append labels the term of its entry, and of the one before', async () =
 
 test('a stale leader stays only because the refusal is captured, which the board and the words both say', async () => {
   const ids = 'tA vAB1 oA tB aAB1-1'.split(' ');
-  const told = (more) => kit.turnWords(attackOn(RAFT), Attempt.after(kit, attackOn(RAFT), [...ids, ...more]).positions);
-  await playOnBoard(attackOn(RAFT), ids);
+  const told = (more) =>
+    kit.turnWords(attackChallenge(RAFT), Attempt.after(kit, attackChallenge(RAFT), [...ids, ...more]).positions);
+  await playOnBoard(attackChallenge(RAFT), ids);
   expect(screen.getByLabelText('Letters to A').textContent).toMatch(/B, term 2\s+refused\s+captured/);
   expect(told([])).toContain('would make A step down, but it is captured');
   expect(told(['vBA2', 'aAB1-1'])).toMatch(/is stale\.$/);

@@ -8,7 +8,7 @@ import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { conceptOfRule, conceptsOf, protocolOfTopic } from '../../../../shared/learning/questions/concepts.ts';
 import { generateQuestion } from '../../../../shared/learning/questions/question.ts';
 import { ALL_PROTOCOLS as PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { questionAbout } from '../../../../shared/protocols/two-phase-commit/questions/generate.ts';
+import { standaloneQuestion } from '../../../../shared/protocols/two-phase-commit/questions/generate.ts';
 import type { Statement } from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
 import * as commit from './commit-keys.ts';
@@ -106,7 +106,7 @@ function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): Map<strin
 
 describe('in two-phase commit', () => {
   const questions = conceptsOf(protocolIn(PROTOCOLS, { protocol: 'two-phase-commit' }).outline).flatMap((concept) =>
-    Array.from({ length: 300 }, (_, seed) => questionAbout(concept, String(seed))),
+    Array.from({ length: 300 }, (_, seed) => standaloneQuestion(concept, String(seed))),
   );
 
   test('“I can’t tell” has two witnesses that can happen, look the same from the seat and end differently', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { startIn } from '../../../../shared/learning/puzzles/part.ts';
 import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { puzzles as model, RUNGS } from '../../../../shared/protocols/raft/puzzles.ts';
+import { puzzles as model, CORE_PUZZLE_IDS } from '../../../../shared/protocols/raft/puzzles.ts';
 
 const FEWEST = {
   'two-leaders': 6,
@@ -32,7 +32,7 @@ describe.each(Object.entries(FEWEST))('%s', (id, fewest) => {
 
   test('the right repair holds, and gives the next plan', () => {
     expect(solve(sound).kind).toBe('none');
-    const next = RUNGS.includes(id) && RUNGS[RUNGS.indexOf(id) + 1];
+    const next = CORE_PUZZLE_IDS.includes(id) && CORE_PUZZLE_IDS[CORE_PUZZLE_IDS.indexOf(id) + 1];
     expect(sound.plan).toEqual(next ? model.puzzle(next).plan : RAFT);
   });
 

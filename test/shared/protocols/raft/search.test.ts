@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
-import { attackOn, BOUND, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
+import { attackChallenge, ATTACK_LIMITS, storedAttack } from '../../../../shared/protocols/raft/attacks.ts';
 import { CHOICES, RAFT } from '../../../../shared/protocols/raft/design.ts';
-import { keyOf } from '../../../../shared/protocols/raft/key.ts';
+import { positionKey } from '../../../../shared/protocols/raft/key.ts';
 import { game } from '../../../../shared/protocols/raft/moves.ts';
-import { moveId, NAMES, partingOf } from '../../../../shared/protocols/raft/position.ts';
+import { moveId, NAMES, divergenceStep } from '../../../../shared/protocols/raft/position.ts';
 import { isLong } from '../../../support/seeds.ts';
 import * as plain from './plain-model.ts';
 
-const model = { ...game, keyOf, isWon: (_, position) => partingOf(position) !== null };
+const model = { ...game, keyOf: positionKey, isWon: (_, position) => divergenceStep(position) !== null };
 
 /** Most lines keep Raft's choice, because a design with many flaws falls at once. */
 const designs = fc.record(
@@ -28,16 +28,16 @@ test.each([
   [{ votes: 'newer', store: 'lose-vote' }, null],
   [{ need: '3', quorum: '1' }, null],
 ])('the shortest attack on Raft with %j has %s moves', (lines, moves) => {
-  expect(lengthOf(runSearch(searchForWin(model, attackOn({ ...RAFT, ...lines }))))).toBe(moves);
+  expect(lengthOf(runSearch(searchForWin(model, attackChallenge({ ...RAFT, ...lines }))))).toBe(moves);
 });
 
 test('the plain model agrees on every move of random games', () => {
   const property = fc.property(designs, fc.array(fc.nat(), { minLength: 50, maxLength: 50 }), (design, dice) => {
-    const challenge = attackOn(design);
+    const challenge = attackChallenge(design);
     let [position, world] = [game.opening(challenge), plain.opening()];
     for (const die of dice) {
       const legal = game.legalMoves(challenge, position);
-      expect(legal.map(moveId).sort()).toEqual(plain.movesIn(world, BOUND).sort());
+      expect(legal.map(moveId).sort()).toEqual(plain.movesIn(world, ATTACK_LIMITS).sort());
       const calm = legal.filter(({ kind }) => kind !== 'raid' && kind !== 'timeout');
       const moves = die % 5 > 0 && calm.length > 0 ? calm : legal;
       const move = moves[Math.floor(die / 5) % moves.length];
@@ -46,7 +46,7 @@ test('the plain model agrees on every move of random games', () => {
       expect(
         position.generals.map((one) => [state(one), NAMES[one.votedFor] ?? null, one.route.map(({ place }) => place)]),
       ).toEqual(NAMES.map((name) => [state(world[name]), world[name].vote, world[name].route]));
-      expect(partingOf(position) !== null).toBe(plain.hasParted(world));
+      expect(divergenceStep(position) !== null).toBe(plain.hasParted(world));
     }
   });
   fc.assert(property, runs(150));
@@ -57,7 +57,7 @@ test.each([
   [{ terms: 2, entries: 2 }, 'tA vAB1 vAC1 oA oA aAB1-1 tC vCA2'],
 ])('the plain model finds attacks of the same length, or none, within %j after %s', (bound, script) => {
   const lengths = fc.sample(designs, runs(12)).map((design) => {
-    const challenge = { ...attackOn(design), ...bound };
+    const challenge = { ...attackChallenge(design), ...bound };
     const ids = [];
     for (const id of script.split(' ')) if (plain.movesIn(plainly(design, ids), bound).includes(id)) ids.push(id);
     const start = game.positionsOf(challenge, game.movesNamed(challenge, ids)).at(-1);
@@ -72,7 +72,7 @@ test.each([
 test('stored attacks break most designs, and part the armies in the plain model too', () => {
   const sample = fc.sample(designs, runs(100));
   const broken = sample.filter((design) => {
-    const attack = storedAttack(attackOn(design));
+    const attack = storedAttack(attackChallenge(design));
     if (attack !== undefined) expect(plain.hasParted(plainly(design, attack.map(moveId)))).toBe(true);
     return attack !== undefined;
   });

@@ -7,9 +7,9 @@ import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import { playerHeader, readinessOf } from '../../../../shared/protocols/two-phase-commit/header.ts';
-import { hintsOn, nextMove, patienceIn } from '../../../../shared/protocols/two-phase-commit/help.ts';
+import { hintsOn, nextMove, botPatience } from '../../../../shared/protocols/two-phase-commit/help.ts';
 import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
-import { kindsSentBy, REPLIES, statesOf } from '../../../../shared/protocols/two-phase-commit/letters.ts';
+import { kindsSentBy, REPLIES, writableStates } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { RULES } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import { hosted } from '../../../../shared/protocols/two-phase-commit/hosted.ts';
 import { prngOf } from '../../../support/prng.ts';
@@ -26,7 +26,7 @@ const lettersIn = ({ state }) => [...state.referee.messages.letters.values()];
 
 /** Every two seconds, `meanwhile` runs and then each bot may move. */
 function runBots(table, { bots = table.seats, lasting = 30 * MINUTE, meanwhile = () => {} } = {}) {
-  const patience = patienceIn(table.state.header.valley, [2000, 2000]);
+  const patience = botPatience(table.state.header.valley, [2000, 2000]);
   for (const until = table.now + lasting; table.now < until && !table.views.P1.ended; table.wait(2000)) {
     meanwhile();
     for (const seat of bots) {
@@ -42,7 +42,7 @@ function runBots(table, { bots = table.seats, lasting = 30 * MINUTE, meanwhile =
 }
 
 function randomMove({ seat, received }, seats, random) {
-  const state = random.pick(statesOf(seat));
+  const state = random.pick(writableStates(seat));
   const letter = random.pickFrom([...received.values()])?.letter;
   if (letter && random.chance(0.7)) {
     const kind = random.pick([...REPLIES[letter.kind], null]);

@@ -8,8 +8,8 @@ import type { Lesson } from '../../../../../shared/learning/lessons/lesson.ts';
 import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
 import { generalBot } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { promptedMove } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
-import { nextMove, unanswered } from '../../../../../shared/protocols/two-phase-commit/help.ts';
-import { moveFor } from '../../../../../shared/protocols/two-phase-commit/scenes.ts';
+import { nextMove, unansweredLetters } from '../../../../../shared/protocols/two-phase-commit/help.ts';
+import { moveForCue } from '../../../../../shared/protocols/two-phase-commit/scenes.ts';
 import { ALL_LESSONS } from '../../../../support/built-in-lessons.ts';
 import { scriptLesson } from '../../../../support/script-lesson.ts';
 import { isLong } from '../../../../support/seeds.ts';
@@ -65,7 +65,7 @@ function commitTaps(move): readonly (string | RegExp)[] {
 function moveDue(lesson: Lesson, game: SoloLesson) {
   const view = game.view();
   if (lesson.protocol !== undefined) {
-    return unanswered(view).length > 0 ? nextMove(view, view.at) : view.cue && moveFor(view, view.cue.task);
+    return unansweredLetters(view).length > 0 ? nextMove(view, view.at) : view.cue && moveForCue(view, view.cue.task);
   }
   if (lesson.scene === undefined) {
     const { part } = game.model().view.you;
