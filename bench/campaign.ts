@@ -9,7 +9,7 @@ import type { RoomSettings } from '../shared/engine/room/settings.ts';
 import { gather, pass, type Habits } from './support/friend.ts';
 import { SimulatedHost } from './support/simulated-host.ts';
 import { oldCampaignSettings } from './support/old-campaign.ts';
-import { missionSettings } from '../shared/compat/rounds/ladder.ts';
+import { ladderSettings } from '../shared/compat/rounds/ladder.ts';
 
 const CAMPAIGNS = Number(process.argv[2] ?? 50);
 const FRIENDS = 6;
@@ -104,7 +104,7 @@ const fewer = Math.ceil(CAMPAIGNS / 5);
 const against = async (catches: Habits['catches']): Promise<Record<string, number>> =>
   figuresOf(await play(catches, { settings, red: true, habits: { catches } }, fewer));
 const others = {
-  missions: figuresOf(await play('missions', { settings: missionSettings(1) }, fewer)),
+  missions: figuresOf(await play('missions', { settings: ladderSettings(1) }, fewer)),
   slowPlayers: figuresOf(await play('slow', { settings, habits: { pace: [8000, 20_000] } }, fewer)),
   majorityRed: await against('majority'),
   acceptanceRed: await against('acceptance'),

@@ -16,7 +16,7 @@ import { openFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
 import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
 import { signInReport } from './sign-in/settings.ts';
-import { COMPAT } from './compat/api.ts';
+import { COMPAT_SERVER_PARTS } from './compat/api.ts';
 
 const ROOT = packageRoot();
 
@@ -44,7 +44,7 @@ const { port, host } = config;
 const log = newLog(config.logLevel);
 const { http, close } = createApplication({
   protocols: ALL_PROTOCOLS,
-  compat: COMPAT,
+  compat: COMPAT_SERVER_PARTS,
   page: path.join(ROOT, 'dist', 'client'),
   config,
   clock: awakeClock(systemClock, wallTime),

@@ -6,13 +6,13 @@ import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import { firstKnownAt } from '../../shared/protocols/paxos/knowledge.ts';
 import { isRequest } from '../../shared/protocols/paxos/letters.ts';
-import { notBefore } from '../../shared/compat/campaign/back-off.ts';
+import { earliestMoveTime } from '../../shared/compat/campaign/back-off.ts';
 import { generalBot } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { nextNumber } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import { dueInCampaign } from '../../shared/compat/campaign/due-move.ts';
 import { isRefused } from '../../shared/protocols/paxos/play/patience.ts';
-import { protocol, type NightView } from '../../shared/compat/campaign/protocol.ts';
+import { protocol, type NightPlayerView } from '../../shared/compat/campaign/protocol.ts';
 import type { RoomCommand } from '../../shared/engine/room/commands.ts';
 import type { Member } from '../../shared/engine/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
@@ -34,21 +34,21 @@ export interface Habits {
   /** What it does as the red army in a battle, about each event that it sees. */
   readonly command?: (event: RedEvent, friend: Friend) => void;
   /** How it picks a move, if not impatiently. */
-  readonly choose?: (view: NightView, now: number) => PlayerCommand | null;
+  readonly choose?: (view: NightPlayerView, now: number) => PlayerCommand | null;
 }
 
 /** How long a commander takes to see a messenger and tap it, in milliseconds. */
 export const REACTION_MS = 1500;
 
 /** The move that is due or, failing that, any retry that the desk offers. */
-function impatientMove(view: NightView, now: number): PlayerCommand | null {
+function impatientMove(view: NightPlayerView, now: number): PlayerCommand | null {
   if (isAcceptor(view.seat) && view.header.campaign === undefined) return generalBot(view);
   const due = dueInCampaign(view, now);
   if (due !== null || view.down || isAcceptor(view.seat)) return due;
-  return retriesOf(view).find((retry) => notBefore(view, retry) <= now) ?? null;
+  return retriesOf(view).find((retry) => earliestMoveTime(view, retry) <= now) ?? null;
 }
 
-function retriesOf(view: NightView): readonly PlayerCommand[] {
+function retriesOf(view: NightPlayerView): readonly PlayerCommand[] {
   const { header, seat, knowledge, sent, received } = view;
   const known = firstKnownAt(knowledge.known);
   const others = seatsOf(header.armies).filter((other) => other !== seat);
@@ -102,7 +102,7 @@ export class Lookout {
 export class Friend {
   readonly member: Member;
   view: RoomView | null = null;
-  play: NightView | null = null;
+  play: NightPlayerView | null = null;
   /** Tonight: the moves made, and the longest time with none to make, in milliseconds. */
   moves = 0;
   longestWait = 0;
@@ -185,7 +185,7 @@ export class Friend {
     if (game === null || game.session === this.#session) return;
     [this.#session, this.moves, this.longestWait, this.#waitsSince, this.#movesAt] = [game.session, 0, 0, 0, null];
     this.busy = 0;
-    this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as NightView);
+    this.play = you.seat === null ? null : (protocol.newView(game.header, you.seat) as NightPlayerView);
     this.#lookout = new Lookout(view.armies);
     this.#room.presence.follow(this.#subscriber, null, 0, (frame) => {
       if (frame !== null && 'text' in frame) this.#take(frame);

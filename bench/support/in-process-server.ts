@@ -27,7 +27,7 @@ import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer, type ResponseCallback, type ServerToClient } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { COMPAT } from '../../server/compat/api.ts';
+import { COMPAT_SERVER_PARTS } from '../../server/compat/api.ts';
 import type { ApplicationOptions } from '../../server/application.ts';
 import { createApi } from '../../server/socket/handlers/all.ts';
 import type { Protocols } from '../../shared/full-protocol.ts';
@@ -123,7 +123,7 @@ export class InProcessServer {
   #timeAsleep = 0;
   #running: { readonly host: Host; readonly deps: SessionDeps };
 
-  constructor(seed: string, store?: Store, build: Build = { protocols: PROTOCOLS, compat: COMPAT }) {
+  constructor(seed: string, store?: Store, build: Build = { protocols: PROTOCOLS, compat: COMPAT_SERVER_PARTS }) {
     this.#build = build;
     this.store = store ?? memoryStore(this.wallTime);
     this.#dice = new Dice(`${seed} server`);

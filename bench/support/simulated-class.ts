@@ -26,7 +26,7 @@ import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION, type Answer } from '../../shared/wire/wire.ts';
 import { fakeClock } from './fake-clock.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
-import { COMPAT } from '../../server/compat/api.ts';
+import { COMPAT_SERVER_PARTS } from '../../server/compat/api.ts';
 
 /** The time that a student takes for a move or an answer, in milliseconds. */
 const PACE = [8000, 25_000] as const;
@@ -104,7 +104,7 @@ async function startServer(seed: string) {
   async function listen(port: number) {
     const write = (line: string) => errors.push(line) && process.stderr.write(line);
     const application = createApplication({
-      compat: COMPAT,
+      compat: COMPAT_SERVER_PARTS,
       protocols: ALL_PROTOCOLS,
       page: '/nowhere',
       config: configFrom({ HOST: '127.0.0.1', LIMITS: PATIENT }, '/'),

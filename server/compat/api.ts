@@ -13,7 +13,7 @@ import {
 import { MIXED_HOST } from '../../shared/compat/host.ts';
 import { sheetViews } from '../../shared/compat/sheets/sheets.ts';
 import { withFittingSettings } from '../../shared/compat/wire/room-settings.ts';
-import { unpacked } from '../../shared/compat/wire/step-ids.ts';
+import { unpackRequest } from '../../shared/compat/wire/step-ids.ts';
 import { anySettingsSchema } from '../../shared/engine/room/settings-schema.ts';
 import { isPlayable, type BaseProtocols } from '../../shared/full-protocol.ts';
 import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
@@ -22,8 +22,8 @@ import { checkAccess, checkNeed, MANAGE, RUN, type Need } from '../socket/access
 import { HANDLERS } from '../socket/handlers/all.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import type { Api } from '../socket/session.ts';
-import { OLDER_CLIENTS } from './older-clients.ts';
-import { OLDER_MARKS, olderUploads } from './older-marks.ts';
+import { OLD_CLIENT_HANDLERS } from './older-clients.ts';
+import { OLD_MARKS_HANDLERS, oldUploadsSchema } from './older-marks.ts';
 
 const RETIRED_NEEDS: Readonly<Record<RetiredCommand['type'], Need>> = {
   step: RUN,
@@ -67,18 +67,18 @@ const checkAnyAccess: Api['checkAccess'] = (name, payload, sender) => {
 /** All progress sheets that students have uploaded. */
 const sheets = asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) }));
 
-export const COMPAT = {
+export const COMPAT_SERVER_PARTS = {
   host: MIXED_HOST,
   createApi(protocols: BaseProtocols): Api {
-    const handlers = { ...HANDLERS, ...OLDER_CLIENTS, ...OLDER_MARKS, sheets };
+    const handlers = { ...HANDLERS, ...OLD_CLIENT_HANDLERS, ...OLD_MARKS_HANDLERS, sheets };
     const schemas = allSchemas(protocols);
     const settings = anySettingsSchema(protocols.filter(isPlayable));
     const translate: Required<Api>['translate'] = (name, request, { version, class: place }) => {
       const hasSteps = name === 'teach' || name === 'openClass';
-      const whole = hasSteps ? unpacked(protocols, request, version, place?.classroom.decided) : request;
+      const whole = hasSteps ? unpackRequest(protocols, request, version, place?.classroom.decided) : request;
       return hasSteps || name === 'open' || name === 'arrange' ? withFittingSettings(settings, whole, version) : whole;
     };
-    const beforeBonus = { ...schemas, uploads: olderUploads(schemas.uploads) };
+    const beforeBonus = { ...schemas, uploads: oldUploadsSchema(schemas.uploads) };
     const schemasFor = (version: number): RequestSchemas => (version < BONUS_SINCE ? beforeBonus : schemas);
     return { schemas, schemasFor, translate, checkAccess: checkAnyAccess, handlers };
   },

@@ -3,9 +3,9 @@ import { assignmentIn } from '../../shared/class/state/assignments.ts';
 import { isMeetingOn } from '../../shared/class/state/sittings.ts';
 import { isStudent } from '../../shared/class/state/students.ts';
 import { recordsIn } from '../../shared/class/students/records.ts';
-import { earlierUpload } from '../../shared/compat/class/first-sections.ts';
-import { attached, detached, setApart } from '../../shared/compat/class/names.ts';
-import { scriptAt, scriptFor } from '../../shared/compat/lessons/built-in.ts';
+import { legacyRosterUpload } from '../../shared/compat/class/first-sections.ts';
+import { attachPseudonym, detachPseudonym, isolatePseudonym } from '../../shared/compat/class/names.ts';
+import { assignedScriptFor, scriptLessonFor } from '../../shared/compat/lessons/built-in.ts';
 import { questionResults } from '../../shared/compat/poll/question-results.ts';
 import { meetingForVersion, withPackedDays } from '../../shared/compat/wire/days.ts';
 import { withPackedMastery } from '../../shared/compat/wire/mastery.ts';
@@ -22,28 +22,29 @@ import { CLASS } from '../socket/handlers/class.ts';
 import { DEBRIEF } from '../socket/handlers/debrief.ts';
 import { INSTRUCTOR_ONLY, materialHandler } from '../socket/handlers/instructor.ts';
 import { MARKS } from '../socket/handlers/marks.ts';
-import { OLDER_PROGRAMS } from './older-programs.ts';
+import { OLD_PROGRAM_HANDLERS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
 import { MixedClassroom } from '../../shared/compat/class/classroom.ts';
 import { quizForVersion } from '../../shared/compat/wire/skips.ts';
-import { packed } from '../../shared/compat/wire/step-ids.ts';
-import { fitted, stepsForVersion } from '../../shared/compat/wire/steps.ts';
+import { packSteps } from '../../shared/compat/wire/step-ids.ts';
+import { fitStepsToProtocol, stepsForVersion } from '../../shared/compat/wire/steps.ts';
 
-export const OLDER_CLIENTS = {
-  ...OLDER_PROGRAMS,
+export const OLD_CLIENT_HANDLERS = {
+  ...OLD_PROGRAM_HANDLERS,
 
   teach: (session, request) => {
     const { id, command } = request;
     if (command.type === 'remove' && session.version < RECORDS_SINCE) return removeStudent(session, { id, command });
     // A version-1 client assigns the built-in lessons that it knows.
-    const script = command.type === 'assign' && 'lesson' in command && scriptFor(session.version, command.lesson);
+    const script = command.type === 'assign' && 'lesson' in command && scriptLessonFor(session.version, command.lesson);
     return INSTRUCTOR_ONLY.teach(session, script ? { ...request, command: { ...command, script } } : request);
   },
 
   openClass: (session, request) => {
     const plan =
-      request.plan && fitted(session.deps.protocols, request.settings?.room ?? {}, request.plan, session.version);
+      request.plan &&
+      fitStepsToProtocol(session.deps.protocols, request.settings?.room ?? {}, request.plan, session.version);
     return CLASS.openClass(session, { ...request, ...(plan && { plan: [...plan] }) });
   },
 
@@ -81,7 +82,7 @@ export const OLDER_CLIENTS = {
     const answer = (session.version < DATES_SINCE ? undatedMaterial : INSTRUCTOR_ONLY.material)(session, request);
     if (!answer.ok) return answer;
     const meetings = answer.material.meetings.map((one) =>
-      withPackedDays({ ...one, steps: packed(session.deps.protocols, one.steps, session.version) }, session.version),
+      withPackedDays({ ...one, steps: packSteps(session.deps.protocols, one.steps, session.version) }, session.version),
     );
     const homework = answer.material.homework.map((one) => withPackedMastery(one, session.version));
     return { ...answer, material: { ...answer.material, meetings, homework } };
@@ -92,7 +93,10 @@ export const OLDER_CLIENTS = {
     if (session.version >= GROUPS_SINCE || students === undefined || session.class === null)
       return RECORDS.roster(session, request);
     const { state, names } = session.class.classroom;
-    return RECORDS.roster(session, { ...request, students: [...earlierUpload(state, names.roster, students, mode)] });
+    return RECORDS.roster(session, {
+      ...request,
+      students: [...legacyRosterUpload(state, names.roster, students, mode)],
+    });
   },
 
   nameStudent: (session, request) =>
@@ -104,7 +108,7 @@ export const OLDER_CLIENTS = {
     if (!answer.ok || session.version >= OWN_MEETING_SINCE) return answer;
     const classroom = await session.deps.classes.find(request.code);
     if (classroom === null) return answer;
-    const script = scriptAt(session.version, assignmentIn(classroom.state, request.assignment));
+    const script = assignedScriptFor(session.version, assignmentIn(classroom.state, request.assignment));
     const isAnnounced = answer.assignment.name === undefined && isMeetingOn(classroom.state, classroom.now());
     return {
       ...answer,
@@ -166,7 +170,7 @@ const removeStudent = asInstructor(
 const nameStudent = asInstructor(async ({ names, state }, request: Requests['nameStudent'], session) => {
   const { student: who, name, key } = request;
   // Unlike the `split` command, this signs nobody out.
-  const split = (one: string) => names.change((register) => setApart(register, one));
+  const split = (one: string) => names.change((register) => isolatePseudonym(register, one));
   if (name === null) {
     const answer = await RECORDS.nameStudent(session, request);
     if (answer.ok) await split(who);
@@ -180,9 +184,9 @@ const nameStudent = asInstructor(async ({ names, state }, request: Requests['nam
     await split(rival);
   }
   if (sameName(names.of(who) ?? '', name)) return RECORDS.nameStudent(session, request);
-  await names.change((register) => detached(register, who));
+  await names.change((register) => detachPseudonym(register, who));
   const answer = await RECORDS.nameStudent(session, request);
-  await names.change((register) => attached(register, who, names.of));
+  await names.change((register) => attachPseudonym(register, who, names.of));
   return answer;
 });
 

@@ -15,7 +15,7 @@ import { MARKS } from '../socket/handlers/marks.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
 import type { Handlers, Session } from '../socket/session.ts';
 
-export const OLDER_MARKS = {
+export const OLD_MARKS_HANDLERS = {
   gradebook: async (session, request) => {
     const answer = await MARKS.gradebook(session, request);
     return answer.ok ? { ...answer, gradebook: bookFor(session.version, answer.gradebook) } : answer;
@@ -158,7 +158,7 @@ function mapValues<Value>(all: Readonly<Record<string, Value>>, change: (one: Va
 }
 
 /** Whatever today's schema accepts is accepted. Anything else is refused for the fault that release 0.5.0 found in it. */
-export function olderUploads(today: RequestSchemas['uploads']): RequestSchemas['uploads'] {
+export function oldUploadsSchema(today: RequestSchemas['uploads']): RequestSchemas['uploads'] {
   const given = v.strictObject({
     record,
     mark: v.nullable(v.union([markSchema, v.literal('excused')])),

@@ -2,7 +2,7 @@
  * Wraps a room's handlers for programs that play only Paxos, or only the march's first edition. If the room plays
  * something else, they are told.
  */
-import { secondEditionIn, UNCHECKED } from '../../shared/compat/march/protocol.ts';
+import { secondEditionIn, UNCHECKED_ATTACK } from '../../shared/compat/march/protocol.ts';
 import { ROOM_HANDLERS } from '../../shared/host/requests/room-requests.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/engine/room/events.ts';
@@ -18,7 +18,7 @@ const ADVICE = 'This program cannot play what the room is set to. Ask the host t
 const NIGHT_ADVICE =
   'This night began with newer rules for the turncoat. Take a seat once it is over, and the next will have the rules that this program knows.';
 
-export const OLDER_PROGRAMS = {
+export const OLD_PROGRAM_HANDLERS = {
   look: async (session, request) => {
     const answer = await JOIN.look(session, request);
     const room = answer.ok ? session.deps.rooms.running(request.code) : null;
@@ -81,7 +81,7 @@ export const OLDER_PROGRAMS = {
     if (night?.night === 'turncoat' && (type === 'accuse' || type === 'ambush'))
       return refused('old-version', { advice: NIGHT_ADVICE });
     if (type !== 'attack' || night === null || night.night === 'turncoat') return ROOM_HANDLERS.act(session, request);
-    const command = { ...request.command, [UNCHECKED]: true };
+    const command = { ...request.command, [UNCHECKED_ATTACK]: true };
     return ROOM_HANDLERS.act(session, { ...request, command });
   },
 } satisfies Partial<Handlers>;

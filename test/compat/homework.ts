@@ -1,7 +1,7 @@
 /** A version-1 program that does a built-in lesson as homework. It plays against a release's server and today's alike. */
 import { isAcceptor, type Seat } from '../../shared/engine/game/seats.ts';
-import type { Question } from '../../shared/compat/lessons/format.ts';
-import { keyOf, hasCome } from '../../shared/compat/lessons/questions.ts';
+import type { FixedQuestion } from '../../shared/compat/lessons/format.ts';
+import { fixedAnswerKey, hasSeenEvent } from '../../shared/compat/lessons/questions.ts';
 import { matchesLetter } from '../../shared/engine/game/network.ts';
 import { generalBot, unansweredRequests } from '../../shared/protocols/paxos/play/bots/general-bot.ts';
 import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
@@ -9,7 +9,7 @@ import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
 import { officerBot } from '../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
 import type { PlayerHeader } from '../../shared/protocols/paxos/play/header.ts';
-import type { Cue } from '../../shared/compat/lessons/script.ts';
+import type { ScriptCue } from '../../shared/compat/lessons/script.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import type { Result } from '../../shared/learning/lessons/result.ts';
 import type { AttemptView } from '../../shared/wire/class-view.ts';
@@ -18,7 +18,7 @@ import type { Driver } from './driver.ts';
 import { tokenOf } from './recording.ts';
 
 export interface Card {
-  readonly lesson: { readonly questions: readonly Question[]; readonly goals: readonly object[] };
+  readonly lesson: { readonly questions: readonly FixedQuestion[]; readonly goals: readonly object[] };
   readonly seats: readonly (Seat | 'red')[];
 }
 
@@ -71,7 +71,12 @@ export async function doHomework(driver: Driver, code: string, roles = Infinity)
   return { card, results: Object.fromEntries(results) };
 }
 
-async function play(driver: Driver, code: string, role: Seat | 'red', questions: readonly Question[]): Promise<void> {
+async function play(
+  driver: Driver,
+  code: string,
+  role: Seat | 'red',
+  questions: readonly FixedQuestion[],
+): Promise<void> {
   const token = tokenOf(`${code}-${role}`);
   const attempt = { code, assignment: 1, name: `Student ${role}`, role, token };
   const { code: roomCode } = await ask<{ code: string }>(driver, 'program', 'attempt', attempt);
@@ -102,7 +107,7 @@ async function play(driver: Driver, code: string, role: Seat | 'red', questions:
     } else {
       for (const event of news) viewEvent(view, event);
       for (const [question, { at, ask: what }] of questions.entries()) {
-        if (answered.has(question) || !hasCome(view, at)) continue;
+        if (answered.has(question) || !hasSeenEvent(view, at)) continue;
         answered.add(question);
         await send('arrange', { type: 'reply', question, answer: honestAnswer(view, what) });
       }
@@ -118,7 +123,7 @@ async function play(driver: Driver, code: string, role: Seat | 'red', questions:
 
 /** Follows the script if the lesson shows one, and otherwise the protocol, or the order to break it. */
 function nextMove(view: PlayerView, { you: { part } }: RoomView, now: number): object | null {
-  const cue = part?.cues[part.done] as Cue | undefined;
+  const cue = part?.cues[part.done] as ScriptCue | undefined;
   // Among five armies, two officers have already used a number that this one can't know of.
   const temper = { wish: view.header.wish ?? '06:00', patience: 15_000, used: view.header.armies === 5 ? 2 : 0 };
   if (cue !== undefined && cue.do.type !== 'answer' && part?.due === true) return commandFor(view, cue.do);
@@ -133,8 +138,8 @@ function nextMove(view: PlayerView, { you: { part } }: RoomView, now: number): o
   return part?.breaks ? officerBot(view, { ...temper, stubborn: true }, now) : honestBot(view, temper, now);
 }
 
-function honestAnswer(view: PlayerView, what: Question['ask']): unknown {
-  const { answer, reason } = keyOf(view, what);
+function honestAnswer(view: PlayerView, what: FixedQuestion['ask']): unknown {
+  const { answer, reason } = fixedAnswerKey(view, what);
   if (what === 'known') return answer ? [view.seat] : [];
   // The release didn't give credit for what an officer without rivals can deduce.
   return reason.code === 'no-rivals' && what !== 'you-know' ? null : answer;

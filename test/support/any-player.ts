@@ -5,7 +5,7 @@ import { commandFor } from '../../shared/compat/lessons/script-bot.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../../shared/protocols/paxos/play/help.ts';
 import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
-import { answerCue, dueCue, isOver, type Part } from '../../shared/compat/lessons/script-progress.ts';
+import { answerCue, dueCue, isScriptOver, type Part } from '../../shared/compat/lessons/script-progress.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import { isRequest } from '../../shared/protocols/paxos/letters.ts';
 import { ownNumbers } from '../../shared/protocols/paxos/own-numbers.ts';
@@ -27,7 +27,7 @@ export function promptOf(view: PlayerView, part: Part | undefined, now: number):
   }
   const action = part === undefined ? undefined : dueCue(part)?.do;
   if (action !== undefined && action.type !== 'answer') return commandFor(view, action);
-  const isFree = part === undefined || (isOver(part) && part.plan.then !== 'rest');
+  const isFree = part === undefined || (isScriptOver(part) && part.plan.then !== 'rest');
   return isFree && !isAcceptor(view.seat) ? adviceForOfficer(view, now) : null;
 }
 

@@ -1,11 +1,11 @@
 /** A class's decisions as a server with `compat` makes them. An instructor's command may name its sender's wire `version`. */
 import { decideStudent } from '../../shared/class/class.ts';
 import { decideMixedInternal, decideRetiredStudent } from '../../shared/compat/class/decide.ts';
-import { anyInstruction } from '../../shared/compat/class/instructions.ts';
+import { translateCommand } from '../../shared/compat/class/instructions.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 
 const instruction = (protocols, { version = WIRE_VERSION, ...command }, { truths = {}, moments = {} }) =>
-  anyInstruction(protocols, command, version, () => ({ truths, moments }));
+  translateCommand(protocols, command, version, () => ({ truths, moments }));
 
 export const decideAnyClass = (protocols, state, command, context) =>
   instruction(protocols, command, context).decide(state, context);

@@ -1,7 +1,7 @@
 import { gradeGuess } from '../../shared/compat/poll/grade-guess.ts';
-import type { GroundTruth, Guess, SeatDeduction } from '../../shared/compat/poll/model.ts';
+import type { GroundTruth, PollGuess, SeatDeduction } from '../../shared/compat/poll/model.ts';
 import type { Seat } from '../../shared/engine/game/seats.ts';
-import type { AskView } from '../../shared/compat/wire/views.ts';
+import type { PollView } from '../../shared/compat/wire/views.ts';
 
 /** Fills in what the seats in `known`, `told` and `ruledOut` can deduce. Announcements come from the first in `known`. */
 export function withDeductions(truth: GroundTruth): GroundTruth {
@@ -18,9 +18,9 @@ export function withDeductions(truth: GroundTruth): GroundTruth {
 /** A student's answer as the dashboard receives it, graded as the server would grade it. */
 export function answerOf(
   student: string,
-  guess: Guess,
+  guess: PollGuess,
   truth: GroundTruth,
   seat: Seat = 'P1',
-): AskView['guesses'][number] {
+): PollView['guesses'][number] {
   return { student, guess, grades: gradeGuess(guess, withDeductions(truth), seat) };
 }

@@ -1,6 +1,6 @@
 /** A random night of the march, whose players choose freely, or also slip. */
 import { outline } from '../../shared/protocols/paxos/march/outline.ts';
-import { nextAmbush } from '../../shared/compat/march/hosted.ts';
+import { nextTurncoatMove } from '../../shared/compat/march/hosted.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import { acceptorsOf, isAcceptor, proposersOf } from '../../shared/engine/game/seats.ts';
 import { nextMarchMove, DEFAULT_STRATEGY } from '../../shared/protocols/paxos/march/bots.ts';
@@ -56,7 +56,7 @@ export function randomNight(seed, slips, wire) {
     const seat = dice.pick(night.seats);
     const view = night.views[seat];
     const isAmbusher = view.isTurncoat && wire < 8;
-    const move = isAmbusher ? nextAmbush(view, night.game.now()) : nextMarchMove(view, night.game.now(), way);
+    const move = isAmbusher ? nextTurncoatMove(view, night.game.now()) : nextMarchMove(view, night.game.now(), way);
     const isSlip = view.isTurncoat ? dice.below(2) === 0 : slips && dice.below(5) === 0;
     if (dice.below(8) === 0) night.act(seat, whim(view, dice));
     else if (move !== null) night.act(seat, isSlip ? slip(view, move, dice) : move);

@@ -6,7 +6,7 @@ import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/protocols/paxos/play/header.ts';
 import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import type { Scene } from '../../shared/protocols/paxos/play/scene/scene.ts';
-import type { Stage } from '../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../shared/compat/lessons/script.ts';
 import { hasEnded } from '../../shared/engine/game/state.ts';
 import type { PlayerView } from '../../shared/protocols/paxos/play/view.ts';
 import type { Lesson } from '../../shared/learning/lessons/lesson.ts';
@@ -33,7 +33,7 @@ export const lessonHeader = (lesson: Lesson): GameHeader =>
  * What a model student does next: the move that is asked for, or the right answer to the question. A saboteur named in
  * `stage` proposes its own time.
  */
-export function modelMove(view: PlayerView, stage?: Stage): PlayerCommand | ChooseCommand | null {
+export function modelMove(view: PlayerView, stage?: LessonScript): PlayerCommand | ChooseCommand | null {
   const question = cuedQuestion(protocolIn(PROTOCOLS, view.header), view);
   if (question !== null) return { type: 'choose', step: view.cue?.step ?? 0, option: question.key };
   const move = promptedMove(view);
@@ -76,7 +76,7 @@ export class SceneTable {
   /** The person plays like a model student, until the game ends or `stop` holds. */
   follow(stop: () => boolean = () => false): this {
     while (!this.ended && !stop()) {
-      const move = modelMove(this.view, this.play.header.stage as Stage);
+      const move = modelMove(this.view, this.play.header.stage as LessonScript);
       const refusal = move === null ? 'nothing is asked' : this.do(move);
       if (refusal !== null) throw new Error(`stuck in step ${this.play.state.scene?.index}: ${refusal}`);
     }

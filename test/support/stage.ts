@@ -1,6 +1,6 @@
 /** Plays the games of lessons: like `playWithBots`, with a cue for whoever has a part. */
 import { honestBot } from '../../shared/protocols/paxos/play/bots/honest-bot.ts';
-import { stageBot } from '../../shared/compat/lessons/script-bot.ts';
+import { scriptBotMove } from '../../shared/compat/lessons/script-bot.ts';
 import type { ChooseCommand } from '../../shared/engine/game/commands.ts';
 import type { PlayerCommand } from '../../shared/protocols/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/protocols/paxos/play/events.ts';
@@ -8,8 +8,13 @@ import { promptedMove } from '../../shared/protocols/paxos/play/scene/moves.ts';
 import { cuedQuestion } from '../../shared/learning/lessons/scene-questions.ts';
 import { adviceForOfficer } from '../../shared/protocols/paxos/play/help.ts';
 import { nextDeadline } from '../../shared/engine/game/delivery.ts';
-import { followEvent, isOver, newParts, type Parts } from '../../shared/compat/lessons/script-progress.ts';
-import type { Stage } from '../../shared/compat/lessons/script.ts';
+import {
+  advanceScripts,
+  isScriptOver,
+  newProgressBySeat,
+  type ProgressBySeat,
+} from '../../shared/compat/lessons/script-progress.ts';
+import type { LessonScript } from '../../shared/compat/lessons/script.ts';
 import { hasEnded } from '../../shared/engine/game/state.ts';
 import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/engine/game/seats.ts';
 import { letterOf } from '../../shared/engine/game/message-log.ts';
@@ -23,7 +28,7 @@ export interface StageTable {
   /** In a scene: a person who does what the prompts ask and answers every question correctly. */
   readonly person?: Seat;
   /** Somebody else, asked before the bots whenever something may have changed. True where it acted. */
-  readonly first?: (play: Play, parts: Parts, now: number) => boolean;
+  readonly first?: (play: Play, parts: ProgressBySeat, now: number) => boolean;
   /** The game times at which `first` wants to be asked. With any of them ahead, the clock skips the idle seconds. */
   readonly wakes?: () => readonly number[];
   /** Milliseconds of game time after which the host ends the game. */
@@ -37,15 +42,15 @@ export interface StageTable {
   readonly people?: boolean;
 }
 
-export function playStage(play: Play, table: StageTable = {}): Parts {
+export function playStage(play: Play, table: StageTable = {}): ProgressBySeat {
   const { header, state, events } = play;
   const { seats = seatsOf(header.armies), first, until = 600_000, pace = 0 } = table;
-  const parts = newParts((header.stage ?? {}) as Stage);
+  const parts = newProgressBySeat((header.stage ?? {}) as LessonScript);
   let followed = 0;
   const follow = (): void => {
     for (; followed < events.length; followed += 1) {
       const event = events[followed];
-      if (event) followEvent(parts, event, (id) => letterOf(state.referee.messages, id));
+      if (event) advanceScripts(parts, event, (id) => letterOf(state.referee.messages, id));
     }
   };
   /** Who thinks, and until when. */
@@ -91,7 +96,7 @@ export function playStage(play: Play, table: StageTable = {}): Parts {
 
 function commandOf(
   play: Play,
-  parts: Parts,
+  parts: ProgressBySeat,
   seat: Seat,
   now: number,
   { patience, begins, person, people = false }: StageTable,
@@ -104,12 +109,12 @@ function commandOf(
     return seat === person ? promptedMove(view) : null;
   }
   const part = parts.get(seat);
-  const isFree = part === undefined || (isOver(part) && part.plan.then !== 'rest');
+  const isFree = part === undefined || (isScriptOver(part) && part.plan.then !== 'rest');
   if (people && isFree && view.header.level === 'guided' && !isAcceptor(seat)) return adviceForOfficer(view, now, true);
   const wish = play.header.wishes[seat as Proposer] ?? '06:00';
   const waits = part?.plan.patience ?? patience?.(seat) ?? 25_000 + 9000 * armyOf(seat);
   const temper = { wish, patience: waits, used: part?.plan.used ?? 0 };
-  if (part !== undefined) return stageBot(view, part, temper, now);
+  if (part !== undefined) return scriptBotMove(view, part, temper, now);
   const silent = !isAcceptor(seat) && view.proposer.highest === 0 && view.knowledge.told.size === 0;
   return silent && now < (begins?.(seat) ?? 0) ? null : honestBot(view, temper, now);
 }

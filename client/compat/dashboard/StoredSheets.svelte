@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
+  import type { OldDashboardView } from '../../../shared/compat/wire/views.ts';
   import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/model/class-model.svelte.ts';
   import CsvButton from '../../class/dashboard/gradebook/CsvButton.svelte';
@@ -17,7 +17,7 @@
   type Sheets = { readonly ok: true; readonly sheets: readonly SheetView[] };
 
   const protocols = offeredProtocols();
-  const stored = $derived((view as DashboardView & OldDeskView).sheets);
+  const stored = $derived((view as DashboardView & OldDashboardView).sheets);
 
   async function sheets() {
     // `sheets` is a retired request, so the current request types don't include it.

@@ -4,7 +4,7 @@ import type { WorkColumn } from '../../../shared/class/marks/gradebook.ts';
 import type { Grade, GradePart } from '../../../shared/class/model/marks.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/marks/activity-by-person.ts';
 import { contentsOf } from '../../../shared/class/model/homework.ts';
-import type { OldDeskView } from '../../../shared/compat/wire/views.ts';
+import type { OldDashboardView } from '../../../shared/compat/wire/views.ts';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
 import type { Connection } from '../../platform/net/connection.svelte.ts';
@@ -13,7 +13,8 @@ import { bestAttempts } from '../../class/dashboard/gradebook/best-attempts.ts';
 import type { Details } from '../../class/dashboard/gradebook/grade-files.ts';
 
 type Request = Connection['request'];
-type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments'> & Partial<Pick<OldDeskView, 'asks'>>;
+type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments'> &
+  Partial<Pick<OldDashboardView, 'asks'>>;
 
 /** The parts of a grade, and each student's points for them. */
 interface Breakdown {

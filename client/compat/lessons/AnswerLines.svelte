@@ -1,11 +1,11 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import type { Answered } from './answers.ts';
-  import { answerWords, askWords } from './script-words.ts';
+  import type { ScriptAnswer } from './answers.ts';
+  import { scriptAnswerWords, askWords } from './script-words.ts';
   import { sentences } from '../../ui/words/text.ts';
 
-  let { answers }: { answers: readonly Answered[] } = $props();
+  let { answers }: { answers: readonly ScriptAnswer[] } = $props();
 </script>
 
 <ul class="stack-3">
@@ -13,7 +13,7 @@
     <li>
       <b>{askWords(ask)}</b>
       <p>
-        {sentences([m.class_line_yours(), answerWords(answer)])}
+        {sentences([m.class_line_yours(), scriptAnswerWords(answer)])}
         <span class="chip">
           <Icon name={right ? 'check' : 'close'} />{right ? m.class_line_right() : m.class_line_wrong()}
         </span>

@@ -1,13 +1,14 @@
 <script lang="ts">
-  import type { Ask } from '../../../shared/compat/lessons/format.ts';
+  import type { FixedQuestionKind } from '../../../shared/compat/lessons/format.ts';
   import type { Answer } from '../../../shared/compat/lessons/questions.ts';
   import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import SeatName from '../../ui/parts/SeatName.svelte';
-  import { answerWords, askWords } from './script-words.ts';
+  import { scriptAnswerWords, askWords } from './script-words.ts';
 
   /** The answer buttons for a question. One press answers, except for the question of who knows a time. */
-  let { ask, armies, onanswer }: { ask: Ask; armies: number; onanswer: (answer: Answer) => void } = $props();
+  let { ask, armies, onanswer }: { ask: FixedQuestionKind; armies: number; onanswer: (answer: Answer) => void } =
+    $props();
 
   let known = $state.raw<readonly Seat[]>([]);
 
@@ -32,6 +33,6 @@
     </button>
   {/if}
   {#each answers as answer (answer)}
-    <button class="button capital" type="button" onclick={() => onanswer(answer)}>{answerWords(answer)}</button>
+    <button class="button capital" type="button" onclick={() => onanswer(answer)}>{scriptAnswerWords(answer)}</button>
   {/each}
 </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Question } from '../../../shared/compat/lessons/format.ts';
+  import type { FixedQuestion } from '../../../shared/compat/lessons/format.ts';
   import { lessons } from '../../../shared/protocols/paxos/lessons/lessons.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
@@ -8,11 +8,11 @@
   import AskSheet from '../../ui/parts/AskSheet.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
-  import { isRight, hasCome, keyOf, type Answer } from '../../../shared/compat/lessons/questions.ts';
-  import { answers, type Answered } from './answers.ts';
+  import { isRightReply, hasSeenEvent, fixedAnswerKey, type Answer } from '../../../shared/compat/lessons/questions.ts';
+  import { scriptAnswers, type ScriptAnswer } from './answers.ts';
   import AskForm from './AskForm.svelte';
   import { isAlone, lessonAt } from '../../game/model/room-view.ts';
-  import { askWords, gradeWords } from './script-words.ts';
+  import { askWords, answerFeedbackWords } from './script-words.ts';
   import type { PlayerGame } from '../../protocols/paxos/player-game.ts';
   import { positionFromView } from '../../../shared/protocols/paxos/questions/knowledge.ts';
   import { pictureOfPosition } from '../../protocols/paxos/questions/picture.ts';
@@ -23,23 +23,23 @@
   let { model, view, session }: { model: RoomModel; view: RoomView; session: string } = $props();
 
   // svelte-ignore state_referenced_locally (another game makes another component)
-  let answered = $state.raw<readonly Answered[]>(answers.of(session));
+  let answered = $state.raw<readonly ScriptAnswer[]>(scriptAnswers.of(session));
   /** The latest answer, kept until the player has read its grade. */
-  let graded = $state.raw<Answered | null>(null);
+  let graded = $state.raw<ScriptAnswer | null>(null);
 
   /** The view changes in place, so it is read through the game each time. */
   const game = $derived(model.play as PlayerGame | null);
   const questions = $derived(
     view.lesson === null || !isAlone(view)
       ? []
-      : ((lessonAt(lessons, view.lesson)?.questions ?? []) as readonly Question[]),
+      : ((lessonAt(lessons, view.lesson)?.questions ?? []) as readonly FixedQuestion[]),
   );
   /** The index of the due, unanswered question; -1 for none. */
   const index = $derived.by(() => {
     const play = game?.view;
     if (play === undefined || play.ended) return -1;
     if (graded !== null) return graded.index;
-    return questions.findIndex(({ at }, i) => !answered.some((one) => one.index === i) && hasCome(play, at));
+    return questions.findIndex(({ at }, i) => !answered.some((one) => one.index === i) && hasSeenEvent(play, at));
   });
   const question = $derived(questions[index] ?? null);
 
@@ -74,9 +74,9 @@
   /** The grade uses only the letters that this player has read. */
   function answer(given: Answer): void {
     if (question === null || game === null) return;
-    const right = isRight(game.view, question.ask, given);
-    const one: Answered = { index, ask: question.ask, answer: given, right };
-    answers.keep(session, one);
+    const right = isRightReply(game.view, question.ask, given);
+    const one: ScriptAnswer = { index, ask: question.ask, answer: given, right };
+    scriptAnswers.keep(session, one);
     // Also reports the answer to the person who assigned the lesson.
     if (view.attempt !== null) void model.arrange({ type: 'reply', question: one.index, answer: given });
     answered = [...answered, one];
@@ -96,12 +96,12 @@
         <!-- Screen readers announce a status only if its element exists before its text appears. -->
         <div class="no-gap stack-1" role="status">
           {#if graded !== null}
-            {@const key = keyOf(game.view, graded.ask)}
+            {@const key = fixedAnswerKey(game.view, graded.ask)}
             <p class="row-2 heading-4">
               <span class="row-2" class:fault-text={!graded.right}>
                 <Icon name={graded.right ? 'check' : 'warn'} />
               </span>
-              {gradeWords(graded, key.answer)}
+              {answerFeedbackWords(graded, key.answer)}
             </p>
             <p>{reasonWords(key.reason, view.armies)}</p>
             {#if graded.ask === 'known'}<p>{m.lesson_why_known()}</p>{/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ReleaseTrigger } from '../../../shared/engine/game/network.ts';
-  import { ASKS } from '../../../shared/compat/lessons/format.ts';
+  import { FIXED_QUESTION_KINDS } from '../../../shared/compat/lessons/format.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { askWords } from './script-words.ts';
   import type { EditedLesson } from '../../protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
@@ -18,7 +18,7 @@
     ['answered', m.own_moment_answered()],
   ]);
   const SEATS = $derived(anySeat(editing.settings.armies));
-  const QUESTIONS = $derived(ASKS.map((ask) => [ask, askWords(ask)] as const));
+  const QUESTIONS = $derived(FIXED_QUESTION_KINDS.map((ask) => [ask, askWords(ask)] as const));
 </script>
 
 <ListOf

@@ -1,17 +1,17 @@
 /** Stores a learner's answers to a version-1 lesson's questions, and whether each was right given the letters read. */
-import { ASKS, type Ask } from '../../../shared/compat/lessons/format.ts';
+import { FIXED_QUESTION_KINDS, type FixedQuestionKind } from '../../../shared/compat/lessons/format.ts';
 import type { Answer } from '../../../shared/compat/lessons/questions.ts';
 import { GameNotes, type Note } from '../../learning/lessons/game-notes.ts';
 
-export interface Answered extends Note {
-  readonly ask: Ask;
+export interface ScriptAnswer extends Note {
+  readonly ask: FixedQuestionKind;
   readonly answer: Answer;
 }
 
-export const answers = new GameNotes<Answered>(
+export const scriptAnswers = new GameNotes<ScriptAnswer>(
   'asked',
   ({ ask, answer }) =>
-    (ASKS as readonly unknown[]).includes(ask) &&
+    (FIXED_QUESTION_KINDS as readonly unknown[]).includes(ask) &&
     (answer === null || typeof answer === 'boolean' || (Array.isArray(answer) && answer.every(isText))),
 );
 

@@ -1,10 +1,10 @@
 /** A version-1 lesson's questions and scripted moves, in the reader's language. */
 import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-import type { Ask } from '../../../shared/compat/lessons/format.ts';
+import type { FixedQuestionKind } from '../../../shared/compat/lessons/format.ts';
 import type { Answer } from '../../../shared/compat/lessons/questions.ts';
 import type { LetterKind } from '../../../shared/protocols/paxos/letters.ts';
 import type { NotebookChange } from '../../../shared/protocols/paxos/play/commands.ts';
-import type { Answered, CueAction } from '../../../shared/compat/lessons/script.ts';
+import type { AnswerTarget, CueAction } from '../../../shared/compat/lessons/script.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { seatLabel } from '../../ui/words/seats.ts';
 import { capitalised, listed } from '../../ui/words/text.ts';
@@ -18,19 +18,19 @@ const QUESTIONS = {
   sure: m.lesson_ask_sure,
 };
 
-export const askWords = (ask: Ask): string => QUESTIONS[ask]();
+export const askWords = (ask: FixedQuestionKind): string => QUESTIONS[ask]();
 
-export function answerWords(answer: Answer): string {
+export function scriptAnswerWords(answer: Answer): string {
   if (answer === null) return m.question_unknown();
   if (typeof answer === 'boolean') return answer ? m.class_yes() : m.class_no();
   return answer.length === 0 ? m.class_nobody() : answer.map(seatLabel).join(m.list_comma());
 }
 
 /** `key` is the right answer. To the question of who knows, it says whether the player does. */
-export function gradeWords({ ask, right }: { ask: Ask; right: boolean }, key: Answer): string {
+export function answerFeedbackWords({ ask, right }: { ask: FixedQuestionKind; right: boolean }, key: Answer): string {
   if (right) return m.question_right();
   if (ask === 'known') return key === true ? m.lesson_ask_add_yourself() : m.lesson_ask_omit_yourself();
-  return m.question_wrong({ answer: capitalised(answerWords(key)) });
+  return m.question_wrong({ answer: capitalised(scriptAnswerWords(key)) });
 }
 
 export function cueActionWords(action: CueAction): string {
@@ -57,7 +57,7 @@ export function cueActionWords(action: CueAction): string {
 }
 
 /** The letter is always addressed to this player, so the recipient is omitted. */
-function letterOf({ from, kind, n }: Answered): string {
+function letterOf({ from, kind, n }: AnswerTarget): string {
   const number = n === undefined ? m.lesson_letter() : m.lesson_letter_number({ n });
   const letter =
     kind === undefined

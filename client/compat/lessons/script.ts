@@ -21,7 +21,7 @@ export function scriptedStep(here: LessonContext, view: PlayerView, letter: Requ
   const part = scriptIn(here.part);
   if (part === null || view.down || here.isDirected(view)) return usual;
   const cue = part.cues[part.done];
-  const asked = actOf(part, view);
+  const asked = scriptedCommand(part, view);
   if (letter !== null) {
     if (cue === undefined || asked?.type !== 'answer' || asked.re !== letter.id) return usual;
     const isMistake = hintsOn(view, asked).length > 0;
@@ -41,7 +41,7 @@ export function scriptedStep(here: LessonContext, view: PlayerView, letter: Requ
 }
 
 /** The act that the part asks for now; null while it asks for none. */
-export function actOf(given: LessonPartView | null, view: PlayerView): PlayerCommand | null {
+export function scriptedCommand(given: LessonPartView | null, view: PlayerView): PlayerCommand | null {
   const part = scriptIn(given);
   const cue = part?.due === true ? (part.cues[part.done] ?? null) : null;
   if (cue === null) return null;
@@ -68,7 +68,7 @@ function proofOf({ received }: PlayerView, pair: Pair): readonly string[] {
 }
 
 /** True if an officer may only follow their scripted part: cues remain, or the part says to rest afterwards. */
-export function isBound(given: LessonPartView | null): boolean {
+export function isBoundToScript(given: LessonPartView | null): boolean {
   const part = scriptIn(given);
   return part !== null && (part.done < part.cues.length || part.rests);
 }

@@ -1,14 +1,14 @@
 /** Follows the scripts of a version-1 lesson in a game that the dashboard watches. Without scripts, every seat is free. */
-import { stageBot } from '../../../shared/compat/lessons/script-bot.ts';
+import { scriptBotMove } from '../../../shared/compat/lessons/script-bot.ts';
 import {
   answerCue,
   dueCue,
-  followEvent,
-  isOver,
-  newParts,
-  type Parts,
+  advanceScripts,
+  isScriptOver,
+  newProgressBySeat,
+  type ProgressBySeat,
 } from '../../../shared/compat/lessons/script-progress.ts';
-import type { Stage } from '../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Letter } from '../../../shared/protocols/paxos/letters.ts';
 import { honestBot } from '../../../shared/protocols/paxos/play/bots/honest-bot.ts';
@@ -19,18 +19,18 @@ import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
 import type { RoomSettings } from '../../../shared/protocols/paxos/room/settings.ts';
 
 export class WatchedScripts {
-  readonly #parts: Parts;
+  readonly #parts: ProgressBySeat;
   /** The game time at which each seat's next scripted act became due. */
   readonly #since = new Map<Seat, number>();
 
   constructor(stage: RoomSettings['stage'] = {}) {
-    this.#parts = newParts(stage as Stage);
+    this.#parts = newProgressBySeat(stage as LessonScript);
   }
 
   /** `find` knows every letter of the game up to this event, its own included. */
   follow(event: GameEvent, find: (id: string) => Letter | null): void {
     const before = new Map([...this.#parts].map(([seat, part]) => [seat, dueCue(part)]));
-    followEvent(this.#parts, event, find);
+    advanceScripts(this.#parts, event, find);
     for (const [seat, part] of this.#parts) if (dueCue(part) !== before.get(seat)) this.#since.set(seat, event.at);
   }
 
@@ -46,7 +46,7 @@ export class WatchedScripts {
 
   rests(seat: Seat): boolean {
     const part = this.#parts.get(seat);
-    return part !== undefined && isOver(part) && part.plan.then === 'rest';
+    return part !== undefined && isScriptOver(part) && part.plan.then === 'rest';
   }
 
   /** Whether the script makes the letter's recipient wait before answering it. */
@@ -57,6 +57,6 @@ export class WatchedScripts {
 
   nextMove(view: PlayerView, temper: OfficerBotOptions, now: number): PlayerCommand | null {
     const part = this.#parts.get(view.seat);
-    return part === undefined ? honestBot(view, temper, now) : stageBot(view, part, temper, now);
+    return part === undefined ? honestBot(view, temper, now) : scriptBotMove(view, part, temper, now);
   }
 }

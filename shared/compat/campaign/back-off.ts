@@ -17,34 +17,34 @@ export interface BackOff {
   readonly resend: number;
 }
 
-export const backOffIn = ({ campaign }: Sender['header']): BackOff | undefined => campaign?.backOff;
+export const backOffIn = ({ campaign }: BackOffSender['header']): BackOff | undefined => campaign?.backOff;
 
 /** When one seat sent what, in game time. */
-export interface Sendings {
+export interface SendTimes {
   /** The first prepare under each number. */
   readonly ballots: Map<number, number>;
   /** The last sending of each letter, by `keyOf`. */
   readonly letters: Map<string, number>;
 }
 
-export const newSendings = (): Sendings => ({ ballots: new Map(), letters: new Map() });
+export const newSendTimes = (): SendTimes => ({ ballots: new Map(), letters: new Map() });
 
 const keyOf = (kind: string, to: Seat, content: object): string =>
   [kind, to, 'n' in content ? content.n : '', 'value' in content ? content.value : ''].join(' ');
 
-export function noteSending({ ballots, letters }: Sendings, letter: SentLetter, at: number): void {
+export function noteSendTime({ ballots, letters }: SendTimes, letter: SentLetter, at: number): void {
   if (letter.kind === 'prepare' && !ballots.has(letter.n)) ballots.set(letter.n, at);
   letters.set(keyOf(letter.kind, letter.to, letter), at);
 }
 
-export interface Sender {
+export interface BackOffSender {
   readonly header: { readonly armies: number; readonly campaign?: NightRules & { readonly backOff?: BackOff } };
   readonly seat: Seat;
-  readonly sendings: Sendings;
+  readonly sendings: SendTimes;
 }
 
 /** The game time from which this move is allowed. Only a new ballot or a repeated letter ever has to wait. */
-export function notBefore(sender: Sender, command: PlayerCommand): number {
+export function earliestMoveTime(sender: BackOffSender, command: PlayerCommand): number {
   const { header, sendings } = sender;
   const backOff = backOffIn(header);
   if (backOff === undefined || !('to' in command)) return 0;
@@ -54,7 +54,7 @@ export function notBefore(sender: Sender, command: PlayerCommand): number {
 }
 
 /** When this officer may start its next ballot. First ballots overlap, to create a rivalry. Later ones take turns if on time. */
-export function nextBallotAt({ header, seat, sendings: { ballots } }: Sender): number {
+export function nextBallotAt({ header, seat, sendings: { ballots } }: BackOffSender): number {
   const { starts = [], turn = 0 } = backOffIn(header) ?? {};
   const rivals = starts.filter((start) => start !== null);
   const last = rivals.at(-1) ?? 0;

@@ -11,7 +11,7 @@ import type { BotPolicy, BotTable } from '../../engine/room/hosting.ts';
 import { backOffIn, nextBallotAt } from './back-off.ts';
 import { dueInCampaign } from './due-move.ts';
 import { dealNight } from './nights.ts';
-import { senderIn, type NightState, type NightView } from './protocol.ts';
+import { backOffSenderIn, type NightState, type NightPlayerView } from './protocol.ts';
 
 /** Use it with the `protocol` in this folder, whose states and views it reads. */
 export function withNights(hosting: typeof paxosHosting): typeof paxosHosting {
@@ -24,7 +24,7 @@ export function withNights(hosting: typeof paxosHosting): typeof paxosHosting {
       const raid = state.header['raid'] as Seat | undefined;
       return {
         ...hosted,
-        newBot: (view, table) => nightPolicy(view as NightView, table),
+        newBot: (view, table) => nightPolicy(view as NightPlayerView, table),
         isMoveDue: (seat, now) => isMoveDueAtNight(state as NightState, seat, now),
         takeRaid: () => (raid !== undefined && isRaidDue(state, raid) ? raid : null),
       };
@@ -35,7 +35,7 @@ export function withNights(hosting: typeof paxosHosting): typeof paxosHosting {
 /** A bot leaves the retries to the people who are officers, and only steps in after this long. */
 const RESCUE_MS = 120_000;
 
-function nightPolicy(view: NightView, table: BotTable<PlayerView>): BotPolicy<PlayerCommand> {
+function nightPolicy(view: NightPlayerView, table: BotTable<PlayerView>): BotPolicy<PlayerCommand> {
   const timing = botTiming(view, table);
   const army = armyOf(view.seat);
   const wait = (): number => (table.people().some(isProposer) ? RESCUE_MS + 20_000 * army : timing.solo().patience);
@@ -56,7 +56,7 @@ function isMoveDueAtNight(state: NightState, seat: Seat, now: number): boolean {
   if (isAcceptor(seat) || referee.messages.down.has(seat)) return isDue;
   const { knowledge, proposer } = officerIn(referee, seat);
   if (knowledge.told.size + knowledge.known.size > 0) return isDue || !referee.orders.has(armyOf(seat));
-  return now >= nextBallotAt(senderIn(state, seat)) || (proposer.highest > 0 && isDue);
+  return now >= nextBallotAt(backOffSenderIn(state, seat)) || (proposer.highest > 0 && isDue);
 }
 
 /** A general is raided once its notebook holds a vote, and an officer once its proposal has left. */

@@ -4,27 +4,27 @@ import { armiesOf, type Seat } from '../../engine/game/seats.ts';
 import type { GameState } from '../../protocols/paxos/play/state.ts';
 import type { PlayerView } from '../../protocols/paxos/play/view.ts';
 import { definition as today, type Types } from '../../protocols/paxos/protocol.ts';
-import { newSendings, notBefore, noteSending, type Sender, type Sendings } from './back-off.ts';
+import { newSendTimes, earliestMoveTime, noteSendTime, type BackOffSender, type SendTimes } from './back-off.ts';
 
 export interface NightState extends GameState {
-  readonly sendings: Map<Seat, Sendings>;
+  readonly sendings: Map<Seat, SendTimes>;
   /** The seats of programs, which back off in their own way. */
   readonly programs: Set<Seat>;
 }
 
-export interface NightView extends PlayerView {
-  readonly sendings: Sendings;
+export interface NightPlayerView extends PlayerView {
+  readonly sendings: SendTimes;
 }
 
-export function senderIn({ header, sendings }: NightState, seat: Seat): Sender {
-  return { header, seat, sendings: sendings.get(seat) ?? newSendings() };
+export function backOffSenderIn({ header, sendings }: NightState, seat: Seat): BackOffSender {
+  return { header, seat, sendings: sendings.get(seat) ?? newSendTimes() };
 }
 
 /** The tolerance for a page whose clock runs a little ahead. A move must be accepted as soon as the page offers it. */
 const CLOCK_SKEW_MS = 1000;
 
 /** Paxos, which plays as it does today unless the header has a `campaign`. */
-export const protocol = defineProtocol<Omit<Types, 'state' | 'view'> & { state: NightState; view: NightView }>({
+export const protocol = defineProtocol<Omit<Types, 'state' | 'view'> & { state: NightState; view: NightPlayerView }>({
   ...today,
   extendState: (state) => Object.assign(today.extendState(state), { sendings: new Map(), programs: new Set<Seat>() }),
   evolve(state, event) {
@@ -32,14 +32,14 @@ export const protocol = defineProtocol<Omit<Types, 'state' | 'view'> & { state: 
     if (state.header.campaign === undefined) return;
     if (event.type === 'seated') state.programs[event.program && !event.bot ? 'add' : 'delete'](event.seat);
     if (event.type === 'sent') {
-      const { sendings } = senderIn(state, event.letter.from);
-      noteSending(sendings, event.letter, event.at);
+      const { sendings } = backOffSenderIn(state, event.letter.from);
+      noteSendTime(sendings, event.letter, event.at);
       state.sendings.set(event.letter.from, sendings);
     }
   },
   decide(state, move, seat, at) {
     const isPaced = state.header.campaign !== undefined && !state.programs.has(seat);
-    const wait = isPaced ? notBefore(senderIn(state, seat), move) - at : 0;
+    const wait = isPaced ? earliestMoveTime(backOffSenderIn(state, seat), move) - at : 0;
     if (wait > CLOCK_SKEW_MS) return { code: 'too-soon', params: { seconds: Math.ceil(wait / 1000) } };
     return today.decide(state, move, seat);
   },
@@ -54,9 +54,10 @@ export const protocol = defineProtocol<Omit<Types, 'state' | 'view'> & { state: 
   },
   // Calling last orders early would tell everyone that a time is chosen.
   bringsDawn: (state, arrivals) => state.header.campaign === undefined && today.bringsDawn(state, arrivals),
-  newView: (header, seat) => Object.assign(today.newView(header, seat), { sendings: newSendings() }),
+  newView: (header, seat) => Object.assign(today.newView(header, seat), { sendings: newSendTimes() }),
   viewEvent(view, event) {
-    if (view.header.campaign !== undefined && event.type === 'sent') noteSending(view.sendings, event.letter, event.at);
+    if (view.header.campaign !== undefined && event.type === 'sent')
+      noteSendTime(view.sendings, event.letter, event.at);
     return today.viewEvent(view, event);
   },
 });

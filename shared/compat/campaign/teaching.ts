@@ -2,19 +2,19 @@
 import { isProposer } from '../../engine/game/seats.ts';
 import type { teaching as paxosTeaching } from '../../protocols/paxos/class/teaching.ts';
 import { patienceOf } from '../../protocols/paxos/play/patience.ts';
-import { newSendings, nextBallotAt } from './back-off.ts';
+import { newSendTimes, nextBallotAt } from './back-off.ts';
 import { dueInCampaign } from './due-move.ts';
-import type { NightView } from './protocol.ts';
+import type { NightPlayerView } from './protocol.ts';
 
 /** An officer had no task in a night that ended before their turn, and a simulated student waits for that turn. */
-export function withTurns(teaching: typeof paxosTeaching): typeof paxosTeaching {
+export function withOfficerTurns(teaching: typeof paxosTeaching): typeof paxosTeaching {
   const { marking, playing } = teaching;
   return {
     ...teaching,
     marking: {
       ...marking,
       hadTask(record, seat) {
-        const turn = isProposer(seat) ? nextBallotAt({ header: record.header, seat, sendings: newSendings() }) : 0;
+        const turn = isProposer(seat) ? nextBallotAt({ header: record.header, seat, sendings: newSendTimes() }) : 0;
         return (record.events.at(-1)?.at ?? 0) >= turn && marking.hadTask(record, seat);
       },
     },
@@ -23,7 +23,7 @@ export function withTurns(teaching: typeof paxosTeaching): typeof paxosTeaching 
       nextMove: (view, now) =>
         view.header.campaign === undefined
           ? playing.nextMove(view, now)
-          : dueInCampaign(view as NightView, now, patienceOf(view)),
+          : dueInCampaign(view as NightPlayerView, now, patienceOf(view)),
     },
   };
 }

@@ -16,15 +16,15 @@ import { AttemptsWithScripts } from '../lessons/attempts.ts';
 import { OlderStudents } from '../mixed/older-students.ts';
 import { withOlderClients } from '../mixed/seating.ts';
 import { pauseForPoll, polledGames, RoomsWithPolls } from '../poll/rooms.ts';
-import { needsUpgrade, upgrade } from '../rounds/stored-plans.ts';
+import { needsAgendaUpgrade, upgradeAgenda } from '../rounds/stored-plans.ts';
 import { withoutDays } from '../wire/days.ts';
 import { viewForVersion } from '../wire/own-questions.ts';
 import { withoutSkips } from '../wire/skips.ts';
 import { withOldFields, withoutAbsence } from '../wire/views.ts';
 import { isRetiredCommand, type AnyClassCommand, type AnyStudentCommand } from './commands.ts';
 import { decideMixedInternal, decideRetiredStudent } from './decide.ts';
-import { anyInstruction } from './instructions.ts';
-import { forHost, forLog } from './log.ts';
+import { translateCommand } from './instructions.ts';
+import { asClassDecision, asClassEvents } from './log.ts';
 import { withKnownSteps } from '../wire/steps.ts';
 
 export class MixedClassroom extends Classroom {
@@ -45,8 +45,8 @@ export class MixedClassroom extends Classroom {
     version = WIRE_VERSION,
   ): Promise<void> {
     const isInTime = step === undefined || step === stepId(shownAgenda(this.decided.plan));
-    if (isInTime && !isRetiredCommand(command) && needsUpgrade(this.decided, command as ClassCommand, version))
-      this.log.append(null, () => forLog(upgrade(this.decided)));
+    if (isInTime && !isRetiredCommand(command) && needsAgendaUpgrade(this.decided, command as ClassCommand, version))
+      this.log.append(null, () => asClassEvents(upgradeAgenda(this.decided)));
     this.older.callRoll();
     if (isInTime && version < MARKING_SCHEME_SINCE) this.#recallDisconnected(command);
     await super.teach(id, command as ClassCommand, answer, step, version);
@@ -65,7 +65,7 @@ export class MixedClassroom extends Classroom {
 
   protected override decideStudent(student: Student, command: AnyStudentCommand): HostClassDecision {
     return command.type === 'guess' || command.type === 'hand-in'
-      ? forHost(decideRetiredStudent(this.decided, command, student))
+      ? asClassDecision(decideRetiredStudent(this.decided, command, student))
       : super.decideStudent(student, command);
   }
 
@@ -75,12 +75,14 @@ export class MixedClassroom extends Classroom {
 
   protected override instructionFor(command: AnyClassCommand, version: number): PreparedCommand {
     const { protocols, older } = this;
-    const instruction = anyInstruction(protocols, command, version, () => polledGames(this.#running()));
+    const instruction = translateCommand(protocols, command, version, () => polledGames(this.#running()));
     return {
       ...instruction,
       decide(state, context) {
         const decision = instruction.decide(state, context);
-        return forHost(withOlderClients(protocols, state, command.type, decision, context.playing, older.versions));
+        return asClassDecision(
+          withOlderClients(protocols, state, command.type, decision, context.playing, older.versions),
+        );
       },
     };
   }

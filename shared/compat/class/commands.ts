@@ -8,20 +8,20 @@ import { findProtocol } from '../../engine/game/protocol-id.ts';
 import { number, wholeNumber, seat, some } from '../../engine/game/schemas.ts';
 import { lessonId } from '../../learning/lessons/schema.ts';
 import { protocolId } from '../../engine/room/settings-schema.ts';
-import type { Guess } from '../poll/model.ts';
-import { OLD_KINDS, WALL_SCENES, type OldStep, type RoundsCommand } from '../rounds/model.ts';
+import type { PollGuess } from '../poll/model.ts';
+import { OLD_STEP_KINDS, WALL_SCENES, type OldStep, type RoundsCommand } from '../rounds/model.ts';
 import type { HandIn, Sheet, SheetCommand } from '../sheets/sheets.ts';
 
 export type RetiredCommand = Exclude<RoundsCommand, { readonly type: 'hold-wall' }> | SheetCommand;
 export type AnyClassCommand = ClassCommand | RoundsCommand | SheetCommand;
-export type RetiredStudentCommand = { readonly type: 'guess'; readonly guess: Guess } | HandIn;
+export type RetiredStudentCommand = { readonly type: 'guess'; readonly guess: PollGuess } | HandIn;
 export type AnyStudentCommand = StudentCommand | RetiredStudentCommand;
 
 const RETIRED = new Set(['step', 'plan', 'next-round', 'freeze', 'show', 'thaw', 'collect', 'drop-sheets']);
 export const isRetiredCommand = (command: AnyClassCommand): command is RetiredCommand => RETIRED.has(command.type);
 
 const oldStep: v.GenericSchema<unknown, OldStep> = v.strictObject({
-  kind: v.picklist(OLD_KINDS),
+  kind: v.picklist(OLD_STEP_KINDS),
   minutes: v.nullable(v.pipe(number, v.maxValue(AGENDA_LIMITS.minutes))),
   lesson: v.exactOptional(v.nullable(lessonId)),
 });
@@ -45,7 +45,7 @@ export function oldStudentCommands(protocols: Outlined) {
   return [v.strictObject({ type: v.literal('guess'), guess }), handIn(protocols)] as const;
 }
 
-const guess: v.GenericSchema<unknown, Guess> = v.strictObject({
+const guess: v.GenericSchema<unknown, PollGuess> = v.strictObject({
   chosen: v.nullable(v.boolean()),
   value: v.nullable(v.pipe(v.string('time'), v.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'time'))),
   open: v.nullable(v.boolean()),

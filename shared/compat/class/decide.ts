@@ -6,16 +6,16 @@ import type { Student } from '../../class/model/people.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
 import { isOnMissions } from '../../class/steps/missions.ts';
 import { canPlayIn, decideKnownMission, isMarching, type Versions } from '../mixed/seating.ts';
-import { askThatIsOn, decideGuess } from '../poll/poll.ts';
+import { activePoll, decideGuess } from '../poll/poll.ts';
 import { decideHandIn, NO_SHEETS, sheetKey } from '../sheets/sheets.ts';
 import type { RetiredStudentCommand } from './commands.ts';
-import { done, refuse, type StoredClass, type StoredDecision } from './log.ts';
+import { acceptStored, refuse, type StoredClass, type StoredDecision } from './log.ts';
 
 export function decideRetiredStudent(state: StoredClass, command: RetiredStudentCommand, by: Student): StoredDecision {
   const enrolled = state.students.get(by);
   if (enrolled === undefined) return refuse('unknown-student');
   if (command.type === 'guess') return decideGuess(state, command.guess, by);
-  return done(...decideHandIn(state.sheets ?? NO_SHEETS, command, by, sheetKey(state.code, enrolled.token)));
+  return acceptStored(...decideHandIn(state.sheets ?? NO_SHEETS, command, by, sheetKey(state.code, enrolled.token)));
 }
 
 export function decideMixedInternal(
@@ -34,7 +34,7 @@ export function decideMixedInternal(
   const mayJoin = (room: string): boolean =>
     isMarching(protocols, state)
       ? canPlayIn(state, room, version, versions)
-      : !askThatIsOn(state) || isOnMissions(state);
+      : !activePoll(state) || isOnMissions(state);
   const events = decision.events.filter(
     (event) => event.type !== 'placed' || !event.place || mayJoin(event.place.room),
   );

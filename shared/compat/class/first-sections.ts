@@ -39,7 +39,7 @@ export function withFirstSections(state: Edited, register: Register): Register {
 }
 
 /** A student whose groups haven't changed stays in their section. */
-export function earlierUpload(
+export function legacyRosterUpload(
   state: Edited,
   before: readonly RosterEntry[],
   students: readonly RosterEntry[],

@@ -29,22 +29,22 @@ import {
   RECORDS_SINCE,
 } from '../../wire/wire.ts';
 import type { PolledGames } from '../poll/model.ts';
-import { askThatIsOn, freeze, show, thaw } from '../poll/poll.ts';
+import { activePoll, startPoll, showPollResults, endPoll } from '../poll/poll.ts';
 import { oldRotation } from '../rounds/rotation.ts';
-import { oldChangeFor, oldStepEndsGames, takeOldStep } from '../rounds/rounds.ts';
+import { oldStepChangeFor, oldStepEndsGames, takeOldStep } from '../rounds/rounds.ts';
 import { withoutRounds, withStoredFields } from '../rounds/stored-plans.ts';
 import { decideSheets, NO_SHEETS } from '../sheets/sheets.ts';
 import { isRetiredCommand, type AnyClassCommand, type RetiredCommand } from './commands.ts';
-import { done, forHost, refuse, type StoredClass, type StoredDecision } from './log.ts';
+import { acceptStored, asClassDecision, refuse, type StoredClass, type StoredDecision } from './log.ts';
 import { withKeptMastery } from '../wire/mastery.ts';
-import { fitted, startedBy, withHiddenFields } from '../wire/steps.ts';
+import { fitStepsToProtocol, stepAsStartedBy, withHiddenFields } from '../wire/steps.ts';
 import type { Deciding } from '../../class/model/class-part.ts';
 
 /** The policy of the release that has this wire version. */
 function policyOf(version: number): Policy {
   return {
     ...POLICY,
-    shown: (step) => startedBy(version, step),
+    shown: (step) => stepAsStartedBy(version, step),
     countsEarlier: version >= EARLIER_ACTIVITIES_SINCE,
     keepsPairs: version < CLASS_BATTLES_SINCE,
     ...(version < COUNTING_SINCE && { countedBy: 'students' }),
@@ -79,7 +79,7 @@ function policyIn(state: ClassState, command: ClassCommand, version: number, isP
 }
 
 /** `games` reads the running games, which a poll asks about. */
-export function anyInstruction(
+export function translateCommand(
   protocols: ClassProtocols,
   sent: AnyClassCommand,
   version: number,
@@ -98,7 +98,7 @@ export function anyInstruction(
     ...prepareCommand(protocols, command),
     newRooms: (state, context) => today(state, context).newRooms(state, context),
     decide: (state, context) =>
-      forHost(
+      asClassDecision(
         decideAsBefore(protocols, state, command, version, context) ?? today(state, context).decide(state, context),
       ),
   };
@@ -112,9 +112,9 @@ function decideAsBefore(
   version: number,
   context: DecisionContext,
 ): StoredDecision | null {
-  if (command.type === 'seat' && askThatIsOn(state)) return refuse('frozen');
+  if (command.type === 'seat' && activePoll(state)) return refuse('frozen');
   if (command.type === 'drop-lesson' && version < MEETING_LIST_SINCE && state.lessons.has(command.lesson))
-    return done({ type: 'lesson-dropped', lesson: command.lesson });
+    return acceptStored({ type: 'lesson-dropped', lesson: command.lesson });
   if (version < CLASS_BATTLES_SINCE) {
     const decision = decideWithoutBattles(protocols, state, command, version, context);
     if (decision !== null) return decision;
@@ -126,12 +126,12 @@ function decideAsBefore(
     const { student } = command;
     const decision = decideClass(protocols, state, { type: 'dismiss', student }, context);
     if (!decision.ok) return decision;
-    return done(...decision.events.filter(({ type }) => type !== 'withdrew'), { type: 'left', student });
+    return acceptStored(...decision.events.filter(({ type }) => type !== 'withdrew'), { type: 'left', student });
   }
   // Such a client can't move a discussion back, so an earlier stage only means that its view is stale.
   const stage = currentDiscussion(state)?.stage;
   const lags = command.type === 'advance-discussion' && stage !== undefined && command.stage !== stageAfter(stage);
-  return lags && decideClass(protocols, state, command, context).ok ? done() : null;
+  return lags && decideClass(protocols, state, command, context).ok ? acceptStored() : null;
 }
 
 /** Null unless battles that the sender can't see would refuse or undo the command. */
@@ -146,7 +146,7 @@ function decideWithoutBattles(
   if (plan.steps.every(({ kind }) => kind !== 'battles')) return null;
   const withSteps = (steps: readonly StoredStep[], one: ClassCommand, ...more: ClassEvent[]): StoredDecision => {
     const decision = decideClass(protocols, { ...state, plan: { ...plan, steps } }, one, context);
-    return decision.ok ? done(...more, ...decision.events) : decision;
+    return decision.ok ? acceptStored(...more, ...decision.events) : decision;
   };
   switch (command.type) {
     case 'close':
@@ -156,7 +156,7 @@ function decideWithoutBattles(
         ...[...placesIn(state, command.room).keys()].map((one) => placedByHand(one, null)),
       );
     case 'settle': {
-      const steps = fitted(protocols, command.settings.room, plan.steps, version);
+      const steps = fitStepsToProtocol(protocols, command.settings.room, plan.steps, version);
       return steps === plan.steps ? null : withSteps(steps, command, { type: 'planned', steps });
     }
     case 'set-steps': {
@@ -197,10 +197,12 @@ function retiredInstruction(
     endsGames: ({ plan }) => step !== null && oldStepEndsGames(plan, step),
     newRooms(state, context) {
       const all = newCommandContext(protocols, state, context, policy);
-      return roomsForStep(state, step && oldChangeFor(state, step, all), all);
+      return roomsForStep(state, step && oldStepChangeFor(state, step, all), all);
     },
     decide: (state, context) =>
-      forHost(decideRetired(state, command, { ...newCommandContext(protocols, state, context, policy), ...games() })),
+      asClassDecision(
+        decideRetired(state, command, { ...newCommandContext(protocols, state, context, policy), ...games() }),
+      ),
   };
 }
 
@@ -222,16 +224,16 @@ function decideRetired(state: StoredClass, command: RetiredCommand, context: Dec
     }
     case 'next-round':
       if (context.playing.size > 0) return refuse('game-on');
-      if (askThatIsOn(state)) return refuse('frozen');
-      return done(...nextRound(protocol.outline, state, command.rotate ? policy : null));
+      if (activePoll(state)) return refuse('frozen');
+      return acceptStored(...nextRound(protocol.outline, state, command.rotate ? policy : null));
     case 'freeze':
-      return freeze(state, command.rooms, context);
+      return startPoll(state, command.rooms, context);
     case 'show':
-      return show(state, context);
+      return showPollResults(state, context);
     case 'thaw':
-      return thaw(state, context);
+      return endPoll(state, context);
     case 'collect':
     case 'drop-sheets':
-      return done(...decideSheets(state.sheets ?? NO_SHEETS, command));
+      return acceptStored(...decideSheets(state.sheets ?? NO_SHEETS, command));
   }
 }

@@ -17,12 +17,12 @@ export type StoredDecision =
   | { readonly ok: true; readonly events: readonly StoredEvent[] }
   | { readonly ok: false; readonly code: WireRefusal };
 
-export const done = (...events: StoredEvent[]): StoredDecision => ({ ok: true, events });
+export const acceptStored = (...events: StoredEvent[]): StoredDecision => ({ ok: true, events });
 export const refuse = (code: WireRefusal): StoredDecision => ({ ok: false, code });
 
 /** Today's host stores any event that it is given, and reads it back through `evolveStored`. */
-export const forHost = (decision: StoredDecision): ClassDecision => decision as ClassDecision;
-export const forLog = (events: readonly StoredEvent[]): readonly ClassEvent[] => events as readonly ClassEvent[];
+export const asClassDecision = (decision: StoredDecision): ClassDecision => decision as ClassDecision;
+export const asClassEvents = (events: readonly StoredEvent[]): readonly ClassEvent[] => events as readonly ClassEvent[];
 
 export function evolveStored(protocols: Outlined, state: StoredClass, event: StoredEvent): StoredClass {
   const { asks, sheets } = state;

@@ -16,13 +16,13 @@ function isTiedByName({ listed, parts: [own, ...merged], adjustments }: StudentR
 }
 
 /** Takes a pseudonym that is about to be renamed out of the record that it shares because of its name. */
-export function detached(register: Register, who: string): Register {
+export function detachPseudonym(register: Register, who: string): Register {
   const own = recordOf(register, who);
   return own && own.pseudonyms.length > 1 && isTiedByName(own) ? withPseudonym(register, who, null) : register;
 }
 
 /** Moves a pseudonym that is alone in its record to the work that was done under its name. */
-export function attached(register: Register, who: string, nameOf: NameOf): Register {
+export function attachPseudonym(register: Register, who: string, nameOf: NameOf): Register {
   const [own, name] = [recordOf(register, who), nameOf(who)];
   if (own === null || name === null || own.pseudonyms.length > 1 || !isTiedByName(own)) return register;
   const other = recordsIn(register).find(
@@ -32,7 +32,7 @@ export function attached(register: Register, who: string, nameOf: NameOf): Regis
 }
 
 /** Gives a pseudonym a record of its own, off the roster. */
-export function setApart(register: Register, who: string): Register {
+export function isolatePseudonym(register: Register, who: string): Register {
   const own = recordOf(register, who);
   return own && (own.listed !== null || own.pseudonyms.length > 1) ? separatePseudonym(register, own, who) : register;
 }

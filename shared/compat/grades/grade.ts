@@ -3,11 +3,11 @@ import type { Grade, GradePart, GradeStanding } from '../../class/model/marks.ts
 import type { Result } from '../../learning/lessons/result.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { StudentActivity } from '../../class/marks/activity-by-person.ts';
-import { QUESTIONS } from '../poll/guess-grades.ts';
+import { POLL_QUESTIONS } from '../poll/guess-grades.ts';
 import type { GuessGrades } from '../poll/model.ts';
 
 /** What each part of a class's grade is worth. */
-export const WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;
+export const GRADE_WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;
 /** With this many broken rules, the `rules` part earns no points. */
 const MOST_BROKEN = 4;
 
@@ -17,55 +17,58 @@ export interface GradedGame {
 }
 
 /** A question that was asked during a pause. */
-export interface Asked {
+export interface GradedPoll {
   readonly on: boolean;
   readonly asked: readonly { readonly student: Student }[];
   readonly guesses: readonly { readonly student: Student; readonly grades: GuessGrades }[];
 }
 
 /** `student`: null for somebody who never came. */
-export function classGrade(student: Student | null, games: readonly GradedGame[], asks: readonly Asked[]): Grade {
+export function classGrade(student: Student | null, games: readonly GradedGame[], asks: readonly GradedPoll[]): Grade {
   const own = games.flatMap(({ round, activity }) =>
     activity.filter((one) => one.student === student).map((one) => ({ round, ...one })),
   );
   const rounds = new Set(own.map(({ round }) => round)).size;
   const acted = new Set(own.filter((one) => one.acted).map(({ round }) => round)).size;
   const broken = sum(own.map((one) => one.broken));
-  const answers = answersOf(student, asks);
+  const answers = countPollAnswers(student, asks);
   const standing = student === null ? 'absent' : rounds === 0 ? 'unseated' : acted === 0 ? 'idle' : 'active';
   // If nothing was asked, the other parts are scaled up to total 100.
-  const scale = answers.all === 0 ? 100 / (WEIGHTS.part + WEIGHTS.rules) : 1;
+  const scale = answers.all === 0 ? 100 / (GRADE_WEIGHTS.part + GRADE_WEIGHTS.rules) : 1;
   const worth = (weight: number, share: number) => (standing === 'active' ? Math.round(weight * share) : 0);
   return graded(standing, sum(own.map(({ lasted }) => lasted)), [
-    { what: 'part', count: acted, all: rounds, points: worth(WEIGHTS.part * scale, acted / rounds) },
+    { what: 'part', count: acted, all: rounds, points: worth(GRADE_WEIGHTS.part * scale, acted / rounds) },
     {
       what: 'answers',
       ...answers,
-      points: answers.all === 0 ? 0 : worth(WEIGHTS.answers, answers.count / answers.all),
+      points: answers.all === 0 ? 0 : worth(GRADE_WEIGHTS.answers, answers.count / answers.all),
     },
     {
       what: 'rules',
       count: broken,
       all: MOST_BROKEN,
-      points: worth(WEIGHTS.rules * scale, Math.max(0, 1 - broken / MOST_BROKEN)),
+      points: worth(GRADE_WEIGHTS.rules * scale, Math.max(0, 1 - broken / MOST_BROKEN)),
     },
   ]);
 }
 
 /** A question counts once it has ended, if at least one student answered it. */
-function isCounted({ on, guesses }: Pick<Asked, 'on' | 'guesses'>): boolean {
+function isCounted({ on, guesses }: Pick<GradedPoll, 'on' | 'guesses'>): boolean {
   return !on && guesses.length > 0;
 }
 
 /** Only asked questions count. Everybody gets at least the same two questions, and not answering counts as both wrong. */
 const AT_LEAST = 2;
 
-export function answersOf(student: Student | null, asks: readonly Asked[]): Pick<GradePart, 'count' | 'all'> {
+export function countPollAnswers(
+  student: Student | null,
+  asks: readonly GradedPoll[],
+): Pick<GradePart, 'count' | 'all'> {
   const parts = asks.filter(isCounted).flatMap(({ asked, guesses }) => {
     if (!asked.some((one) => one.student === student)) return [];
     const grades = guesses.find((one) => one.student === student)?.grades;
     if (grades === undefined) return [{ count: 0, all: AT_LEAST }];
-    const given = QUESTIONS.filter((question) => grades[question] !== null);
+    const given = POLL_QUESTIONS.filter((question) => grades[question] !== null);
     return [{ count: given.filter((question) => grades[question] === 'right').length, all: given.length }];
   });
   return { count: sum(parts.map(({ count }) => count)), all: sum(parts.map(({ all }) => all)) };

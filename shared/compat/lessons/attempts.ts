@@ -2,13 +2,13 @@
 import type { Assignment } from '../../class/model/homework.ts';
 import { Attempts, type AttemptGame, type AttemptRequest } from '../../host/class/attempts.ts';
 import { SCENES_SINCE } from '../../wire/wire.ts';
-import { scriptAt } from './built-in.ts';
+import { assignedScriptFor } from './built-in.ts';
 import { withoutScript } from './format.ts';
 
 export class AttemptsWithScripts extends Attempts {
   protected override gameFor(request: AttemptRequest, assignment: Assignment | null): AttemptGame | null {
     const { version, role } = request;
-    const script = scriptAt(version, assignment);
+    const script = assignedScriptFor(version, assignment);
     const game = script ? { lesson: script, isSent: false, script } : super.gameFor(request, assignment);
     if (game === null) return null;
     // A client that has today's built-in lessons must be sent an earlier one like a custom lesson.

@@ -8,13 +8,13 @@ import { SCENES_SINCE } from '../../wire/wire.ts';
 import lessons from './built-in.json' with { type: 'json' };
 
 /** Undefined if the client can play today's lesson, or if the lesson is newer than the client. */
-export function scriptFor(wireVersion: number, id: string): Lesson | undefined {
+export function scriptLessonFor(wireVersion: number, id: string): Lesson | undefined {
   return wireVersion < SCENES_SINCE ? (lessons as unknown as Lesson[]).find((one) => one.id === id) : undefined;
 }
 
 /** The lesson that this client plays instead of the assigned one, if any. */
-export function scriptAt(wireVersion: number, assignment: Assignment | null): Lesson | undefined {
+export function assignedScriptFor(wireVersion: number, assignment: Assignment | null): Lesson | undefined {
   if (assignment === null || 'task' in assignment || assignment.own || assignment.lesson.scene === undefined)
     return undefined;
-  return scriptFor(wireVersion, assignment.lesson.id);
+  return scriptLessonFor(wireVersion, assignment.lesson.id);
 }

@@ -1,5 +1,5 @@
 /** Finds what can't be played in a version-1 lesson, such as a script in which an officer answers. */
-import type { CueAction, SeatScript, Stage } from './script.ts';
+import type { CueAction, SeatScript, LessonScript } from './script.ts';
 import { armyOf, isAcceptor, type Seat } from '../../engine/game/seats.ts';
 import { isRuleForSeat } from '../../protocols/paxos/room/settings-schema.ts';
 import type { LessonFault } from '../../learning/lessons/fault.ts';
@@ -28,11 +28,11 @@ export function scriptLessonFaults(given: Lesson, shape: ShapeReport): readonly 
 }
 
 /** Checks the script in a room's settings, whose shape has been validated already. */
-export function isSoundStage(stage: Stage, armies: number): boolean {
+export function isValidScript(stage: LessonScript, armies: number): boolean {
   return scriptsIn(stage).every(([seat, script]) => scriptFaults(seat, script, armies, () => true).length === 0);
 }
 
-const scriptsIn = (stage: Stage) => Object.entries(stage) as [Seat, SeatScript][];
+const scriptsIn = (stage: LessonScript) => Object.entries(stage) as [Seat, SeatScript][];
 
 /** A seat with no decision, or no question, could never reach the goal of getting them right. */
 function unreachableGoals(lesson: ScriptLesson, { sound, armies }: ShapeReport): readonly LessonFault[] {

@@ -2,12 +2,12 @@
 import * as today from '../../protocols/paxos/lessons/files/check.ts';
 import { scriptLessonFaults } from './faults.ts';
 import { SCRIPT_FORMAT } from './format.ts';
-import { isVersion1, SCRIPT_LESSON } from './schema.ts';
+import { isVersion1, LESSON_V1_SCHEMA } from './schema.ts';
 
 const VERSION_1: today.OlderFormat = {
   name: SCRIPT_FORMAT,
   is: isVersion1,
-  schema: SCRIPT_LESSON,
+  schema: LESSON_V1_SCHEMA,
   plotFaults: scriptLessonFaults,
 };
 

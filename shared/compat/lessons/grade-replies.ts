@@ -7,8 +7,8 @@ import { isProtocolEvent, type SessionRecord } from '../../protocols/paxos/play/
 import { redactForPlayer, redactionContext } from '../../protocols/paxos/play/redact.ts';
 import { newView, viewEvent } from '../../protocols/paxos/play/view.ts';
 import type { Role } from '../../learning/lessons/goals.ts';
-import type { Question } from './format.ts';
-import { isRight, hasCome } from './questions.ts';
+import type { FixedQuestion } from './format.ts';
+import { isRightReply, hasSeenEvent } from './questions.ts';
 import type { AnswerMark } from '../../learning/lessons/result.ts';
 import { advance, newReferee } from '../../protocols/paxos/referee.ts';
 import type { LessonAnswer } from '../../engine/room/events.ts';
@@ -23,7 +23,7 @@ export function gradeReplies(
 ): { readonly marks: readonly AnswerMark[]; readonly evidence: readonly Evidence[] } {
   if (questions.length === 0) return { marks: [], evidence: [] };
   const record = played as SessionRecord;
-  const marks = gradeAnswers(record, role, questions as readonly Question[], replies);
+  const marks = gradeAnswers(record, role, questions as readonly FixedQuestion[], replies);
   const evidence = replies.flatMap(({ question, answer }): Evidence[] => {
     const mark = marks[question] ?? null;
     const seed = `${record.header.id} ${question}`;
@@ -37,7 +37,7 @@ export function gradeReplies(
 export function gradeAnswers(
   { header, events }: SessionRecord,
   role: Role,
-  questions: readonly Question[],
+  questions: readonly FixedQuestion[],
   replies: readonly LessonAnswer[],
 ): readonly AnswerMark[] {
   const marks = questions.map((): AnswerMark => null);
@@ -50,8 +50,8 @@ export function gradeAnswers(
     while (waiting[0] !== undefined && waiting[0].seq <= seq) {
       const { question: index, answer } = waiting.shift() as LessonAnswer;
       const question = questions[index];
-      if (question === undefined || !hasCome(view, question.at)) continue;
-      marks[index] = isRight(view, question.ask, answer) ? 'right' : 'wrong';
+      if (question === undefined || !hasSeenEvent(view, question.at)) continue;
+      marks[index] = isRightReply(view, question.ask, answer) ? 'right' : 'wrong';
     }
   };
   for (const event of events) {

@@ -7,9 +7,9 @@ import type { PlayerView } from '../../protocols/paxos/play/view.ts';
 import { botTiming } from '../../protocols/paxos/room/bot-policy.ts';
 import type { hosting as paxosHosting } from '../../protocols/paxos/room/hosting.ts';
 import type { BotPolicy, BotTable } from '../../engine/room/hosting.ts';
-import { stageBot } from './script-bot.ts';
-import { dueCue, followEvent, newParts, type Part } from './script-progress.ts';
-import { LEAST_PATIENCE, type ScriptView, type Stage } from './script.ts';
+import { scriptBotMove } from './script-bot.ts';
+import { dueCue, advanceScripts, newProgressBySeat, type Part } from './script-progress.ts';
+import { LEAST_PATIENCE, type ScriptView, type LessonScript } from './script.ts';
 
 export function withScripts(hosting: typeof paxosHosting): typeof paxosHosting {
   return {
@@ -17,7 +17,7 @@ export function withScripts(hosting: typeof paxosHosting): typeof paxosHosting {
     forGame(state) {
       const hosted = hosting.forGame(state);
       const { scene, stage = {} } = state.header;
-      const parts = newParts(stage as Stage);
+      const parts = newProgressBySeat(stage as LessonScript);
       if (parts.size === 0) return hosted;
       // A scene's director plays its bots. If the script has only secret orders, just add the script fields that clients expect.
       if (scene !== undefined && [...parts.values()].every(({ cues }) => cues.length === 0)) {
@@ -31,7 +31,7 @@ export function withScripts(hosting: typeof paxosHosting): typeof paxosHosting {
           const part = parts.get(view.seat);
           return part === undefined ? hosted.newBot(view, table) : scriptPolicy(view, table, part);
         },
-        follow: (event) => followEvent(parts, event, (id) => letterOf(state.referee.messages, id)),
+        follow: (event) => advanceScripts(parts, event, (id) => letterOf(state.referee.messages, id)),
         parts() {
           views = new Map([...parts].map(([seat, part]) => [seat, viewOf(part, views.get(seat))]));
           return views;
@@ -61,7 +61,7 @@ export function scriptPolicy(view: PlayerView, table: BotTable<PlayerView>, part
     hasTimeouts: !isAcceptor(view.seat),
     next(now) {
       if (timing.isEarly(now)) return null;
-      return isScripted ? stageBot(view, part, timing.solo(), now) : honestBot(view, timing.inCompany(), now);
+      return isScripted ? scriptBotMove(view, part, timing.solo(), now) : honestBot(view, timing.inCompany(), now);
     },
     // The scripted move can never succeed. The bot plays on without the script instead of retrying forever.
     replan() {

@@ -4,14 +4,14 @@ import { deduce } from '../../protocols/paxos/questions/deductions.ts';
 import { deduceIsChosen, deduceIsOpen, positionFromView } from '../../protocols/paxos/questions/knowledge.ts';
 import type { Reason } from '../../protocols/paxos/questions/question.ts';
 import type { LessonAnswer } from '../../engine/room/events.ts';
-import type { Ask } from './format.ts';
+import type { FixedQuestionKind } from './format.ts';
 import { matchesLetter } from '../../engine/game/network.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { LetterEvent } from './script.ts';
 
 export type Answer = LessonAnswer['answer'];
 
-export interface Key {
+export interface FixedAnswerKey {
   /** Null for "I can't tell". For `known`, whether the player's own seat belongs in the answer. */
   readonly answer: boolean | null;
   readonly reason: Reason;
@@ -35,11 +35,11 @@ export function timesSeen({ sent, received }: PlayerView, moment: LetterEvent): 
   }
 }
 
-export function hasCome(view: PlayerView, moment: LetterEvent): boolean {
+export function hasSeenEvent(view: PlayerView, moment: LetterEvent): boolean {
   return timesSeen(view, moment) >= (moment.times ?? 1);
 }
 
-export function keyOf(view: PlayerView, ask: Ask): Key {
+export function fixedAnswerKey(view: PlayerView, ask: FixedQuestionKind): FixedAnswerKey {
   if (ask === 'sure') return { answer: false, reason: { code: 'last-letter' } };
   const aboutChosen = ask !== 'open';
   if (view.header.letters === 'announcements') return { answer: !aboutChosen, reason: { code: 'no-proposals' } };
@@ -55,8 +55,8 @@ export function keyOf(view: PlayerView, ask: Ask): Key {
   return { answer: ask === 'you-know' || ask === 'known' ? false : null, reason };
 }
 
-export function isRight(view: PlayerView, ask: Ask, answer: Answer): boolean {
-  const key = keyOf(view, ask);
+export function isRightReply(view: PlayerView, ask: FixedQuestionKind, answer: Answer): boolean {
+  const key = fixedAnswerKey(view, ask);
   // A player need not trust an announcement, and a lesson's story may not mention that the other officers stay out.
   const mayDoubt = key.reason.code === 'announced' || key.reason.code === 'no-rivals';
   if (ask === 'chosen' || ask === 'open') return answer === key.answer || (mayDoubt && answer === null);

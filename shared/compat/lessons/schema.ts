@@ -1,7 +1,14 @@
 /** The schema of a version-1 lesson, as a file and in a room's settings. The semantic checks are in faults.ts. */
 import * as v from 'valibot';
-import { ASKS, SCRIPT_FORMAT, type ScriptLesson } from './format.ts';
-import { LEAST_PATIENCE, TEMPERS, type CueAction, type LetterEvent, type SeatScript, type Stage } from './script.ts';
+import { FIXED_QUESTION_KINDS, SCRIPT_FORMAT, type ScriptLesson } from './format.ts';
+import {
+  LEAST_PATIENCE,
+  BOT_FLAWS,
+  type CueAction,
+  type LetterEvent,
+  type SeatScript,
+  type LessonScript,
+} from './script.ts';
 import { acceptor, durationSchema, number, seat, some } from '../../engine/game/schemas.ts';
 import { LESSON_FORMAT } from '../../learning/lessons/lesson.ts';
 import { MOST_QUESTIONS } from '../../learning/lessons/schema.ts';
@@ -23,22 +30,25 @@ const action: v.GenericSchema<unknown, CueAction> = v.variant('type', [
 const script: v.GenericSchema<unknown, SeatScript> = v.strictObject({
   cues: v.exactOptional(listOf(v.strictObject({ when: v.nullable(moment), do: action }), 0, 20)),
   then: v.exactOptional(v.picklist(['play', 'rest'])),
-  temper: v.exactOptional(v.picklist(TEMPERS)),
+  temper: v.exactOptional(v.picklist(BOT_FLAWS)),
   patience: v.exactOptional(v.pipe(durationSchema, v.minValue(LEAST_PATIENCE, 'a-second-to-an-hour'))),
   used: v.exactOptional(number),
   breaks: v.exactOptional(ruleSchema),
 });
 
-export const STAGE = v.record(v.pipe(v.string(), seat), script) as v.GenericSchema<unknown, Stage>;
+export const LESSON_SCRIPT_SCHEMA = v.record(v.pipe(v.string(), seat), script) as v.GenericSchema<
+  unknown,
+  LessonScript
+>;
 
-const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(ASKS) }), 0, MOST_QUESTIONS);
+const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(FIXED_QUESTION_KINDS) }), 0, MOST_QUESTIONS);
 
-export const SCRIPT_LESSON_IN_ROOM = v.strictObject({ ...PLAYER_FIELDS, questions });
+export const ROOM_LESSON_V1_SCHEMA = v.strictObject({ ...PLAYER_FIELDS, questions });
 
-export const SCRIPT_LESSON = v.strictObject({
+export const LESSON_V1_SCHEMA = v.strictObject({
   format: v.literal(SCRIPT_FORMAT),
   ...LESSON_FIELDS,
-  stage: STAGE,
+  stage: LESSON_SCRIPT_SCHEMA,
   questions,
 } satisfies Readonly<Record<keyof ScriptLesson, unknown>>);
 

@@ -7,7 +7,7 @@ import { stateFromNotebook } from '../../protocols/paxos/acceptor-state.ts';
 import type { Request } from '../../protocols/paxos/letters.ts';
 import { isAcceptor } from '../../engine/game/seats.ts';
 import type { PlayerCommand } from '../../protocols/paxos/play/commands.ts';
-import { answerCue, dueCue, isOver, type Part } from './script-progress.ts';
+import { answerCue, dueCue, isScriptOver, type Part } from './script-progress.ts';
 import type { CueAction } from './script.ts';
 import type { PlayerView } from '../../protocols/paxos/play/view.ts';
 import { hintsOn } from '../../protocols/paxos/play/help.ts';
@@ -16,7 +16,12 @@ import { claimOf, officerBot, type OfficerBotOptions } from '../../protocols/pax
 import { twoGeneralsBot, honestBot } from '../../protocols/paxos/play/bots/honest-bot.ts';
 
 /** The next act, or null while there is nothing to do. `now` is game time. */
-export function stageBot(view: PlayerView, part: Part, temper: OfficerBotOptions, now: number): PlayerCommand | null {
+export function scriptBotMove(
+  view: PlayerView,
+  part: Part,
+  temper: OfficerBotOptions,
+  now: number,
+): PlayerCommand | null {
   const cue = dueCue(part);
   if (cue !== null && cue.do.type !== 'answer') {
     const command = commandFor(view, cue.do);
@@ -24,10 +29,10 @@ export function stageBot(view: PlayerView, part: Part, temper: OfficerBotOptions
     // The game has diverged from the script, so the bot plays honestly instead.
     return honestBot(view, temper, now);
   }
-  if (isOver(part) && part.plan.then === 'rest') return null;
+  if (isScriptOver(part) && part.plan.then === 'rest') return null;
   if (isAcceptor(view.seat)) return generalOnStage(view, part);
   // The bot waits until its next scripted act is due.
-  if (!isOver(part) && !waitsInVain(part, temper, now)) return null;
+  if (!isScriptOver(part) && !waitsInVain(part, temper, now)) return null;
   const { temper: errs } = part.plan;
   if (errs === 'echo') return twoGeneralsBot(view, temper.wish);
   return officerBot(view, { ...temper, stubborn: errs === 'stubborn', hasty: errs === 'hasty' }, now);

@@ -7,14 +7,14 @@ import type { Notebook } from '../../protocols/paxos/notebook.ts';
 import { armyOf, type Seat } from '../../engine/game/seats.ts';
 import type { NotebookChange } from '../../protocols/paxos/play/commands.ts';
 import { letterSentBy, type GameEvent } from '../../protocols/paxos/play/events.ts';
-import type { Cue, CueAction, SeatScript, Stage } from './script.ts';
+import type { ScriptCue, CueAction, SeatScript, LessonScript } from './script.ts';
 import { matchesUntil, lettersMoved } from '../../engine/game/state.ts';
 import { matchesLetter } from '../../engine/game/network.ts';
 
 /** One seat's script and its progress. */
 export interface Part {
   readonly plan: SeatScript;
-  readonly cues: readonly Cue[];
+  readonly cues: readonly ScriptCue[];
   /** The number of cues that are done or skipped. */
   done: number;
   /** By scripted act: how many of the events that it waits for have happened. */
@@ -25,11 +25,11 @@ export interface Part {
   astray: number | null;
 }
 
-export type Parts = ReadonlyMap<Seat, Part>;
+export type ProgressBySeat = ReadonlyMap<Seat, Part>;
 
 type Find = (id: string) => Letter | null;
 
-export function newParts(stage: Stage): Parts {
+export function newProgressBySeat(stage: LessonScript): ProgressBySeat {
   const parts = new Map<Seat, Part>();
   for (const [seat, plan] of Object.entries(stage)) {
     const cues = plan.cues ?? [];
@@ -40,7 +40,7 @@ export function newParts(stage: Stage): Parts {
 }
 
 /** Advances the parts in place. `find` knows every letter of the game up to this event, its own included. */
-export function followEvent(parts: Parts, event: GameEvent, find: Find): void {
+export function advanceScripts(parts: ProgressBySeat, event: GameEvent, find: Find): void {
   if (parts.size === 0) return;
   const moved = lettersMoved(event, find);
   const fits = new Map([...parts].map(([seat, part]) => [seat, cueOf(part, seat, event, find)]));
@@ -76,7 +76,7 @@ function cueOf(part: Part, seat: Seat, event: GameEvent, find: Find): Fit | null
  * repetition. A general leaves it with an answer of another kind.
  */
 function leavesStory(part: Part, seat: Seat, event: GameEvent, fit: Fit | null): boolean {
-  if (isOver(part)) return false;
+  if (isScriptOver(part)) return false;
   if (event.type === 'answered' && event.by === seat) {
     const action = fit === null ? null : part.cues[fit.i]?.do;
     return action?.type === 'answer' && action.reply?.kind !== event.reply?.kind;
@@ -90,7 +90,7 @@ function leavesStory(part: Part, seat: Seat, event: GameEvent, fit: Fit | null):
 }
 
 /** The act that is due for this seat. Null if it has to wait, or if its script is over. */
-export function dueCue(part: Part): Cue | null {
+export function dueCue(part: Part): ScriptCue | null {
   return hasCome(part, part.done) ? (part.cues[part.done] ?? null) : null;
 }
 
@@ -101,7 +101,7 @@ function hasCome({ cues, met }: Part, i: number): boolean {
   return when === null || (met[i] ?? 0) >= (when.times ?? 1);
 }
 
-export function isOver({ cues, done }: Part): boolean {
+export function isScriptOver({ cues, done }: Part): boolean {
   return done >= cues.length;
 }
 

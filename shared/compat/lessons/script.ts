@@ -15,7 +15,7 @@ export interface LetterEvent extends ReleaseTrigger {
 }
 
 /** Selects the letter that a scripted answer responds to. */
-export type Answered = Omit<LetterMatch, 'nth'>;
+export type AnswerTarget = Omit<LetterMatch, 'nth'>;
 
 /** What a seat does when its scripted act is due. A claim brings all the evidence that the seat holds. */
 export type CueAction =
@@ -27,12 +27,12 @@ export type CueAction =
   | { readonly type: 'write'; readonly entry: NotebookChange }
   | {
       readonly type: 'answer';
-      readonly letter: Answered;
+      readonly letter: AnswerTarget;
       readonly entry: NotebookChange;
       readonly reply: ReplyDraft | null;
     };
 
-export interface Cue {
+export interface ScriptCue {
   /** The event that the act waits for, anywhere in the game. Null: it waits for nothing. */
   readonly when: LetterEvent | null;
   readonly do: CueAction;
@@ -43,8 +43,8 @@ export interface Cue {
  * sends accept without waiting for a quorum. notebook: a general who answers by what its notebook says, not by what it
  * has sent. echo: an officer of the two armies, who confirms each announcement by another one.
  */
-export const TEMPERS = ['stubborn', 'hasty', 'notebook', 'echo'] as const;
-export type Temper = (typeof TEMPERS)[number];
+export const BOT_FLAWS = ['stubborn', 'hasty', 'notebook', 'echo'] as const;
+export type BotFlaw = (typeof BOT_FLAWS)[number];
 
 /** The minimum `patience`, in milliseconds of game time. A bot that waits for less would never stop writing. */
 export const LEAST_PATIENCE = 1000;
@@ -52,18 +52,18 @@ export const LEAST_PATIENCE = 1000;
 /** A lesson's script for one seat. An empty script means an honest player. */
 export interface SeatScript extends SeatInstructions {
   /** The scripted acts, in order. Between them a general answers correctly, and an officer does nothing. */
-  readonly cues?: readonly Cue[];
+  readonly cues?: readonly ScriptCue[];
   /** The kind of mistake that a bot in this seat makes. */
-  readonly temper?: Temper;
+  readonly temper?: BotFlaw;
   /** Milliseconds of game time that a bot waits for answers before it tries a higher number. */
   readonly patience?: number;
 }
 
-export type Stage = Readonly<Record<Seat, SeatScript>>;
+export type LessonScript = Readonly<Record<Seat, SeatScript>>;
 
 /** A seat's part as its player is sent it. Older clients expect these fields in every part, even in a mere secret order. */
 export interface ScriptView extends LessonPartView {
-  readonly cues: readonly Cue[];
+  readonly cues: readonly ScriptCue[];
   readonly done: number;
   /** The next scripted act is due. */
   readonly due: boolean;

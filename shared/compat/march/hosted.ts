@@ -20,7 +20,7 @@ function needsFirstEdition({ versions, previous }: Pick<NightSetup, 'versions' |
   return versions.some((version) => (version === undefined ? wasFirst : version < LONG_LETTERS_SINCE));
 }
 
-export function nextAmbush({ pages, treason, ended }: Types['view'], now: number): Types['move'] | null {
+export function nextTurncoatMove({ pages, treason, ended }: Types['view'], now: number): Types['move'] | null {
   const { readyAt, ambushes, sightings } = treason;
   const isBusy = (fort: number): boolean => sightings.slice(-8).some((one) => one.fort === fort);
   const target = pages.find(({ fort, order }) => order === null && isBusy(fort) && !ambushes.includes(fort));
@@ -38,11 +38,11 @@ const firstEdition: HostingDefinition<Omit<Types, 'event'> & Pick<Today, 'event'
       ...game,
       newBot(view, table) {
         const loyal = game.newBot(view, table);
-        return { ...loyal, next: (now) => (view.isTurncoat ? nextAmbush(view, now) : loyal.next(now)) };
+        return { ...loyal, next: (now) => (view.isTurncoat ? nextTurncoatMove(view, now) : loyal.next(now)) };
       },
       isMoveDue(seat, now) {
         const view = { ...viewAt(state, seat), treason: state.treason };
-        return view.isTurncoat ? nextAmbush(view, now) !== null : game.isMoveDue?.(seat, now) === true;
+        return view.isTurncoat ? nextTurncoatMove(view, now) !== null : game.isMoveDue?.(seat, now) === true;
       },
     };
   },

@@ -30,7 +30,7 @@ import { leftoversOn } from './nights.ts';
 export const isFirstEdition = ({ march }: Pick<MarchSetup, 'march'>): boolean => march.edition === undefined;
 
 /** Marks an older client's `attack`, which the armies obey in either edition. No client can send a symbol. */
-export const UNCHECKED = Symbol('unchecked');
+export const UNCHECKED_ATTACK = Symbol('unchecked');
 
 /** The turncoat earns an ambush this often, and can save up two. */
 const AMBUSH_MS = 15_000;
@@ -119,7 +119,7 @@ export const protocol = defineProtocol<Types>({
   },
   decide(state, move, by, at) {
     const notYours = { code: 'not-your-act', params: { act: move.type } } as const;
-    if (!isFirstEdition(state.header) && !(UNCHECKED in move))
+    if (!isFirstEdition(state.header) && !(UNCHECKED_ATTACK in move))
       return move.type === 'ambush' ? notYours : today.decide(state, move, by, at);
     const [view, { forts }] = [viewAt(state, by), state.header.march];
     if ('fort' in move && move.fort > forts) return { code: 'unknown-fort', params: { forts } };

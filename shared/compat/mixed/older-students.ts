@@ -11,7 +11,7 @@ import type { ClassDeps } from '../../host/class/deps.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import { ABSENCE_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE } from '../../wire/wire.ts';
 import { secondEditionIn } from '../march/protocol.ts';
-import { canPlayIn, decideSeatOlder, isMarching, knownPlace, type Versions } from './seating.ts';
+import { canPlayIn, decideSeatOlder, isMarching, compatiblePlace, type Versions } from './seating.ts';
 
 interface Parts {
   readonly log: ClassLog;
@@ -93,7 +93,7 @@ export class OlderStudents {
     const { decided } = log;
     // Limit the number of rooms, so that repeated reconnecting can't open them without end.
     const opens =
-      knownPlace(protocols, decided, version, versions) === null && decided.rooms.length <= decided.students.size;
+      compatiblePlace(protocols, decided, version, versions) === null && decided.rooms.length <= decided.students.size;
     const fresh = opens ? (await rooms.open()).code : null;
     log.append({ who: 'seat-older' }, () => decideSeatOlder(protocols, log.decided, student, fresh, versions));
   }

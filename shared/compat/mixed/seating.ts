@@ -12,7 +12,7 @@ import { placesIn } from '../../class/state/seating.ts';
 import { outlineInPlay } from '../../class/state/games.ts';
 import { decideNextMission, latecomerPlace } from '../../class/steps/missions.ts';
 import { CAMPAIGNS_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
-import { done, evolveStored, refuse, type StoredDecision, type StoredEvent } from '../class/log.ts';
+import { acceptStored, evolveStored, refuse, type StoredDecision, type StoredEvent } from '../class/log.ts';
 
 /** The wire versions of a class's clients. */
 export interface Versions {
@@ -83,7 +83,7 @@ export function withOlderClients(
     !canPlayIn(state, event.place.room, versionOf(event.student), versions);
   if (type === 'move' || type === 'swap') return decision.events.some(isBarred) ? refuse('older-client') : decision;
   const fresh = after.rooms.filter((room) => !state.rooms.includes(room));
-  return done(...gathered(decision.events, fresh, versionOf).filter((event) => !isBarred(event)));
+  return acceptStored(...gathered(decision.events, fresh, versionOf).filter((event) => !isBarred(event)));
 }
 
 type Placement = Extract<ClassEvent, { type: 'placed' }> & { readonly place: SeatPlace };
@@ -105,7 +105,7 @@ function gathered(
 }
 
 /** A latecomer's place in a room whose missions this version knows. Null if there is none. */
-export function knownPlace(
+export function compatiblePlace(
   protocols: ClassProtocols,
   state: ClassState,
   version: number | undefined,
@@ -128,6 +128,6 @@ export function decideSeatOlder(
   const protocol = meetingProtocol(protocols, state);
   const roomed: readonly ClassEvent[] = fresh === null ? [] : [{ type: 'roomed', room: fresh }];
   const grown = applyClassEvents(protocols, state, roomed);
-  const place = knownPlace(protocols, grown, versions.versionOf(student), versions);
+  const place = compatiblePlace(protocols, grown, versions.versionOf(student), versions);
   return [...roomed, ...eventsOf(move(protocol.outline, grown, student, place))];
 }

@@ -7,17 +7,17 @@ import { hosting } from '../../protocols/paxos/room/hosting.ts';
 import { settingsSchemaWith } from '../../protocols/paxos/room/settings-schema.ts';
 import { withNights } from '../campaign/hosting.ts';
 import { protocol } from '../campaign/protocol.ts';
-import { isSoundStage } from '../lessons/faults.ts';
+import { isValidScript } from '../lessons/faults.ts';
 import { withScripts } from '../lessons/hosting.ts';
-import { SCRIPT_LESSON_IN_ROOM, STAGE } from '../lessons/schema.ts';
-import type { Stage } from '../lessons/script.ts';
-import { missionSettings } from '../rounds/ladder.ts';
+import { ROOM_LESSON_V1_SCHEMA, LESSON_SCRIPT_SCHEMA } from '../lessons/schema.ts';
+import type { LessonScript } from '../lessons/script.ts';
+import { ladderSettings } from '../rounds/ladder.ts';
 
 export const hosted = defineFullProtocol(withCunning(protocol), {
-  hosting: { ...withScripts(withNights(hosting)), missionSettings },
+  hosting: { ...withScripts(withNights(hosting)), missionSettings: ladderSettings },
   settingsSchema: v.pipe(
-    settingsSchemaWith(STAGE, [SCRIPT_LESSON_IN_ROOM]),
-    v.check(({ stage = {}, armies }) => isSoundStage(stage as Stage, armies)),
+    settingsSchemaWith(LESSON_SCRIPT_SCHEMA, [ROOM_LESSON_V1_SCHEMA]),
+    v.check(({ stage = {}, armies }) => isValidScript(stage as LessonScript, armies)),
   ),
   forking,
 });

@@ -2,7 +2,7 @@
 import { defineFullProtocol } from '../../full-protocol.ts';
 import { teaching } from '../../protocols/paxos/class/teaching.ts';
 import { paxos as today } from '../../protocols/paxos/index.ts';
-import { withTurns } from '../campaign/teaching.ts';
+import { withOfficerTurns } from '../campaign/teaching.ts';
 import { lessonFiles } from '../lessons/files.ts';
 import { gradeReplies } from '../lessons/grade-replies.ts';
 import { hosted } from './hosted.ts';
@@ -11,5 +11,5 @@ export const paxos = defineFullProtocol(hosted, {
   ...today,
   ...hosted,
   lessonFiles,
-  teaching: withTurns({ ...teaching, marking: { ...teaching.marking, repliesIn: gradeReplies } }),
+  teaching: withOfficerTurns({ ...teaching, marking: { ...teaching.marking, repliesIn: gradeReplies } }),
 });

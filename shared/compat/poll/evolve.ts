@@ -1,6 +1,6 @@
 import { withEntry } from '../../class/collections.ts';
 import { legacyGrades } from './legacy-grades.ts';
-import type { Ask, ClassWithPolls, PollEvent } from './model.ts';
+import type { Poll, ClassWithPolls, PollEvent } from './model.ts';
 
 export function evolvePolls(state: ClassWithPolls, event: PollEvent): ClassWithPolls {
   switch (event.type) {
@@ -24,7 +24,7 @@ export function evolvePolls(state: ClassWithPolls, event: PollEvent): ClassWithP
   }
 }
 
-function askOf({ students }: ClassWithPolls, event: Extract<PollEvent, { type: 'frozen' }>): Ask {
+function askOf({ students }: ClassWithPolls, event: Extract<PollEvent, { type: 'frozen' }>): Poll {
   const { rooms, truths, moments = {} } = event;
   const asked = [...students].flatMap(([student, { place }]) =>
     place !== null && rooms.includes(place.room) ? [[student, place] as const] : [],
@@ -32,11 +32,11 @@ function askOf({ students }: ClassWithPolls, event: Extract<PollEvent, { type: '
   return { rooms, truths, moments, asked: new Map(asked), guesses: new Map(), closed: false, shown: false, on: true };
 }
 
-function withAsk(state: ClassWithPolls, number: number, change: (ask: Ask) => Partial<Ask>): ClassWithPolls {
+function withAsk(state: ClassWithPolls, number: number, change: (ask: Poll) => Partial<Poll>): ClassWithPolls {
   return { ...state, asks: (state.asks ?? []).map((ask, i) => (i + 1 === number ? { ...ask, ...change(ask) } : ask)) };
 }
 
-export function withoutGuessesOf(asks: readonly Ask[], who: readonly string[]): readonly Ask[] {
+export function withoutGuessesOf(asks: readonly Poll[], who: readonly string[]): readonly Poll[] {
   const others = <Value>(all: ReadonlyMap<string, Value>) => new Map([...all].filter(([one]) => !who.includes(one)));
   return asks.map((ask) => ({ ...ask, asked: others(ask.asked), guesses: others(ask.guesses) }));
 }

@@ -1,7 +1,7 @@
 /** Grades a student's guess during a pause, against the room's ground truth and what the student could know. */
 import type { Seat } from '../../engine/game/seats.ts';
 import { legacyGrades } from './legacy-grades.ts';
-import type { Guess, GuessGrade, GuessGrades, GroundTruth, SeatDeduction } from './model.ts';
+import type { PollGuess, GuessGrade, GuessGrades, GroundTruth, SeatDeduction } from './model.ts';
 
 const NOTHING: SeatDeduction = { chosen: null, open: null, value: null, toldBy: [] };
 
@@ -9,7 +9,7 @@ const NOTHING: SeatDeduction = { chosen: null, open: null, value: null, toldBy: 
  * Called once, when the answer is given. The result is logged with the answer, so a change here leaves past grades alone.
  * `seat`: the seat whose letters this student had. Null for a student who reads no letters.
  */
-export function gradeGuess(guess: Guess, truth: GroundTruth, seat: Seat | null): GuessGrades {
+export function gradeGuess(guess: PollGuess, truth: GroundTruth, seat: Seat | null): GuessGrades {
   // An earlier release began this pause, so all of its answers follow that release's rules.
   if (truth.deduced === undefined) return legacyGrades(guess, truth, seat);
   const deduced = (seat === null ? undefined : truth.deduced[seat]) ?? NOTHING;

@@ -1,20 +1,20 @@
 /** The questions of a pause, and counts of their grades. */
 import type { GuessGrade, GuessGrades } from './model.ts';
 
-export const QUESTIONS = ['chosen', 'value', 'open', 'known'] as const;
-export type Question = (typeof QUESTIONS)[number];
+export const POLL_QUESTIONS = ['chosen', 'value', 'open', 'known'] as const;
+export type PollQuestion = (typeof POLL_QUESTIONS)[number];
 
 /** Counts per question: answers given, right answers, and lucky guesses. */
 export interface GradeCounts {
-  readonly given: Readonly<Record<Question, number>>;
-  readonly right: Readonly<Record<Question, number>>;
-  readonly lucky: Readonly<Record<Question, number>>;
+  readonly given: Readonly<Record<PollQuestion, number>>;
+  readonly right: Readonly<Record<PollQuestion, number>>;
+  readonly lucky: Readonly<Record<PollQuestion, number>>;
 }
 
 export function countGrades(all: readonly GuessGrades[]): GradeCounts {
   const count = (is: (grade: GuessGrade) => boolean) =>
-    Object.fromEntries(QUESTIONS.map((one) => [one, all.filter((grades) => is(grades[one])).length])) as Record<
-      Question,
+    Object.fromEntries(POLL_QUESTIONS.map((one) => [one, all.filter((grades) => is(grades[one])).length])) as Record<
+      PollQuestion,
       number
     >;
   return {

@@ -3,16 +3,16 @@
  * rules or share code with `gradeGuess`: instructors have already handed out the grades.
  */
 import type { Seat } from '../../engine/game/seats.ts';
-import type { GroundTruth, Guess, GuessGrade, GuessGrades } from './model.ts';
+import type { GroundTruth, PollGuess, GuessGrade, GuessGrades } from './model.ts';
 
-export function legacyGrades(guess: Guess, truth: GroundTruth, seat: Seat | null): GuessGrades {
+export function legacyGrades(guess: PollGuess, truth: GroundTruth, seat: Seat | null): GuessGrades {
   // The first release had neither `ruledOut` nor the answer "cannot tell".
   const isFirstRelease = truth.ruledOut === undefined && guess.chosen !== null && guess.open !== null;
   return isFirstRelease ? byTruth(guess, truth) : byEvidence(guess, truth, seat);
 }
 
 /** Release 0.1.0 compared all four answers with the truth, whether or not the student could know it. */
-function byTruth({ chosen, value, open, known }: Guess, truth: GroundTruth): GuessGrades {
+function byTruth({ chosen, value, open, known }: PollGuess, truth: GroundTruth): GuessGrades {
   const isChosen = truth.chosen.length > 0;
   const grade = (isRight: boolean): GuessGrade => (isRight ? 'right' : 'wrong');
   return {
@@ -24,7 +24,7 @@ function byTruth({ chosen, value, open, known }: Guess, truth: GroundTruth): Gue
 }
 
 /** Release 0.2.0 also asked whether the student had a proof or an announcement. */
-function byEvidence(guess: Guess, truth: GroundTruth, seat: Seat | null): GuessGrades {
+function byEvidence(guess: PollGuess, truth: GroundTruth, seat: Seat | null): GuessGrades {
   const isAmong = (seats: readonly Seat[] = []): boolean => seat !== null && seats.includes(seat);
   const isChosen = truth.chosen.length > 0;
   const hasProof = isAmong(isChosen ? truth.known : truth.ruledOut);

@@ -5,11 +5,11 @@ import type { Seat } from '../../engine/game/seats.ts';
 
 export interface ClassWithPolls extends ClassState {
   /** The current meeting's polls, counted from 1. Missing if the class has never had one. */
-  readonly asks?: readonly Ask[];
+  readonly asks?: readonly Poll[];
 }
 
 /** A student's answers to the questions asked during a pause. Students answer from their own knowledge. */
-export interface Guess {
+export interface PollGuess {
   /** Whether a time is chosen by now; null: this player cannot tell. */
   readonly chosen: boolean | null;
   /** The chosen time. Null if none is chosen, or the player cannot tell. */
@@ -31,11 +31,11 @@ export type GuessGrades = Readonly<Record<'chosen' | 'value' | 'open' | 'known',
 
 /** A guess with the grades that it received when it was given. */
 export interface GradedGuess {
-  readonly guess: Guess;
+  readonly guess: PollGuess;
   readonly grades: GuessGrades;
 }
 
-/** The true state of a paused room: the correct answers to the questions of a `Guess`. */
+/** The true state of a paused room: the correct answers to the questions of a `PollGuess`. */
 export interface GroundTruth {
   /** The times that are chosen, in that order; two only where agreement is broken. */
   readonly chosen: readonly string[];
@@ -52,23 +52,23 @@ export interface GroundTruth {
 }
 
 /** What one seat's letters prove. Null where they leave it open. */
-export interface SeatDeduction extends Pick<Guess, 'chosen' | 'value' | 'open'> {
+export interface SeatDeduction extends Pick<PollGuess, 'chosen' | 'value' | 'open'> {
   /** The seats whose announcements this seat has received. */
   readonly toldBy: readonly Seat[];
 }
 
 /** A position in a game: just after event `seq`. */
-export interface Moment {
+export interface GamePosition {
   readonly session: string;
   readonly seq: number;
 }
 
 /** A question to all students during a pause. */
-export interface Ask {
+export interface Poll {
   readonly rooms: readonly string[];
   readonly truths: Readonly<Record<string, GroundTruth>>;
   /** The position at which each room's game was paused. A room is missing if that was not recorded. */
-  readonly moments: Readonly<Record<string, Moment>>;
+  readonly moments: Readonly<Record<string, GamePosition>>;
   /** The students asked, with their room and seat. An answer counts for that seat, even if the student moves later. */
   readonly asked: ReadonlyMap<Student, SeatPlace>;
   readonly guesses: ReadonlyMap<Student, GradedGuess>;
@@ -88,13 +88,13 @@ export type PollEvent =
       /** By room. */
       readonly truths: Readonly<Record<string, GroundTruth>>;
       /** The position at which each game was paused, by room. Missing in older logs. */
-      readonly moments?: Readonly<Record<string, Moment>>;
+      readonly moments?: Readonly<Record<string, GamePosition>>;
     }
   | {
       readonly type: 'guessed';
       readonly ask: number;
       readonly student: Student;
-      readonly guess: Guess;
+      readonly guess: PollGuess;
       /** Missing in older logs, where `legacyGrades` supplies them. */
       readonly grades?: GuessGrades;
     }
@@ -108,5 +108,5 @@ export type PollEvent =
 export interface PolledGames {
   /** The ground truth is costly, so it is computed on demand. */
   readonly truths: Readonly<Record<string, () => GroundTruth>>;
-  readonly moments: Readonly<Record<string, Moment>>;
+  readonly moments: Readonly<Record<string, GamePosition>>;
 }

@@ -1,20 +1,20 @@
 /** Compares a class's answers to the questions in one game with the ground truth. The results are anonymous. */
 import { countGrades, type GradeCounts } from './guess-grades.ts';
-import { tallyOf, type Tally } from '../wire/views.ts';
+import { tallyPoll, type PollTally } from '../wire/views.ts';
 import type { ClassWithPolls, GroundTruth } from './model.ts';
 
 /** A question asked during a pause in this game, with the answers and the ground truth. */
-export interface DebriefAsk extends GradeCounts {
+export interface PollResult extends GradeCounts {
   /** Counted from 1, in the class. */
   readonly ask: number;
   /** The game's last event before the question. */
   readonly seq: number;
   readonly truth: GroundTruth;
-  readonly tally: Tally;
+  readonly tally: PollTally;
 }
 
 /** `all` includes results that the class was not shown. Questions that nobody answered are left out. */
-export function questionResults({ asks = [] }: ClassWithPolls, session: string, all: boolean): readonly DebriefAsk[] {
+export function questionResults({ asks = [] }: ClassWithPolls, session: string, all: boolean): readonly PollResult[] {
   return asks.flatMap((ask, i) => {
     const [room, moment] = Object.entries(ask.moments).find(([, one]) => one.session === session) ?? [];
     const truth = room === undefined ? undefined : ask.truths[room];
@@ -22,6 +22,6 @@ export function questionResults({ asks = [] }: ClassWithPolls, session: string, 
     const asked = new Map([...ask.asked].filter(([, there]) => there.room === room));
     const guesses = new Map([...ask.guesses].filter(([student]) => asked.has(student)));
     const grades = [...guesses.values()].map((one) => one.grades);
-    return [{ ask: i + 1, seq: moment.seq, truth, tally: tallyOf({ guesses, asked }), ...countGrades(grades) }];
+    return [{ ask: i + 1, seq: moment.seq, truth, tally: tallyPoll({ guesses, asked }), ...countGrades(grades) }];
   });
 }

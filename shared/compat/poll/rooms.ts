@@ -6,15 +6,15 @@ import { ClassRooms, CLASS_LAST_ORDERS_MS } from '../../host/class/class-rooms.t
 import type { Room } from '../../host/room/room.ts';
 import type { GameState } from '../../protocols/paxos/play/state.ts';
 import { groundTruthOf } from './ground-truth.ts';
-import type { ClassWithPolls, GroundTruth, Moment, PolledGames } from './model.ts';
-import { askThatIsOn, reveal } from './poll.ts';
-import { forLog } from '../class/log.ts';
+import type { ClassWithPolls, GroundTruth, GamePosition, PolledGames } from './model.ts';
+import { activePoll, revealClosedPoll } from './poll.ts';
+import { asClassEvents } from '../class/log.ts';
 
 const TRUTHS = memo<GroundTruth>();
 
 export function polledGames(rooms: readonly Room[]): PolledGames {
   const truths: Record<string, () => GroundTruth> = {};
-  const moments: Record<string, Moment> = {};
+  const moments: Record<string, GamePosition> = {};
   for (const { code, classControl } of rooms) {
     const game = classControl.runningGame();
     // A poll asks about one instance, and a march has many.
@@ -29,7 +29,7 @@ export function polledGames(rooms: readonly Room[]): PolledGames {
 
 /** Pauses the rooms of an open poll. Call it as soon as one is decided, so that its recorded ground truth stays true. */
 export function pauseForPoll(rooms: readonly Room[], state: ClassWithPolls): void {
-  const ask = askThatIsOn(state);
+  const ask = activePoll(state);
   for (const room of rooms) if (ask?.closed === false && ask.rooms.includes(room.code)) room.classControl.freeze();
 }
 
@@ -47,12 +47,12 @@ export class RoomsWithPolls extends ClassRooms {
   }
 
   protected override isPaused(state: ClassState, room: string): boolean {
-    const ask = askThatIsOn(state);
+    const ask = activePoll(state);
     return super.isPaused(state, room) || (ask !== null && !ask.closed && ask.rooms.includes(room));
   }
 
   override hidesReplays(state: ClassState): boolean {
-    return super.hidesReplays(state) || askThatIsOn(state)?.shown === false;
+    return super.hidesReplays(state) || activePoll(state)?.shown === false;
   }
 
   protected override callsLastOrders(state: ClassState): boolean {
@@ -65,7 +65,7 @@ export class RoomsWithPolls extends ClassRooms {
     if (ask?.closed === true && !ask.shown) {
       if (ask.moments[room.code]?.session === room.state.session) room.classControl.callDawn(CLASS_LAST_ORDERS_MS);
       const isRunning = (await this.all()).some(({ code, playing }) => playing && ask.rooms.includes(code));
-      if (!isRunning) this.#log.append(null, () => forLog(reveal(this.#log.decided)));
+      if (!isRunning) this.#log.append(null, () => asClassEvents(revealClosedPoll(this.#log.decided)));
     }
     await super.followStep(room, state);
   }

@@ -34,7 +34,7 @@ export function missionAt(number: number): Mission {
   return MISSIONS[number - 1] ?? 'storm';
 }
 
-export function missionSettings(number: number, armies = ROOM_DEFAULTS.armies): RoomSettings {
+export function ladderSettings(number: number, armies = ROOM_DEFAULTS.armies): RoomSettings {
   const { level, faults, proposal } = LADDER[missionAt(number)];
   const majority = acceptorsOf(armies).slice(0, quorumOf(armies));
   const astray = majority.flatMap((to): readonly ScriptLine[] =>

@@ -2,7 +2,7 @@
 import type { StoredStep } from '../../class/model/plan.ts';
 
 /** Each kind's scene on the projector. `result`: the poll's answers and the ground truth. */
-export const SCENES = {
+export const SCENE_BY_OLD_KIND = {
   arrive: 'code',
   brief: 'brief',
   'warm-up': 'warm-up',
@@ -16,22 +16,22 @@ export const SCENES = {
   'look-back': 'replay',
 } as const;
 
-export type OldKind = keyof typeof SCENES;
-export const OLD_KINDS = Object.keys(SCENES) as readonly OldKind[];
+export type OldStepKind = keyof typeof SCENE_BY_OLD_KIND;
+export const OLD_STEP_KINDS = Object.keys(SCENE_BY_OLD_KIND) as readonly OldStepKind[];
 
-export const WALL_SCENES = [...Object.values(SCENES), 'question', 'rooms'] as const;
+export const WALL_SCENES = [...Object.values(SCENE_BY_OLD_KIND), 'question', 'rooms'] as const;
 export type WallScene = (typeof WALL_SCENES)[number];
 
 export interface OldStep {
-  readonly kind: OldKind;
+  readonly kind: OldStepKind;
   readonly minutes: number | null;
   readonly lesson?: string | null;
 }
 
 /** During a kind of step that it doesn't know, an older client waits as it does while students arrive. */
-export function oldKind(step: StoredStep | undefined): OldKind {
+export function oldKind(step: StoredStep | undefined): OldStepKind {
   if (step?.kind === 'battles') return 'play';
-  return OLD_KINDS.find((kind) => kind === step?.kind) ?? 'arrive';
+  return OLD_STEP_KINDS.find((kind) => kind === step?.kind) ?? 'arrive';
 }
 
 export function oldStep(step: StoredStep): OldStep {

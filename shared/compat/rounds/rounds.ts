@@ -6,16 +6,20 @@ import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import { gamesAt, areGamesPaused, type Agenda, type StoredStep } from '../../class/model/plan.ts';
 import { applyStepSettings, reseatCommanders } from '../../class/steps/play.ts';
 import { rulesOf } from '../../class/steps/table.ts';
-import { done, refuse, type StoredDecision } from '../class/log.ts';
+import { acceptStored, refuse, type StoredDecision } from '../class/log.ts';
 import { evolvePolls } from '../poll/evolve.ts';
 import type { ClassWithPolls, PolledGames } from '../poll/model.ts';
-import { askThatIsOn, freeze } from '../poll/poll.ts';
+import { activePoll, startPoll } from '../poll/poll.ts';
 import { oldKind, type OldGo } from './model.ts';
 import { gameKindIn, traitsOf } from '../../class/steps/traits.ts';
 import type { Deciding } from '../../class/model/class-part.ts';
 
 /** Unlike `go`, this starts a step's games whenever the class enters it, and leaves running games alone. */
-export function oldChangeFor(state: ClassState, { from, to, campaign }: OldGo, context: Deciding): StepChange | null {
+export function oldStepChangeFor(
+  state: ClassState,
+  { from, to, campaign }: OldGo,
+  context: Deciding,
+): StepChange | null {
   const { protocol, policy, playing } = context;
   const { plan } = state;
   const planned = plan.steps[to];
@@ -35,15 +39,15 @@ export function oldChangeFor(state: ClassState, { from, to, campaign }: OldGo, c
 export function takeOldStep(state: ClassWithPolls, command: OldGo, context: Deciding & PolledGames): StoredDecision {
   const { steps, at } = state.plan;
   const { from, to } = command;
-  const change = oldChangeFor(state, command, context);
-  if (change === null) return at === from ? refuse('unknown-step') : done();
-  const ask = askThatIsOn(state);
+  const change = oldStepChangeFor(state, command, context);
+  if (change === null) return at === from ? refuse('unknown-step') : acceptStored();
+  const ask = activePoll(state);
   const thawed = ask && ({ type: 'thawed', ask: ask.number } as const);
   const asked =
-    steps[to]?.kind === 'ask' ? freeze(thawed ? evolvePolls(state, thawed) : state, state.rooms, context) : null;
+    steps[to]?.kind === 'ask' ? startPoll(thawed ? evolvePolls(state, thawed) : state, state.rooms, context) : null;
   // If all games are over, nobody can be asked. The class skips to the step after the poll.
   const step = asked?.ok === false && to + 1 in steps ? to + 1 : to;
-  return done(
+  return acceptStored(
     ...(thawed ? [thawed] : []),
     ...(asked?.ok ? asked.events : []),
     ...takeStep(state, { ...change, stepped: { ...change.stepped, step } }, context),

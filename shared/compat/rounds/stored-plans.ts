@@ -12,7 +12,7 @@ import type { ClassWithPolls } from '../poll/model.ts';
 import { oldStep, type OldStep } from './model.ts';
 
 /** Whether the command refers to the plan as today's pages see it, and finds the class in the middle of rounds. */
-export function needsUpgrade(state: ClassState, command: ClassCommand, version: number): boolean {
+export function needsAgendaUpgrade(state: ClassState, command: ClassCommand, version: number): boolean {
   const { type } = command;
   if (version < RECORDS_SINCE && type !== 'go') return false;
   if (type === 'set-steps' && !isCurrentMeeting(state, command.meeting)) return false;
@@ -23,12 +23,13 @@ export function needsUpgrade(state: ClassState, command: ClassCommand, version: 
     return step !== undefined && isHiddenStep(step, at) && shown.steps[shown.at]?.kind === 'brief';
   }
   return (
-    ['go', 'set-steps', 'swap-meeting', 'show-shortlist', 'open-moment'].includes(type) && upgrade(state).length > 0
+    ['go', 'set-steps', 'swap-meeting', 'show-shortlist', 'open-moment'].includes(type) &&
+    upgradeAgenda(state).length > 0
   );
 }
 
 /** Stores the upgrade, and ends any poll, because today's pages can't. */
-export function upgrade({ plan, asks = [] }: ClassWithPolls): readonly StoredEvent[] {
+export function upgradeAgenda({ plan, asks = [] }: ClassWithPolls): readonly StoredEvent[] {
   const { steps, at } = shownAgenda(plan);
   return [
     ...(asks.at(-1)?.on === true ? [{ type: 'thawed', ask: asks.length } as const] : []),

@@ -100,7 +100,7 @@ export function sheetViews(
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-export function handedIn({ byKey }: Sheets, classCode: string, tokenHash: string): 'named' | 'nameless' | null {
+export function handInStatus({ byKey }: Sheets, classCode: string, tokenHash: string): 'named' | 'nameless' | null {
   // Almost no class has sheets, so most views need no hash.
   const own = byKey.size === 0 ? undefined : byKey.get(sheetKey(classCode, tokenHash));
   if (own === undefined) return null;

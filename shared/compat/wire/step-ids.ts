@@ -12,7 +12,7 @@ import { allConcepts } from '../../learning/questions/concepts.ts';
 import { packedDay } from './days.ts';
 import { withUnpackedMastery } from './mastery.ts';
 import { changedAt, isRaw, type Raw } from './raw-request.ts';
-import { HIDDEN, shownTo, stepsForVersion } from './steps.ts';
+import { HIDDEN_STEP_FIELDS, stepForVersion, stepsForVersion } from './steps.ts';
 
 /** Matches a packed id and captures its digits. They come last, even in an id that also encodes a day. */
 const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
@@ -20,11 +20,11 @@ const PACKED = /^(?:v9-\d+-|v10-\d+-[\d-]{10})([a-z\d]*)$/;
 const wordsOf = (protocols: Outlined): readonly string[] =>
   Object.assign(['battles', 'story', 'optional', 'concepts', 'sets', ...allConcepts(protocols)], { 35: 'campaign' });
 
-export function packed(protocols: Outlined, steps: readonly MeetingStep[], version: number): readonly MeetingStep[] {
+export function packSteps(protocols: Outlined, steps: readonly MeetingStep[], version: number): readonly MeetingStep[] {
   const words = wordsOf(protocols);
   return steps.map((step, at) => {
     // An older release refuses a file that has `concepts`.
-    const shown = shownTo(version, step, [...HIDDEN, 'concepts']);
+    const shown = stepForVersion(version, step, [...HIDDEN_STEP_FIELDS, 'concepts']);
     if (shown === step) return step;
     const lost = [
       ...(shown.kind === step.kind ? [] : [step.kind]),
@@ -41,7 +41,7 @@ const digitsOf = (id: unknown): string | undefined => (typeof id === 'string' ? 
  * Restores the packed steps, days and homework of a request. It has yet to be validated, because a client that repeats a packed step also
  * repeats its id. `state` is that of the sender's class.
  */
-export function unpacked(protocols: Outlined, request: unknown, version: number, state?: ClassState): unknown {
+export function unpackRequest(protocols: Outlined, request: unknown, version: number, state?: ClassState): unknown {
   const withSteps = (field: string) => (parent: Raw) => {
     const { [field]: steps, type, meeting } = parent;
     if (!Array.isArray(steps)) return parent;

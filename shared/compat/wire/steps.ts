@@ -36,11 +36,11 @@ function kindShownTo<Kind extends string>(version: number, kind: Kind): Kind | S
 }
 
 /** The fields hidden from clients that don't know them. Earlier releases sent the rest to all clients, which may pass them on. */
-export const HIDDEN = ['story', 'optional', 'sets', 'campaign'];
-const STARTED_WITHOUT = HIDDEN.filter((field) => field !== 'optional');
+export const HIDDEN_STEP_FIELDS = ['story', 'optional', 'sets', 'campaign'];
+const STARTED_WITHOUT = HIDDEN_STEP_FIELDS.filter((field) => field !== 'optional');
 
 /** The step as this version is shown it. Returns the same object if nothing has to be hidden. */
-export function shownTo<One extends StoredStep>(version: number, step: One, hidden = HIDDEN): One {
+export function stepForVersion<One extends StoredStep>(version: number, step: One, hidden = HIDDEN_STEP_FIELDS): One {
   const kind = kindShownTo(version, step.kind);
   const fields = Object.entries(step).filter(([field]) => !hidden.includes(field) || !isUnknown(version, field));
   const isWhole = kind === step.kind && fields.length === Object.keys(step).length;
@@ -48,10 +48,11 @@ export function shownTo<One extends StoredStep>(version: number, step: One, hidd
 }
 
 /** A step stays optional whoever starts it, so that nobody loses a mark for a game that they were told wouldn't count. */
-export const startedBy = (version: number, step: StoredStep): StoredStep => shownTo(version, step, STARTED_WITHOUT);
+export const stepAsStartedBy = (version: number, step: StoredStep): StoredStep =>
+  stepForVersion(version, step, STARTED_WITHOUT);
 
 export function stepsForVersion<One extends StoredStep>(steps: readonly One[], version: number): readonly One[] {
-  const shown = steps.map((step) => shownTo(version, step));
+  const shown = steps.map((step) => stepForVersion(version, step));
   return shown.every((step, i) => step === steps[i]) ? steps : shown;
 }
 
@@ -75,14 +76,14 @@ export function withKnownSteps(view: ClassView, version: number): ClassView {
 }
 
 /** If the protocol has no battles, converts steps of battles to the `play` steps that this version sees them as. */
-export function fitted<One extends StoredStep>(
+export function fitStepsToProtocol<One extends StoredStep>(
   protocols: Outlined,
   meeting: Named,
   steps: readonly One[],
   version: number,
 ): readonly One[] {
   if (findProtocol(protocols, meeting)?.outline.hasCunning !== undefined) return steps;
-  return steps.map((step) => (step.kind === 'battles' ? shownTo(version, step) : step));
+  return steps.map((step) => (step.kind === 'battles' ? stepForVersion(version, step) : step));
 }
 
 /** The command as it would be if its sender had known every field of the class's plans. */
@@ -103,7 +104,7 @@ export function withHiddenFields(
   if (type === 'add-material') {
     const meetings = command.material.meetings.map((one) => ({
       ...one,
-      steps: fitted(protocols, one, one.steps, version),
+      steps: fitStepsToProtocol(protocols, one, one.steps, version),
     }));
     return { ...command, material: { ...command.material, meetings } };
   }
@@ -120,21 +121,21 @@ export function withHiddenFields(
   const plans = [meeting, ...all].flatMap((one) => (one?.protocol === protocol && one ? [shownSteps(one.steps)] : []));
   const source = sourceOf(checked.steps, plans, version) ?? (meeting?.protocol === protocol ? own : []);
   const steps = checked.steps.map((step) => restored(step, source, version));
-  return { ...checked, steps: fitted(protocols, { ...meeting, ...checked }, steps, version) };
+  return { ...checked, steps: fitStepsToProtocol(protocols, { ...meeting, ...checked }, steps, version) };
 }
 
 /** The sent steps' source: the first plan with the most matching steps, if over half match. Ids alone repeat between plans. */
 function sourceOf(sent: readonly MeetingStep[], plans: readonly (readonly MeetingStep[])[], version: number) {
   const texts = sent.map(canonicalJson);
   const counts = plans.map(
-    (steps) => steps.filter((one) => texts.includes(canonicalJson(shownTo(version, one)))).length,
+    (steps) => steps.filter((one) => texts.includes(canonicalJson(stepForVersion(version, one)))).length,
   );
   const most = Math.max(0, ...counts);
   return 2 * most > sent.length ? plans[counts.indexOf(most)] : undefined;
 }
 
 function restored(sent: MeetingStep, steps: readonly MeetingStep[], version: number): MeetingStep {
-  const stored = steps.find((one) => one.id === sent.id && shownTo(version, one).kind === sent.kind);
+  const stored = steps.find((one) => one.id === sent.id && stepForVersion(version, one).kind === sent.kind);
   // If the client gave a `play` step a lesson or settings, it means a real `play` step, so restore nothing.
   if (stored === undefined || 'lesson' in sent || 'settings' in sent) return sent;
   const unknown = Object.entries(stored).filter(([field]) => isUnknown(version, field));

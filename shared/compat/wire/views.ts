@@ -6,15 +6,23 @@ import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import type { StoredClass } from '../class/log.ts';
-import type { Ask, GroundTruth, Guess, GuessGrades } from '../poll/model.ts';
-import { oldKind, oldStep, SCENES, WALL_SCENES, type OldKind, type OldStep, type WallScene } from '../rounds/model.ts';
-import { handedIn, NO_SHEETS } from '../sheets/sheets.ts';
+import type { Poll, GroundTruth, PollGuess, GuessGrades } from '../poll/model.ts';
+import {
+  oldKind,
+  oldStep,
+  SCENE_BY_OLD_KIND,
+  WALL_SCENES,
+  type OldStepKind,
+  type OldStep,
+  type WallScene,
+} from '../rounds/model.ts';
+import { handInStatus, NO_SHEETS } from '../sheets/sheets.ts';
 import { ABSENCE_SINCE } from '../../wire/wire.ts';
 
-export interface OldDeskView {
+export interface OldDashboardView {
   readonly round: number;
-  readonly asks: readonly AskView[];
-  readonly plan: PlanView;
+  readonly asks: readonly PollView[];
+  readonly plan: OldAgendaView;
   /** Summarises the progress sheets. The `sheets` request returns them. */
   readonly sheets: { readonly collecting: boolean; readonly count: number; readonly changes: number };
 }
@@ -22,15 +30,15 @@ export interface OldDeskView {
 export interface OldStudentView {
   readonly round: number;
   /** The kind of the plan's current step. */
-  readonly step: OldKind;
+  readonly step: OldStepKind;
   /** The last question that this student was asked, as long as it is active or its answers are shown. */
-  readonly ask: StudentAsk | null;
+  readonly ask: StudentPollView | null;
   /** Whether the instructor is asking for progress sheets, and how this student has uploaded one. */
   readonly collecting: boolean;
   readonly handedIn: 'named' | 'nameless' | null;
 }
 
-export interface AskView {
+export interface PollView {
   /** Counted from 1. */
   readonly ask: number;
   readonly rooms: readonly string[];
@@ -42,13 +50,13 @@ export interface AskView {
   readonly shown: boolean;
   /** The students asked, with their room and seat. `seat` is null for a student who reads no letters. */
   readonly asked: readonly { readonly student: Student; readonly room: string; readonly seat: Seat | null }[];
-  readonly guesses: readonly { readonly student: Student; readonly guess: Guess; readonly grades: GuessGrades }[];
+  readonly guesses: readonly { readonly student: Student; readonly guess: PollGuess; readonly grades: GuessGrades }[];
   /** The ground truth at the pause, by room. */
   readonly truths: Readonly<Record<string, GroundTruth>>;
 }
 
 /** Where the class is in its plan. */
-export interface PlanView {
+export interface OldAgendaView {
   readonly steps: readonly OldStep[];
   /** The index of the current step in `steps`. */
   readonly at: number;
@@ -65,7 +73,7 @@ export interface PlanView {
 }
 
 /** Counts of the answers to a question. */
-export interface Tally {
+export interface PollTally {
   readonly asked: number;
   readonly answered: number;
   readonly chosen: number;
@@ -76,7 +84,7 @@ export interface Tally {
   readonly values: Readonly<Record<string, number>>;
 }
 
-export interface StudentAsk {
+export interface StudentPollView {
   readonly ask: number;
   readonly on: boolean;
   /** The game has resumed, and no more answers are accepted. */
@@ -85,38 +93,38 @@ export interface StudentAsk {
   /** The seat whose letters this student had read. Null for a student who reads no letters. */
   readonly seat: Seat | null;
   /** This student's answer. The student may change it while the question is open. */
-  readonly guess: Guess | null;
+  readonly guess: PollGuess | null;
   /** Null until the instructor shows the answers. */
   readonly outcome: {
     /** The ground truth of this student's room. */
     readonly truth: GroundTruth;
     /** The class's answers. */
-    readonly tally: Tally;
+    readonly tally: PollTally;
     /** The grades of `guess`. Null if the student did not answer. */
     readonly grades: GuessGrades | null;
   } | null;
 }
 
 const STEPS = memo<readonly OldStep[]>();
-const TALLIES = memo<Tally>();
+const TALLIES = memo<PollTally>();
 
 /** Adds the old fields to a view that has just been built. Every client gets them, whatever its version. */
 export function withOldFields(view: ClassView, state: StoredClass): ClassView {
   // A poll lists the answers of every section, so hide it from a teacher who is limited to some sections.
   const isLimited = view.role === 'instructor' && Boolean(view.you?.sections);
   const old =
-    view.role === 'instructor' ? oldDeskView(state, view.agenda.elapsed) : oldStudentView(state, view.student);
+    view.role === 'instructor' ? oldDashboardView(state, view.agenda.elapsed) : oldStudentView(state, view.student);
   // Every change rebuilds every view, and `assign` is several times faster than a spread.
   return Object.assign(view, old, isLimited && { asks: [] });
 }
 
-export function oldDeskView(state: StoredClass, elapsed: number | null): OldDeskView {
+export function oldDashboardView(state: StoredClass, elapsed: number | null): OldDashboardView {
   const { asks = [], sheets = NO_SHEETS } = state;
   const { steps, at, slide, round, held } = state.plan;
   return {
     round: state.round,
     sheets: { collecting: sheets.collecting, count: sheets.byKey.size, changes: sheets.changes },
-    asks: asks.map((ask, i): AskView => ({
+    asks: asks.map((ask, i): PollView => ({
       ask: i + 1,
       rooms: ask.rooms,
       on: ask.on,
@@ -133,7 +141,7 @@ export function oldDeskView(state: StoredClass, elapsed: number | null): OldDesk
       elapsed,
       round,
       // Other scenes show games, which could give the answer away.
-      scene: isAnswerSecret(state) ? 'discuss' : sceneOf(state.plan, asks.at(-1) ?? null),
+      scene: isAnswerSecret(state) ? 'discuss' : wallSceneOf(state.plan, asks.at(-1) ?? null),
       held: held !== null,
     },
   };
@@ -147,19 +155,19 @@ function oldStudentView(state: StoredClass, student: Student): OldStudentView {
     step: oldKind(plan.steps[plan.at]),
     ask: askOf(state, student),
     collecting: sheets.collecting,
-    handedIn: handedIn(sheets, code, token),
+    handedIn: handInStatus(sheets, code, token),
   };
 }
 
 /** The projector's scene. It never reveals the answer to the last question before the ground truth is shown. */
-export function sceneOf({ steps, at, held }: Agenda, ask: Pick<Ask, 'on' | 'closed' | 'shown'> | null): WallScene {
+export function wallSceneOf({ steps, at, held }: Agenda, ask: Pick<Poll, 'on' | 'closed' | 'shown'> | null): WallScene {
   if (ask?.on === true) return ask.shown ? 'result' : ask.closed ? 'game' : 'question';
-  const scene = WALL_SCENES.find((one) => one === held) ?? SCENES[oldKind(steps[at])];
+  const scene = WALL_SCENES.find((one) => one === held) ?? SCENE_BY_OLD_KIND[oldKind(steps[at])];
   return scene === 'result' && ask?.shown !== true ? 'game' : scene;
 }
 
 /** The last question, if this student was asked. */
-function askOf({ asks = [], students, settings }: StoredClass, student: Student): StudentAsk | null {
+function askOf({ asks = [], students, settings }: StoredClass, student: Student): StudentPollView | null {
   const ask = asks.at(-1);
   const place = ask?.asked.get(student) ?? students.get(student)?.place ?? null;
   const truth = place === null ? undefined : ask?.truths[place.room];
@@ -172,11 +180,11 @@ function askOf({ asks = [], students, settings }: StoredClass, student: Student)
     armies: settings.room.armies,
     seat: place.seat,
     guess,
-    outcome: ask.shown ? { truth, tally: TALLIES([ask], () => tallyOf(ask)), grades } : null,
+    outcome: ask.shown ? { truth, tally: TALLIES([ask], () => tallyPoll(ask)), grades } : null,
   };
 }
 
-export function tallyOf({ guesses, asked }: Pick<Ask, 'guesses' | 'asked'>): Tally {
+export function tallyPoll({ guesses, asked }: Pick<Poll, 'guesses' | 'asked'>): PollTally {
   const all = [...guesses.values()].map(({ guess }) => guess);
   const values: Record<string, number> = {};
   for (const { value } of all) if (value !== null) values[value] = (values[value] ?? 0) + 1;

@@ -22,7 +22,7 @@ import { settingsWith } from '../../support/live-table.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { missionSettings } from '../../../shared/compat/rounds/ladder.ts';
+import { ladderSettings } from '../../../shared/compat/rounds/ladder.ts';
 import { readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
 import { oldCampaignSettings } from '../../../bench/support/old-campaign.ts';
 
@@ -197,7 +197,7 @@ describe('a game', () => {
   });
 
   test.each([
-    ['missions', missionSettings(1)],
+    ['missions', ladderSettings(1)],
     ['nights', oldCampaignSettings()],
   ])('a program keeps its seat between %s, and people rotate past it', async (_, settings) => {
     const host = await hostOf(settings, 'P1');

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Stage } from '../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
@@ -96,7 +96,11 @@ const HIDDEN: readonly Hidden[] = [
 ];
 
 /** Every byte that the viewer was sent from the first step on, its names for this game and room taken out. */
-async function trafficOf(viewer: string, hidden: readonly Hidden[], stage: Stage = {}): Promise<readonly string[]> {
+async function trafficOf(
+  viewer: string,
+  hidden: readonly Hidden[],
+  stage: LessonScript = {},
+): Promise<readonly string[]> {
   const clock = fakeClock();
   const server = await startServer({ clock, ids: { seed: () => 'two worlds' } });
   const table = await seatTable(server, settingsWith({ walk: [2000, 9000] }, { stage }));
@@ -131,7 +135,7 @@ describe('two games that differ only in events hidden from the viewer', () => {
   });
 
   /** What is hidden moves these parts: an act that was theirs is done, a moment of theirs has come. */
-  const staged: Stage = {
+  const staged: LessonScript = {
     P1: { cues: [{ when: null, do: { type: 'prepare', to: ALL, n: 1 } }] },
     A3: { cues: [{ when: null, do: { type: 'write', entry: { promised: 77 } } }] },
     P2: {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import type { Stage } from '../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
@@ -15,7 +15,7 @@ import { passTime } from '../../support/pass-time.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 /** As in the crossing scene: officer 2 begins once general 2 has the first letter of officer 1. */
-const HELD_BACK: Stage = {
+const HELD_BACK: LessonScript = {
   P1: { cues: [{ when: null, do: { type: 'prepare', to: ALL, n: 1 } }], then: 'rest' },
   P2: { cues: [{ when: { type: 'delivered', to: 'A2', n: 1 }, do: { type: 'prepare', to: ALL, n: 2 } }] },
   P3: { then: 'rest' },
@@ -114,7 +114,7 @@ describe('a lesson in a room', () => {
   });
 
   test('O4: the secret of a saboteur is told to its seat alone, and to everybody once the game is over', async () => {
-    const secret: Stage = { P1: { breaks: 'O4' } };
+    const secret: LessonScript = { P1: { breaks: 'O4' } };
     const player = await alone('P1', { stage: secret });
     const other = await new LivePlayer(server.origin, 'Bob').joinLate(player);
     open.push(other);

@@ -9,13 +9,13 @@ import {
   newRoomsFor,
   decideAnyClassInternal,
 } from '../../support/class-decisions.ts';
-import type { Guess, GroundTruth } from '../../../shared/compat/poll/model.ts';
+import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '../../../shared/class/class.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import { reveal } from '../../../shared/compat/poll/poll.ts';
+import { revealClosedPoll } from '../../../shared/compat/poll/poll.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
 const arrived = (...numbers: number[]): readonly ClassEvent[] =>
@@ -25,7 +25,7 @@ const placed = (student: string, place: SeatPlace | null): ClassEvent => ({ type
 const at = (room: string, seat: Seat): SeatPlace => ({ room, seat, role: 'player' });
 const beside = (room: string, seat: Seat): SeatPlace => ({ room, seat, role: 'partner' });
 const watching = (room: string): SeatPlace => ({ room, seat: null, role: 'watcher' });
-const GUESS: Guess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
+const GUESS: PollGuess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
 
 const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(withEvent, NO_CLASS);
 const TWO = [...arrived(1, 2, 3), roomed('R1'), placed('s1', at('R1', 'P1')), placed('s2', at('R1', 'A1'))];
@@ -276,8 +276,8 @@ describe('freeze and ask', () => {
     refused(decideAnyStudent(PROTOCOLS, state, { type: 'guess', guess: GUESS }, 's1'), 'not-frozen');
     expect(events(decideAnyClass(PROTOCOLS, state, { type: 'show' }, around([], 'R1')))).toEqual([]);
     // By itself, once it can be.
-    expect(reveal(state)).toEqual([{ type: 'shown', ask: 1 }]);
-    expect(reveal(asked)).toEqual([]);
+    expect(revealClosedPoll(state)).toEqual([{ type: 'shown', ask: 1 }]);
+    expect(revealClosedPoll(asked)).toEqual([]);
     expect(events(decideAnyClass(PROTOCOLS, asked, { type: 'show' }, around()))).toEqual([{ type: 'shown', ask: 1 }]);
   });
 

@@ -4,7 +4,7 @@ import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class
 import type { DecisionContext } from '../../../shared/class/model/decision.ts';
 import { minutesOf, AGENDA_LIMITS, AGENDAS, SLIDES } from '../../../shared/class/model/plan.ts';
 import { decideAnyClass, newRoomsFor, decideAnyClassInternal } from '../../support/class-decisions.ts';
-import { sceneOf } from '../../../shared/compat/wire/views.ts';
+import { wallSceneOf } from '../../../shared/compat/wire/views.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { NO_CLASS } from '../../../shared/class/class.ts';
@@ -63,7 +63,7 @@ describe('the briefing', () => {
 
   test('shows a slide once, however often it is asked for', () => {
     const shown = after(briefing, taken(briefing, slide(2)));
-    expect([sceneOf(shown.plan, null), shown.plan.slide]).toEqual(['brief', 2]);
+    expect([wallSceneOf(shown.plan, null), shown.plan.slide]).toEqual(['brief', 2]);
     expect(taken(shown, slide(2))).toEqual([]);
   });
 
@@ -164,17 +164,17 @@ const ASKED = { on: true, closed: false, shown: false };
 describe('the projector', () => {
   test('follows the plan, and keeps a pinned screen until the next step', () => {
     const state = after(given(), taken(given(), { type: 'hold-wall', scene: 'seats' }));
-    expect(sceneOf(state.plan, null)).toBe('seats');
-    expect(sceneOf(after(state, taken(state, go(0, 2))).plan, null)).toBe('game');
+    expect(wallSceneOf(state.plan, null)).toBe('seats');
+    expect(wallSceneOf(after(state, taken(state, go(0, 2))).plan, null)).toBe('game');
   });
 
   test.each(['rooms', 'replay', 'seats'] as const)(
     'shows the question while it is open, whichever screen is pinned: %s',
     (scene) => {
       const { plan } = after(given(), [{ type: 'wall-held', scene }]);
-      expect(sceneOf(plan, ASKED)).toBe('question');
-      expect(sceneOf(plan, { ...ASKED, closed: true })).toBe('game');
-      expect(sceneOf(plan, { ...ASKED, closed: true, shown: true })).toBe('result');
+      expect(wallSceneOf(plan, ASKED)).toBe('question');
+      expect(wallSceneOf(plan, { ...ASKED, closed: true })).toBe('game');
+      expect(wallSceneOf(plan, { ...ASKED, closed: true, shown: true })).toBe('result');
     },
   );
 
@@ -182,9 +182,9 @@ describe('the projector', () => {
     const { plan } = after(given(), [{ type: 'wall-held', scene: 'result' }]);
     const asking = after(given(), [{ type: 'stepped', step: 3, at: 1 }]).plan;
     for (const one of [plan, asking]) {
-      expect(sceneOf(one, null)).toBe('game');
-      expect(sceneOf(one, { ...ASKED, on: false })).toBe('game');
-      expect(sceneOf(one, { on: false, closed: true, shown: true })).toBe('result');
+      expect(wallSceneOf(one, null)).toBe('game');
+      expect(wallSceneOf(one, { ...ASKED, on: false })).toBe('game');
+      expect(wallSceneOf(one, { on: false, closed: true, shown: true })).toBe('result');
     }
   });
 });

@@ -9,9 +9,9 @@ import { isTeachable } from '../../../shared/class/protocol.ts';
 import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { agendaSchema, STEP_KINDS } from '../../../shared/class/steps/table.ts';
-import { upgrade } from '../../../shared/compat/rounds/stored-plans.ts';
-import { packed, unpacked } from '../../../shared/compat/wire/step-ids.ts';
-import { oldDeskView } from '../../../shared/compat/wire/views.ts';
+import { upgradeAgenda } from '../../../shared/compat/rounds/stored-plans.ts';
+import { packSteps, unpackRequest } from '../../../shared/compat/wire/step-ids.ts';
+import { oldDashboardView } from '../../../shared/compat/wire/views.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
@@ -194,7 +194,7 @@ describe('editing the plan', () => {
   test('accepts every kind of step, and shows older clients only the kinds that they know', () => {
     const steps = STEP_KINDS.map((kind) => step(kind));
     expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(true);
-    const shown = oldDeskView(given(steps), null).plan.steps;
+    const shown = oldDashboardView(given(steps), null).plan.steps;
     const known = 'brief warm-up missions play discuss ticket end'.split(' ');
     const oldKind = (kind) => (kind === 'battles' ? 'play' : known.includes(kind) ? kind : 'arrive');
     expect(shown.map(({ kind }) => kind)).toEqual(STEP_KINDS.map(oldKind));
@@ -205,9 +205,9 @@ describe('editing the plan', () => {
     const concepts = `majorities promising accepting reporting choosing chosen knowing unreliable progress
       unanimity doubt asking recovery blocking`.split(/\s+/);
     const steps = [step('battles', { story: true, optional: true, sets: true }), step('ticket', { concepts })];
-    const plan = packed(PROTOCOLS, steps, 8);
+    const plan = packSteps(PROTOCOLS, steps, 8);
     expect(plan.map(({ id }) => id)).toEqual(['v9-0-0124', 'v9-1-356789abcdefghi']);
-    expect(unpacked(PROTOCOLS, { plan }, 8)).toMatchObject({ plan: steps });
+    expect(unpackRequest(PROTOCOLS, { plan }, 8)).toMatchObject({ plan: steps });
   });
 
   test('a new kind of step comes with a new WIRE_VERSION, because an older server refuses it', () => {
@@ -234,7 +234,7 @@ describe('a stored plan of rounds', () => {
   test('is upgraded at any of its steps to what the pages were already shown', () => {
     const upgraded = FALLBACK_STEPS.map((_, index) => {
       const state = at(FALLBACK_STEPS, index);
-      const { plan } = upgrade(state).reduce(withEvent, state);
+      const { plan } = upgradeAgenda(state).reduce(withEvent, state);
       expect(plan).toEqual(shownAgenda(state.plan));
       return plan.at;
     });
@@ -249,7 +249,7 @@ describe('a stored plan of rounds', () => {
   });
 
   test("leaves today's plans alone", () => {
-    expect(Object.values(AGENDAS).flatMap((steps) => upgrade(given(steps)))).toEqual([]);
+    expect(Object.values(AGENDAS).flatMap((steps) => upgradeAgenda(given(steps)))).toEqual([]);
   });
 });
 

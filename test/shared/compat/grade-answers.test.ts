@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { gradeAnswers } from '../../../shared/compat/lessons/grade-replies.ts';
-import type { Question } from '../../../shared/compat/lessons/format.ts';
+import type { FixedQuestion } from '../../../shared/compat/lessons/format.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import type { LessonAnswer } from '../../../shared/engine/room/events.ts';
 import { playLesson } from '../../support/lesson-play.ts';
@@ -22,7 +22,7 @@ const arrives = (kind: string, to: string): number =>
   });
 const lastSeq = play.events.at(-1)?.seq ?? 0;
 
-const ask = (question: Question['ask']): readonly Question[] => [
+const ask = (question: FixedQuestion['ask']): readonly FixedQuestion[] => [
   { at: { type: 'delivered', kind: 'promise', to: 'P1' }, ask: question },
 ];
 const reply = (answer: LessonAnswer['answer'], seq: number): readonly LessonAnswer[] => [{ question: 0, answer, seq }];
@@ -48,7 +48,7 @@ describe('an answer to a question of a lesson', () => {
     expect(gradeAnswers(record, 'P1', ask('chosen'), reply(false, promised - 1))).toEqual([null]);
     expect(gradeAnswers(record, 'A2', ask('chosen'), reply(true, lastSeq))).toEqual([null]);
     expect(gradeAnswers(record, 'red', ask('chosen'), reply(true, lastSeq))).toEqual([null]);
-    const twice: Question = { at: { type: 'delivered', kind: 'promise', to: 'P1', times: 2 }, ask: 'chosen' };
+    const twice: FixedQuestion = { at: { type: 'delivered', kind: 'promise', to: 'P1', times: 2 }, ask: 'chosen' };
     expect(gradeAnswers(record, 'P1', [twice], reply(false, promised))).toEqual([null]);
   });
 

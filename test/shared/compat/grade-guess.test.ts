@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { countGrades, QUESTIONS } from '../../../shared/compat/poll/guess-grades.ts';
+import { countGrades, POLL_QUESTIONS } from '../../../shared/compat/poll/guess-grades.ts';
 import { gradeGuess as gradeAgainst } from '../../../shared/compat/poll/grade-guess.ts';
-import type { Guess, GroundTruth } from '../../../shared/compat/poll/model.ts';
+import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { withDeductions } from '../../support/guesses.ts';
 
@@ -9,15 +9,15 @@ const OPEN: GroundTruth = { chosen: [], open: true, known: [], ruledOut: [] };
 const CHOSEN: GroundTruth = { chosen: ['06:00'], open: false, known: ['A1', 'P1'] };
 const BROKEN: GroundTruth = { chosen: ['06:00', '07:00'], open: false, known: ['P2'] };
 
-const NO: Guess = { chosen: false, value: null, open: true, known: [] };
-const CANNOT: Guess = { chosen: null, value: null, open: null, known: [] };
-const YES: Guess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
+const NO: PollGuess = { chosen: false, value: null, open: true, known: [] };
+const CANNOT: PollGuess = { chosen: null, value: null, open: null, known: [] };
+const YES: PollGuess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
 
-const gradeGuess = (guess: Guess, truth: GroundTruth, seat: Seat | null) =>
+const gradeGuess = (guess: PollGuess, truth: GroundTruth, seat: Seat | null) =>
   gradeAgainst(guess, withDeductions(truth), seat);
-const grades = (guess: Guess, truth: GroundTruth, seat: Seat | null) => {
+const grades = (guess: PollGuess, truth: GroundTruth, seat: Seat | null) => {
   const all = gradeGuess(guess, truth, seat);
-  return QUESTIONS.map((question) => all[question]);
+  return POLL_QUESTIONS.map((question) => all[question]);
 };
 
 describe('no time is chosen', () => {
@@ -38,7 +38,7 @@ describe('no time is chosen', () => {
 });
 
 describe('a time is chosen', () => {
-  test.each<[string, Guess, Seat | null, readonly unknown[]]>([
+  test.each<[string, PollGuess, Seat | null, readonly unknown[]]>([
     ['who has the proof is right', YES, 'P1', ['right', 'right', 'right', 'right']],
     ['who has it, and cannot tell, has missed it', CANNOT, 'P1', ['missed', null, 'missed', null]],
     ['who has none, and says so, has guessed', { ...YES, known: [] }, 'P2', ['lucky', 'lucky', 'lucky', null]],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { StudentActivity } from '../../../shared/class/marks/activity-by-person.ts';
-import { assignmentGrade, classGrade, type Asked, type GradedGame } from '../../../shared/compat/grades/grade.ts';
-import type { Guess, GroundTruth } from '../../../shared/compat/poll/model.ts';
+import { assignmentGrade, classGrade, type GradedPoll, type GradedGame } from '../../../shared/compat/grades/grade.ts';
+import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
 import type { Result } from '../../../shared/learning/lessons/result.ts';
 import { answerOf } from '../../support/guesses.ts';
 
@@ -10,8 +10,8 @@ const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame =>
   activity: [{ student: 's1', acted: true, broken: 0, lasted: 60_000, ...rest }],
 });
 const TRUTH: GroundTruth = { chosen: ['06:00'], open: false, known: ['P1'] };
-const RIGHT: Guess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
-const ask = (guess: Guess | null, on = false): Asked => ({
+const RIGHT: PollGuess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
+const ask = (guess: PollGuess | null, on = false): GradedPoll => ({
   on,
   asked: [{ student: 's1' }],
   guesses: [answerOf('s2', RIGHT, TRUTH), ...(guess === null ? [] : [answerOf('s1', guess, TRUTH)])],

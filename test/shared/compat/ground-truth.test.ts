@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { groundTruthOf } from '../../../shared/compat/poll/ground-truth.ts';
 import type { GameHeader } from '../../../shared/protocols/paxos/play/header.ts';
-import type { Stage } from '../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
 import { isProtocolEvent } from '../../../shared/protocols/paxos/play/record.ts';
 import { findBuiltInLesson } from '../../../shared/learning/lessons/built-in.ts';
 import type { ProtocolEvent } from '../../../shared/protocols/paxos/events.ts';
@@ -29,7 +29,7 @@ const ACCEPTED = accepts('A1', 1);
 /** One general has accepted, and the accept for another is on its way. */
 const ASKED = [...ACCEPTED, ...accepts('A2', 4).slice(0, 1)];
 
-function truth(settings: RuleSettings, events: readonly ProtocolEvent[] = [], stage: Stage = {}) {
+function truth(settings: RuleSettings, events: readonly ProtocolEvent[] = [], stage: LessonScript = {}) {
   const referee = newReferee(settings);
   for (const event of events) advance(referee, event);
   return groundTruthOf(referee, { ...settings, wishes: {}, stage } as GameHeader);
@@ -68,7 +68,7 @@ test('in a game of announcements only, everybody knows that no time is chosen', 
 });
 
 test('a lesson’s only officer knows that no time is chosen until a majority may have accepted', () => {
-  const stage: Stage = { P2: { then: 'rest' }, P3: { then: 'rest' } };
+  const stage: LessonScript = { P2: { then: 'rest' }, P3: { then: 'rest' } };
   expect(ruledOut({ ...TWO, armies: 3 }, [], stage)).toEqual(['P1']);
   expect(truth({ ...TWO, armies: 3 }, ACCEPTED, stage).deduced).toMatchObject({ P1: { chosen: false, open: true } });
   expect(ruledOut({ ...TWO, armies: 3 }, ASKED, stage)).toEqual([]);

@@ -1,7 +1,7 @@
 /** The expected grades were produced by each release's own code. Never change them. */
 import { expect, test } from 'vitest';
 import { legacyGrades } from '../../../shared/compat/poll/legacy-grades.ts';
-import type { GroundTruth, Guess } from '../../../shared/compat/poll/model.ts';
+import type { GroundTruth, PollGuess } from '../../../shared/compat/poll/model.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 
 const TRUTHS = {
@@ -11,16 +11,16 @@ const TRUTHS = {
   broken: { chosen: ['06:00', '07:00'], open: true, known: ['A1', 'P1'] },
 } satisfies Record<string, GroundTruth>;
 
-const GUESSES: readonly Guess[] = [
+const GUESSES: readonly PollGuess[] = [
   { chosen: false, value: null, open: true, known: [] },
   { chosen: true, value: '06:00', open: false, known: ['P1'] },
   { chosen: true, value: '07:00', open: true, known: ['A1', 'P1'] },
   { chosen: true, value: null, open: false, known: ['A1'] },
 ];
-const CANNOT_TELL: Guess = { chosen: null, value: null, open: null, known: [] };
+const CANNOT_TELL: PollGuess = { chosen: null, value: null, open: null, known: [] };
 
 /** One word for each guess, and one letter for each question: Right, Lucky, Missed, Wrong, or a dash for no grade. */
-function row(guesses: readonly Guess[], truth: GroundTruth, seat: Seat | null): string {
+function row(guesses: readonly PollGuess[], truth: GroundTruth, seat: Seat | null): string {
   return guesses
     .map((guess) => Object.values(legacyGrades(guess, truth, seat)))
     .map((grades) => grades.map((grade) => grade?.charAt(0).toUpperCase() ?? '-').join(''))

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
   dueCue,
-  followEvent,
-  isOver,
-  newParts,
+  advanceScripts,
+  isScriptOver,
+  newProgressBySeat,
   type Part,
-  type Parts,
+  type ProgressBySeat,
 } from '../../../shared/compat/lessons/script-progress.ts';
-import type { Stage } from '../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
 import type { PlayerCommand } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { letterOf } from '../../../shared/engine/game/message-log.ts';
@@ -16,12 +16,12 @@ import { act, headerFor, newPlay, viewOf, type Play } from '../../support/play.t
 import { playStage } from '../../support/stage.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
-const begin = (stage: Stage): Play => newPlay(headerFor('stage', { walk: [1000, 1000] }, { stage }));
+const begin = (stage: LessonScript): Play => newPlay(headerFor('stage', { walk: [1000, 1000] }, { stage }));
 
 /** By hand, without bots: what each command does to the parts. */
-function by(stage: Stage, acts: readonly (readonly [Seat, PlayerCommand] | number)[]): Parts {
+function by(stage: LessonScript, acts: readonly (readonly [Seat, PlayerCommand] | number)[]): ProgressBySeat {
   const play = begin(stage);
-  const parts = newParts(stage);
+  const parts = newProgressBySeat(stage);
   let now = 0;
   for (const one of acts) {
     const before = play.events.length;
@@ -30,19 +30,19 @@ function by(stage: Stage, acts: readonly (readonly [Seat, PlayerCommand] | numbe
       act(play, { type: 'arrive' }, { role: 'clock' }, now);
     } else expect(act(play, one[1], { role: 'player', seat: one[0] }, now)).toBeNull();
     for (const event of play.events.slice(before)) {
-      followEvent(parts, event, (id) => letterOf(play.state.referee.messages, id));
+      advanceScripts(parts, event, (id) => letterOf(play.state.referee.messages, id));
     }
   }
   return parts;
 }
 
-function partOf(parts: Parts, seat: Seat): Part {
+function partOf(parts: ProgressBySeat, seat: Seat): Part {
   const part = parts.get(seat);
   if (!part) throw new Error(`${seat} has no part`);
   return part;
 }
 
-const HELD_BACK: Stage = {
+const HELD_BACK: LessonScript = {
   P2: {
     cues: [{ when: { type: 'delivered', to: 'A2', kind: 'prepare', n: 1 }, do: { type: 'prepare', to: ALL, n: 2 } }],
   },
@@ -55,7 +55,7 @@ test('a cue becomes due when its trigger happens, even at another seat', () => {
 });
 
 test('a trigger that needs several occurrences counts them from the start of the game', () => {
-  const stage: Stage = {
+  const stage: LessonScript = {
     P2: {
       cues: [{ when: { type: 'delivered', kind: 'prepare', n: 1, times: 3 }, do: { type: 'order', value: null } }],
     },
@@ -67,26 +67,28 @@ test('a trigger that needs several occurrences counts them from the start of the
 });
 
 test('a cue with several recipients is done once each has a letter, however many moves that took', () => {
-  const stage: Stage = { P1: { cues: [{ when: null, do: { type: 'prepare', to: ALL, n: 1 } }] } };
+  const stage: LessonScript = { P1: { cues: [{ when: null, do: { type: 'prepare', to: ALL, n: 1 } }] } };
   const first: [Seat, PlayerCommand] = ['P1', { type: 'prepare', to: ['A1', 'A2'], n: 1 }];
-  expect(isOver(partOf(by(stage, [first]), 'P1'))).toBe(false);
-  expect(isOver(partOf(by(stage, [first, ['P1', { type: 'prepare', to: ['A3'], n: 1 }]]), 'P1'))).toBe(true);
+  expect(isScriptOver(partOf(by(stage, [first]), 'P1'))).toBe(false);
+  expect(isScriptOver(partOf(by(stage, [first, ['P1', { type: 'prepare', to: ['A3'], n: 1 }]]), 'P1'))).toBe(true);
 });
 
 test('a letter to another recipient, or a second one to the same, does not complete a cue', () => {
-  const stage: Stage = { P1: { cues: [{ when: null, do: { type: 'prepare', to: ['A1', 'A2'], n: 1 } }] } };
+  const stage: LessonScript = { P1: { cues: [{ when: null, do: { type: 'prepare', to: ['A1', 'A2'], n: 1 } }] } };
   const to = (...generals: readonly ('A1' | 'A2' | 'A3')[]): [Seat, PlayerCommand] => [
     'P1',
     { type: 'prepare', to: generals, n: 1 },
   ];
-  expect(isOver(partOf(by(stage, [to('A1', 'A3')]), 'P1'))).toBe(false);
-  expect(isOver(partOf(by(stage, [to('A1'), to('A1')]), 'P1'))).toBe(false);
-  expect(isOver(partOf(by(stage, [to('A1', 'A3'), ['P2', { type: 'prepare', to: ['A2'], n: 1 }]]), 'P1'))).toBe(false);
-  expect(isOver(partOf(by(stage, [to('A1', 'A3'), to('A2')]), 'P1'))).toBe(true);
+  expect(isScriptOver(partOf(by(stage, [to('A1', 'A3')]), 'P1'))).toBe(false);
+  expect(isScriptOver(partOf(by(stage, [to('A1'), to('A1')]), 'P1'))).toBe(false);
+  expect(isScriptOver(partOf(by(stage, [to('A1', 'A3'), ['P2', { type: 'prepare', to: ['A2'], n: 1 }]]), 'P1'))).toBe(
+    false,
+  );
+  expect(isScriptOver(partOf(by(stage, [to('A1', 'A3'), to('A2')]), 'P1'))).toBe(true);
 });
 
 test('an unscripted move does not advance the script, and a later cue’s move skips those before it', () => {
-  const stage: Stage = {
+  const stage: LessonScript = {
     P1: {
       cues: [
         { when: null, do: { type: 'prepare', to: ['A1'], n: 1 } },
@@ -100,7 +102,7 @@ test('an unscripted move does not advance the script, and a later cue’s move s
 });
 
 describe('leaving the script', () => {
-  const stage: Stage = {
+  const stage: LessonScript = {
     P1: {
       cues: [
         { when: null, do: { type: 'prepare', to: ALL, n: 1 } },
@@ -142,7 +144,9 @@ describe('leaving the script', () => {
       when: { type: 'delivered', kind: 'promise', times: 9 },
       do: { type: 'order', value: null },
     } as const;
-    const few: Stage = { P1: { cues: [{ when: null, do: { type: 'prepare', to: ['A1', 'A2'], n: 1 } }, promise] } };
+    const few: LessonScript = {
+      P1: { cues: [{ when: null, do: { type: 'prepare', to: ['A1', 'A2'], n: 1 } }, promise] },
+    };
     const parts = by(few, [begins, 1000, ['P1', { type: 'prepare', to: ['A1', 'A3'], n: 1 }]]);
     expect(partOf(parts, 'P1')).toMatchObject({ done: 1, astray: null });
   });
@@ -161,10 +165,10 @@ describe('leaving the script', () => {
 
   test('is reported once a general answers differently from their cue', () => {
     const play = begin(stage);
-    const parts = newParts(stage);
+    const parts = newProgressBySeat(stage);
     const follow = (from: number): void => {
       for (const event of play.events.slice(from)) {
-        followEvent(parts, event, (id) => letterOf(play.state.referee.messages, id));
+        advanceScripts(parts, event, (id) => letterOf(play.state.referee.messages, id));
       }
     };
     act(play, { type: 'prepare', to: ALL, n: 1 }, { role: 'player', seat: 'P1' }, 0);
@@ -203,7 +207,7 @@ describe('leaving the script', () => {
 });
 
 test('an officer with cues does nothing else before the last one, and then plays on or rests', () => {
-  const vanishes: Stage = {
+  const vanishes: LessonScript = {
     P1: {
       cues: [
         { when: null, do: { type: 'prepare', to: ALL, n: 1 } },
@@ -224,7 +228,7 @@ test('an officer with cues does nothing else before the last one, and then plays
     { kind: 'accept', to: 'A1' },
   ]);
   expect(sent.filter(({ from }) => from === 'P3')).toEqual([]);
-  expect(isOver(partOf(parts, 'P1'))).toBe(true);
+  expect(isScriptOver(partOf(parts, 'P1'))).toBe(true);
   const verdict = judgeRecord({ header: play.header, events: play.events });
   // The one vote is carried on by the officer who hears of it.
   expect(verdict.chosen.map(({ value }) => value)).toEqual(['06:00']);
@@ -232,7 +236,7 @@ test('an officer with cues does nothing else before the last one, and then plays
 });
 
 test('a bot general uses its scripted answer where it has one, and otherwise follows the protocol', () => {
-  const stage: Stage = {
+  const stage: LessonScript = {
     A1: {
       cues: [
         {
@@ -250,7 +254,7 @@ test('a bot general uses its scripted answer where it has one, and otherwise fol
 });
 
 test('O4: a stubborn officer proposes its own wish against what the promises report', () => {
-  const stage: Stage = {
+  const stage: LessonScript = {
     P3: { then: 'rest' },
     P2: {
       temper: 'stubborn',
@@ -265,7 +269,7 @@ test('O4: a stubborn officer proposes its own wish against what the promises rep
 });
 
 test('G10: a general who relies on the notebook alone forgets the vote when it is erased', () => {
-  const stage: Stage = {
+  const stage: LessonScript = {
     A1: {
       temper: 'notebook',
       cues: [
@@ -299,7 +303,7 @@ test('an officer who used numbers before the game begins above them', () => {
 });
 
 test('two officers who echo each other confirm every announcement, and each dares the attack once it is confirmed', () => {
-  const stage: Stage = { P1: { temper: 'echo' }, P2: { temper: 'echo' } };
+  const stage: LessonScript = { P1: { temper: 'echo' }, P2: { temper: 'echo' } };
   const play = newPlay(
     headerFor('echo', { walk: [1000, 1000] }, { stage, armies: 2, night: { at: 9000, within: 1000 } }),
   );

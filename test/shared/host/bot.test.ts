@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Bot } from '../../../shared/host/room/bot.ts';
-import { newParts } from '../../../shared/compat/lessons/script-progress.ts';
+import { newProgressBySeat } from '../../../shared/compat/lessons/script-progress.ts';
 import { playerHeader } from '../../../shared/protocols/paxos/play/header.ts';
-import type { Stage } from '../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../shared/compat/lessons/script.ts';
 import { gameHeader } from '../../../shared/engine/room/settings.ts';
 import { newView, viewEvent } from '../../../shared/protocols/paxos/play/view.ts';
 import { botPolicy } from '../../../shared/protocols/paxos/room/bot-policy.ts';
@@ -12,14 +12,14 @@ import { scriptPolicy } from '../../../shared/compat/lessons/hosting.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 
 /** When officer 1 writes, nobody ever answering: in the first seconds of game time, or minutes among people. */
-function writingTimes(stage: Stage, used: number[] = [], company = false): readonly number[] {
+function writingTimes(stage: LessonScript, used: number[] = [], company = false): readonly number[] {
   const settings = settingsWith({}, { stage, pace: [0, 0] });
   const clock = fakeClock();
   const times: number[] = [];
   let now = 0;
   const view = newView(playerHeader(gameHeader(paxos.outline, settings, 'game', 'seed'), 'P1'), 'P1');
   const table = { settings, people: () => (company ? (['P2', 'A1'] as const) : []), soloView: () => null };
-  const part = newParts(stage).get('P1');
+  const part = newProgressBySeat(stage).get('P1');
   const bot = new Bot({
     view,
     policy: part === undefined ? botPolicy(view, table) : scriptPolicy(view, table, part),

@@ -14,7 +14,7 @@ import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { SimulatedHost } from '../../../bench/support/simulated-host.ts';
 import { prngOf } from '../../support/prng.ts';
 import { ROOM_DEFAULTS } from '../../../shared/protocols/paxos/room/settings.ts';
-import { missionSettings } from '../../../shared/compat/rounds/ladder.ts';
+import { ladderSettings } from '../../../shared/compat/rounds/ladder.ts';
 
 const nothing = (): undefined => undefined;
 
@@ -59,7 +59,7 @@ class World extends SimulatedHost {
 }
 
 /** The first friend is the host. Each token is its holder's first seat. */
-async function friends(seats: readonly Seat[], settings: RoomSettings = missionSettings(1), world = new World()) {
+async function friends(seats: readonly Seat[], settings: RoomSettings = ladderSettings(1), world = new World()) {
   const room = await world.host.rooms.open(settings);
   const arrange = async (command: RoomCommand, member = 'm1'): Promise<void> => {
     room.arrange(member, world.id(), command, nothing);
@@ -118,7 +118,7 @@ describe('a room of friends', () => {
   it('lets a bot cover for an absent player until they return, and for an idle one later', async () => {
     const world = new World();
     world.idle.add('P1').add('P2');
-    const { room, enter } = await friends(['P1', 'P2', 'A1'], missionSettings(2), world);
+    const { room, enter } = await friends(['P1', 'P2', 'A1'], ladderSettings(2), world);
     const isCovered = (seat: Seat): boolean => room.state.chairs.get(seat)?.bot === true;
     enter('m2');
     await world.pass(20);
@@ -134,7 +134,7 @@ describe('a room of friends', () => {
   it('stops once everybody has gone', async () => {
     const world = new World();
     world.idle.add('P1');
-    const { isOver } = await friends(['P1'], missionSettings(1), world);
+    const { isOver } = await friends(['P1'], ladderSettings(1), world);
     await world.pass(400, isOver);
     expect(await world.pass(30, () => !isOver())).toBe(30);
   });

@@ -8,7 +8,7 @@ import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/comm
 import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/header.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { Detail } from '../../../../shared/protocols/paxos/table/seen.ts';
-import { actOf, isBound, scriptedStep } from '../../../compat/lessons/script.ts';
+import { scriptedCommand, isBoundToScript, scriptedStep } from '../../../compat/lessons/script.ts';
 import type { Retry } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
@@ -61,9 +61,9 @@ export function agendaOf(state: DeskState): Agenda {
   const { view, here, isLesson, isMarked, mayCallDawn, defersOrder } = state;
   const { header, cue, order, seat, knowledge } = view;
   const idle = stepFor(state, null);
-  const isDictated = isBound(here.part);
+  const isDictated = isBoundToScript(here.part);
   const isLed = here.isDirected(view) || isDictated;
-  const scripted = actOf(here.part, view);
+  const scripted = scriptedCommand(here.part, view);
   const asked = here.asked(view) ?? scripted;
   const offersOrders = !defersOrder && isOrderDue(isLed, view, idle);
   const choosesStep = header.mission !== undefined || cue?.open === true;

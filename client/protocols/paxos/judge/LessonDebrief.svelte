@@ -15,7 +15,7 @@
   import type { Headline } from '../../../ui/words/protocol-words.ts';
   import SeatName from '../../../ui/parts/SeatName.svelte';
   import AnswerLines from '../../../compat/lessons/AnswerLines.svelte';
-  import { answers as kept } from '../../../compat/lessons/answers.ts';
+  import { scriptAnswers } from '../../../compat/lessons/answers.ts';
   import { goalsHeadline } from '../../../ui/words/lesson-result.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
   import { indexOf } from '../replayed-session.ts';
@@ -46,7 +46,7 @@
     // Without the record, the end of the game settles the goal unless a time was chosen and the game outlasted it.
     return verdict.chosen.length === 0 || end < (delay ?? 0) ? { at: () => end, end, stopped } : null;
   });
-  const answers = $derived(kept.of(session));
+  const answers = $derived(scriptAnswers.of(session));
 
   /** How long the red army must keep everyone undecided; null if that is not the player's goal. */
   const delay = $derived(role === 'red' ? (lesson.goals.find((goal) => goal.kind === 'delay')?.for ?? null) : null);

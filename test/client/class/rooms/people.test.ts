@@ -3,7 +3,7 @@ import { needingHelp, peopleOf, type Person, type SeenRoom } from '../../../../c
 import { follow, newTrace, OVERDUE_MS, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
-import type { Stage } from '../../../../shared/compat/lessons/script.ts';
+import type { LessonScript } from '../../../../shared/compat/lessons/script.ts';
 import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
 import type { SeatView } from '../../../../shared/wire/room-view.ts';
@@ -38,7 +38,7 @@ const walks = (letter: string): GameEvent => ({
 
 interface Game {
   readonly now?: number;
-  readonly stage?: Stage;
+  readonly stage?: LessonScript;
   readonly phase?: 'playing' | 'over';
   readonly seats?: Readonly<Record<Seat, Partial<SeatView>>>;
   /** Seconds. */
@@ -74,7 +74,7 @@ const PROMISED = [
   ...[sent(0, 'a', 'P1', 'A1', 1), sent(0, 'b', 'P1', 'A2', 1), arrives(1000, 'a'), arrives(1000, 'b')],
   ...[promises(2000, 'A1', 'a', 'P1', 1), promises(2000, 'A2', 'b', 'P1', 1), arrives(3000, 'ar'), arrives(4000, 'br')],
 ];
-const RESTING: Stage = { P2: { then: 'rest' }, P3: { then: 'rest' } };
+const RESTING: LessonScript = { P2: { then: 'rest' }, P3: { then: 'rest' } };
 
 describe('a student needs help', () => {
   test('when a letter has waited too long for their answer', () => {
@@ -177,7 +177,7 @@ describe('a student doesn’t need help', () => {
 
   test('before their part in the lesson begins, or after it ends', () => {
     const when = { type: 'delivered', letter: { from: 'P1', to: 'A1' } } as const;
-    const stage: Stage = { ...RESTING, P2: { cues: [{ when, do: { type: 'prepare', to: ['A1'], n: 2 } }] } };
+    const stage: LessonScript = { ...RESTING, P2: { cues: [{ when, do: { type: 'prepare', to: ['A1'], n: 2 } }] } };
     const asked = [sent(0, 'a', 'P1', 'A1', 1)];
     expect(at('P2', people(asked, { stage }))).toMatchObject({ doing: 'waits', trouble: null });
     const due = people([...asked, arrives(2000, 'a')], { stage });

@@ -5,10 +5,10 @@ import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import { cast } from '../../../../client/protocols/paxos/words/cast.ts';
 import { nextStepFor } from '../../../../client/protocols/paxos/lessons/next-step.ts';
 import { LessonContext } from '../../../../client/protocols/paxos/lessons/lesson-context.svelte.ts';
-import { hasCome, timesSeen } from '../../../../shared/compat/lessons/questions.ts';
-import { actOf, scriptedStep } from '../../../../client/compat/lessons/script.ts';
+import { hasSeenEvent, timesSeen } from '../../../../shared/compat/lessons/questions.ts';
+import { scriptedCommand, scriptedStep } from '../../../../client/compat/lessons/script.ts';
 import { rulesOf } from '../../../../client/protocols/paxos/lessons/rule-cards.ts';
-import type { Cue } from '../../../../shared/compat/lessons/script.ts';
+import type { ScriptCue } from '../../../../shared/compat/lessons/script.ts';
 import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
 import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
 import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
@@ -19,7 +19,7 @@ beforeEach(() => {
   language.choose('en');
 });
 
-const part = (cues: readonly Cue[], rest: Partial<LessonPartView> = {}): LessonPartView => ({
+const part = (cues: readonly ScriptCue[], rest: Partial<LessonPartView> = {}): LessonPartView => ({
   cues,
   done: 0,
   due: true,
@@ -27,8 +27,8 @@ const part = (cues: readonly Cue[], rest: Partial<LessonPartView> = {}): LessonP
   breaks: null,
   ...rest,
 });
-const PREPARE: Cue = { when: null, do: { type: 'prepare', to: ['A1', 'A2'], n: 1 } };
-const COMMIT: Cue = {
+const PREPARE: ScriptCue = { when: null, do: { type: 'prepare', to: ['A1', 'A2'], n: 1 } };
+const COMMIT: ScriptCue = {
   when: { type: 'delivered', kind: 'promise', n: 1, to: 'P1', times: 2 },
   do: { type: 'accept', to: ['A1', 'A2'], n: 1, value: '06:00' },
 };
@@ -82,7 +82,7 @@ describe('the next step', () => {
   test('between a general’s cues is to answer the letter', () => {
     const game = paxos('A2').by('P1', prepare(1)).wait();
     const [{ letter }] = game.play.view.received.values();
-    const later: Cue = { when: { type: 'sent', from: 'P3' }, do: { type: 'write', entry: { accepted: null } } };
+    const later: ScriptCue = { when: { type: 'sent', from: 'P3' }, do: { type: 'write', entry: { accepted: null } } };
     const step = stepIn(game, part([later], { due: false }), { letter });
     expect([step.words, step.scripted]).toEqual([m.desk_asks({ who: 'officer 1' }), undefined]);
   });
@@ -136,25 +136,25 @@ describe('actOf', () => {
     const promises = [...seat.play.view.received.keys()];
     seat.by('P1', { type: 'accept', to: ['A1', 'A2'], n: 1, value: '06:00' });
     seat.answer('A1', 'A2');
-    const claim: Cue = { when: null, do: { type: 'claim', n: 1, value: '06:00' } };
+    const claim: ScriptCue = { when: null, do: { type: 'claim', n: 1, value: '06:00' } };
     const evidence = [...seat.play.view.received.keys()].filter((id) => !promises.includes(id));
     expect([promises.length, evidence.length]).toEqual([2, 2]);
-    expect(actOf(part([claim]), seat.play.view)).toEqual({ type: 'claim', n: 1, value: '06:00', evidence });
-    expect(actOf(part([claim], { due: false }), seat.play.view)).toBeNull();
-    expect(actOf(part([claim], { done: 1 }), seat.play.view)).toBeNull();
+    expect(scriptedCommand(part([claim]), seat.play.view)).toEqual({ type: 'claim', n: 1, value: '06:00', evidence });
+    expect(scriptedCommand(part([claim], { due: false }), seat.play.view)).toBeNull();
+    expect(scriptedCommand(part([claim], { done: 1 }), seat.play.view)).toBeNull();
   });
 
   test('an answer cue becomes a move only once its letter has arrived', () => {
     const seat = paxos('A2');
     const reply = { kind: 'promise', accepted: null } as const;
-    const cue: Cue = {
+    const cue: ScriptCue = {
       when: null,
       do: { type: 'answer', letter: { kind: 'prepare', n: 2 }, entry: { promised: 2 }, reply },
     };
     seat.by('P1', prepare(1)).wait();
-    expect(actOf(part([cue]), seat.play.view)).toBeNull();
+    expect(scriptedCommand(part([cue]), seat.play.view)).toBeNull();
     const [, re] = seat.by('P2', prepare(2)).wait().play.view.received.keys();
-    expect(actOf(part([cue]), seat.play.view)).toEqual({ type: 'answer', re, entry: { promised: 2 }, reply });
+    expect(scriptedCommand(part([cue]), seat.play.view)).toEqual({ type: 'answer', re, entry: { promised: 2 }, reply });
   });
 });
 
@@ -204,10 +204,10 @@ describe('moments', () => {
     expect(timesSeen(view, arrived)).toBe(1);
     expect(timesSeen(view, { ...arrived, n: 2 })).toBe(0);
     const answered = { type: 'answered', kind: 'prepare', n: 1 } as const;
-    expect(hasCome(view, answered)).toBe(false);
+    expect(hasSeenEvent(view, answered)).toBe(false);
     seat.reply('A2');
-    expect(hasCome(view, answered)).toBe(true);
-    expect(hasCome(view, { ...answered, times: 2 })).toBe(false);
-    expect(hasCome(view, { type: 'sent', kind: 'promise' })).toBe(true);
+    expect(hasSeenEvent(view, answered)).toBe(true);
+    expect(hasSeenEvent(view, { ...answered, times: 2 })).toBe(false);
+    expect(hasSeenEvent(view, { type: 'sent', kind: 'promise' })).toBe(true);
   });
 });

@@ -1,5 +1,5 @@
 /** A lesson in its room: what stands above the table, what is asked meanwhile, and what comes of it. */
-import { answers } from '../../../../client/compat/lessons/answers.ts';
+import { scriptAnswers } from '../../../../client/compat/lessons/answers.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
@@ -192,7 +192,7 @@ describe('a question of a version-1 lesson', () => {
     expect(screen.getByRole('dialog').textContent).toContain('Correct.');
     await press('Continue');
     expect(screen.queryByRole('dialog')).toBeNull();
-    expect(answers.of('g1')).toEqual([{ index: 0, ask: 'chosen', answer: null, right: true }]);
+    expect(scriptAnswers.of('g1')).toEqual([{ index: 0, ask: 'chosen', answer: null, right: true }]);
     model.close();
   });
 
@@ -257,8 +257,8 @@ describe('a question of a version-1 lesson', () => {
 describe('stored answers', () => {
   test('malformed data in storage is ignored, and new answers can still be stored', () => {
     localStorage.setItem('asked', '[["g1",[{"index":0,"ask":"chosen","answer":"x","right":true}]],7]');
-    expect(answers.of('g1')).toEqual([]);
-    answers.keep('g1', { index: 1, ask: 'known', answer: ['P1'], right: false });
-    expect(answers.of('g1')).toHaveLength(1);
+    expect(scriptAnswers.of('g1')).toEqual([]);
+    scriptAnswers.keep('g1', { index: 1, ask: 'known', answer: ['P1'], right: false });
+    expect(scriptAnswers.of('g1')).toHaveLength(1);
   });
 });

@@ -1,5 +1,5 @@
 /** What comes of a lesson: its goals, its end, and what is kept of it. */
-import { answers } from '../../../../client/compat/lessons/answers.ts';
+import { scriptAnswers } from '../../../../client/compat/lessons/answers.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { sceneAnswers } from '../../../../client/learning/lessons/choices.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
@@ -185,7 +185,7 @@ describe('the debrief', () => {
   });
 
   test('lists the player’s answers, and whether they were right', async () => {
-    answers.keep('g1', { index: 0, ask: 'chosen', answer: true, right: false });
+    scriptAnswers.keep('g1', { index: 0, ask: 'chosen', answer: true, right: false });
     await over();
     const card = screen.getByRole('region', { name: 'All goals reached' });
     expect(card.textContent).toContain('Your answers');

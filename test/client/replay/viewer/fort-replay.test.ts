@@ -6,7 +6,7 @@ import { fortNames, fortSession, placeOfEvent, withFortName } from '../../../../
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { openRecord, openSession } from '../../../../client/replay/viewer/open-session.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { nextAmbush } from '../../../../shared/compat/march/hosted.ts';
+import { nextTurncoatMove } from '../../../../shared/compat/march/hosted.ts';
 import { Night } from '../../../support/march.ts';
 import { playedNight } from '../../../support/played-night.ts';
 
@@ -71,7 +71,7 @@ test('the first edition’s turncoat gets the credit for every ambush, and for n
   const night = new Night('turncoat', { header: { march, turncoat: { seat: 'P2', at: 1000 } } });
   while (!night.game.ended) {
     night.dutifully('P1', 'P3', 'A1', 'A2', 'A3');
-    const ambush = nextAmbush(night.views.P2, night.game.now());
+    const ambush = nextTurncoatMove(night.views.P2, night.game.now());
     if (ambush !== null) night.act('P2', ambush);
     night.wait(4000);
   }

@@ -1,6 +1,6 @@
 /** Time stands still for a question of the class. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Guess } from '../../../../shared/compat/poll/model.ts';
+import type { PollGuess } from '../../../../shared/compat/poll/model.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import type { StudentView } from '../../../../shared/wire/class-view.ts';
@@ -12,7 +12,7 @@ let store: Store;
 let server: LiveServer;
 let instructor: LiveInstructor;
 let code: string;
-const GUESS: Guess = { chosen: false, value: null, open: true, known: [] };
+const GUESS: PollGuess = { chosen: false, value: null, open: true, known: [] };
 
 beforeEach(async () => {
   store = memoryStore(Date.now);

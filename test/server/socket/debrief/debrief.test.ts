@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { Guess } from '../../../../shared/compat/poll/model.ts';
+import type { PollGuess } from '../../../../shared/compat/poll/model.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import type { FollowersFrame, DebriefCursor, DebriefFrame } from '../../../../shared/wire/debrief.ts';
@@ -250,7 +250,7 @@ describe('debrief permissions', () => {
 
 test('a debrief includes the game’s questions: all for the instructor, and the revealed ones for students', async () => {
   const { instructor, room, session, one, other } = await classroom();
-  const guess: Guess = { chosen: false, value: null, open: true, known: [] };
+  const guess: PollGuess = { chosen: false, value: null, open: true, known: [] };
   // What is shown ends the game: it comes last.
   for (const show of [false, true]) {
     await instructor.rule({ type: 'freeze', rooms: [room] });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Guess, GroundTruth } from '../../../../shared/compat/poll/model.ts';
+import type { PollGuess, GroundTruth } from '../../../../shared/compat/poll/model.ts';
 import { questionResults } from '../../../../shared/compat/poll/question-results.ts';
 import type { ClassEvent } from '../../../../shared/class/model/class.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../../support/class-state.ts';
@@ -8,8 +8,8 @@ import type { Proposer } from '../../../../shared/engine/game/seats.ts';
 
 const OPEN: GroundTruth = { chosen: [], open: true, known: [], ruledOut: [] };
 const DECIDED: GroundTruth = { chosen: ['06:00'], open: false, known: ['P1'], ruledOut: [] };
-const NOT_YET: Guess = { chosen: false, value: null, open: true, known: [] };
-const SIX: Guess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
+const NOT_YET: PollGuess = { chosen: false, value: null, open: true, known: [] };
+const SIX: PollGuess = { chosen: true, value: '06:00', open: false, known: ['P1'] };
 
 const NONE = { chosen: 0, value: 0, open: 0, known: 0 };
 const EACH = { chosen: 1, value: 1, open: 1, known: 1 };

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { ALL_LESSONS } from '../../../support/built-in-lessons.ts';
 import { DEFINITIONS } from '../../../../shared/learning/lessons/lesson.ts';
-import { ASKS } from '../../../../shared/compat/lessons/format.ts';
+import { FIXED_QUESTION_KINDS } from '../../../../shared/compat/lessons/format.ts';
 import type { SceneLesson } from '../../../../shared/protocols/paxos/lessons/lesson.ts';
 import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
 import { rehearse } from '../../../../shared/protocols/paxos/lessons/files/rehearsal.ts';
@@ -12,7 +12,7 @@ import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
 import { markScene } from '../../../../shared/learning/lessons/scene-questions.ts';
 import { TOPICS } from '../../../../shared/protocols/paxos/questions/concepts.ts';
 import { TURN_GOALS } from '../../../../shared/protocols/paxos/play/scene/scene.ts';
-import { TEMPERS } from '../../../../shared/compat/lessons/script.ts';
+import { BOT_FLAWS } from '../../../../shared/compat/lessons/script.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { parseLesson } from '../../../../shared/compat/lessons/files.ts';
@@ -57,6 +57,6 @@ test('the reference has every field', () => {
 });
 
 test('the reference names every turn, topic, temper, question and definition', () => {
-  const named = [...TURN_GOALS, ...TOPICS, ...TEMPERS, ...ASKS, ...DEFINITIONS];
+  const named = [...TURN_GOALS, ...TOPICS, ...BOT_FLAWS, ...FIXED_QUESTION_KINDS, ...DEFINITIONS];
   expect(named.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
-import { ASKS } from '../../../../shared/compat/lessons/format.ts';
-import { isRight, keyOf, type Answer } from '../../../../shared/compat/lessons/questions.ts';
+import { FIXED_QUESTION_KINDS } from '../../../../shared/compat/lessons/format.ts';
+import { isRightReply, fixedAnswerKey, type Answer } from '../../../../shared/compat/lessons/questions.ts';
 import type { Pair, Reply } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 
@@ -33,8 +33,8 @@ function seen(seat: Seat, events: readonly PlayerEvent[] = [], header = HEADER):
   return events.reduce(viewEvent, newView(header, seat));
 }
 
-const right = (view: PlayerView, ask: (typeof ASKS)[number]) =>
-  ([true, false, null] satisfies Answer[]).filter((answer) => isRight(view, ask, answer));
+const right = (view: PlayerView, ask: (typeof FIXED_QUESTION_KINDS)[number]) =>
+  ([true, false, null] satisfies Answer[]).filter((answer) => isRightReply(view, ask, answer));
 
 describe('has a time been chosen?', () => {
   test('silence proves nothing', () => {
@@ -56,7 +56,7 @@ describe('has a time been chosen?', () => {
   test('two acceptances under one number prove it', () => {
     expect(right(seen('P1', ONE_VOTE), 'chosen')).toEqual([null]);
     expect(right(seen('P1', PROOF), 'chosen')).toEqual([true]);
-    expect(keyOf(seen('P1', PROOF), 'chosen').reason).toMatchObject({ code: 'proven', generals: [1, 2] });
+    expect(fixedAnswerKey(seen('P1', PROOF), 'chosen').reason).toMatchObject({ code: 'proven', generals: [1, 2] });
   });
 
   test('an announcement may be believed or doubted', () => {
@@ -76,7 +76,11 @@ describe('can a new time still be chosen?', () => {
   test('reports of two different times from a majority rule it out, although neither is known to be chosen', () => {
     const view = seen('P1', [promise(1, 3, { n: 1, value: '06:00' }), promise(2, 3, { n: 2, value: '07:00' })]);
     expect([right(view, 'open'), right(view, 'chosen')]).toEqual([[false], [null]]);
-    expect(keyOf(view, 'open').reason).toEqual({ code: 'closed', generals: [1, 2], values: ['06:00', '07:00'] });
+    expect(fixedAnswerKey(view, 'open').reason).toEqual({
+      code: 'closed',
+      generals: [1, 2],
+      values: ['06:00', '07:00'],
+    });
   });
 });
 
@@ -87,9 +91,9 @@ test('“do you know?” is answered with yes only by a player who has proof', (
 
 test('“who knows it?” is graded only on the player’s own knowledge', () => {
   const view = seen('P1', PROOF);
-  expect(isRight(view, 'known', ['P1', 'P2'])).toBe(true);
-  expect(isRight(view, 'known', ['P2'])).toBe(false);
-  expect(isRight(seen('A1'), 'known', null)).toBe(true);
+  expect(isRightReply(view, 'known', ['P1', 'P2'])).toBe(true);
+  expect(isRightReply(view, 'known', ['P2'])).toBe(false);
+  expect(isRightReply(seen('A1'), 'known', null)).toBe(true);
 });
 
 test('no army is ever sure of the other', () => {

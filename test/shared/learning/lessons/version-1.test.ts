@@ -1,9 +1,9 @@
 /** Lessons in the first format still play by their scripts, even if a person departs from them. */
 import { describe, expect, test } from 'vitest';
-import { newParts, followEvent } from '../../../../shared/compat/lessons/script-progress.ts';
+import { newProgressBySeat, advanceScripts } from '../../../../shared/compat/lessons/script-progress.ts';
 import { officerBot } from '../../../../shared/protocols/paxos/play/bots/officer-bot.ts';
 import { isAsExpected } from '../../../../shared/learning/lessons/expectation.ts';
-import { hasCome, witnessOf } from '../../../../shared/compat/lessons/questions.ts';
+import { hasSeenEvent, witnessOf } from '../../../../shared/compat/lessons/questions.ts';
 import { lessonResultOf } from '../../../../shared/learning/lessons/result.ts';
 import { examOf, type Lesson } from '../../../../shared/learning/lessons/lesson.ts';
 import { acceptorsOf, seatsOf, type Proposer } from '../../../../shared/engine/game/seats.ts';
@@ -61,10 +61,10 @@ describe.each([oneAfterAnother, scriptLesson('lost-notebook')])('$id', (lesson) 
   test('bots keep to the script, every question comes up, and the game ends as the lesson says', () => {
     for (const seed of SEEDS) {
       const { play, verdict } = playLesson(lesson, seed);
-      const parts = newParts(lesson.stage);
-      for (const event of play.events) followEvent(parts, event, (id) => letterOf(play.state.referee.messages, id));
+      const parts = newProgressBySeat(lesson.stage);
+      for (const event of play.events) advanceScripts(parts, event, (id) => letterOf(play.state.referee.messages, id));
       expect([...parts.values()].filter(({ astray }) => astray !== null)).toEqual([]);
-      expect(lesson.questions.filter(({ at }) => !hasCome(viewOf(play, witnessOf(at) ?? 'P1'), at))).toEqual([]);
+      expect(lesson.questions.filter(({ at }) => !hasSeenEvent(viewOf(play, witnessOf(at) ?? 'P1'), at))).toEqual([]);
       expect(isAsExpected(paxos, lesson.expect, verdict), `seed ${seed}`).toBe(true);
     }
   });

@@ -3,7 +3,7 @@ import { cleanup } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
-import { actOf } from '../../../../../client/compat/lessons/script.ts';
+import { scriptedCommand } from '../../../../../client/compat/lessons/script.ts';
 import type { Lesson } from '../../../../../shared/learning/lessons/lesson.ts';
 import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
 import { generalBot } from '../../../../../shared/protocols/paxos/play/bots/general-bot.ts';
@@ -69,7 +69,7 @@ function moveDue(lesson: Lesson, game: SoloLesson) {
   }
   if (lesson.scene === undefined) {
     const { part } = game.model().view.you;
-    return actOf(part, view) ?? (view.seat.startsWith('A') ? generalBot(view) : null);
+    return scriptedCommand(part, view) ?? (view.seat.startsWith('A') ? generalBot(view) : null);
   }
   const move = promptedMove(view);
   const breaks = move?.type === 'accept' && lesson.goals.some(({ kind }) => kind === 'break');
