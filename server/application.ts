@@ -11,11 +11,11 @@ import { DamagedStream, type Store } from '../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../shared/wire/wire.ts';
 import type { Config } from './config.ts';
 import { createApp } from './http/app.ts';
-import { serveUnder } from './http/base-path.ts';
+import { stripBasePath } from './http/base-path.ts';
 import { createRoutes } from './http/routes.ts';
 import { clusterReadiness } from './cluster-readiness.ts';
 import type { JudgeGame } from '../shared/host/base/judge-game.ts';
-import { linkKeyIn } from './http/signed-link.ts';
+import { linkKeyLoader } from './http/signed-link.ts';
 import { clientAddressResolver } from './system/client-address.ts';
 import { newMetrics } from './system/metrics.ts';
 import { lanOf } from './system/network-addresses.ts';
@@ -102,7 +102,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const { rooms, classes, forks, verdicts } = host;
   const rateLimits = newRateLimits(limits, clock, options.sharedCounter);
   const clientOf = clientAddressResolver(config.trustsProxy, log);
-  const linkKey = linkKeyIn(store);
+  const linkKey = linkKeyLoader(store);
   const routes = createRoutes({
     store,
     classes,
@@ -174,7 +174,7 @@ export function createApplication(options: ApplicationOptions): Application {
     tokenHash: randomIds.tokenHash,
   });
   const cluster = shared ? clusterReadiness(host, sockets, log, { elsewhere, wireVersion, clock }) : null;
-  serveUnder(base, http);
+  stripBasePath(base, http);
   const deleteOld = (): void => {
     host.deleteOld().then(
       (deleted) => {

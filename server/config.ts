@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { siteAddressFrom, type SiteAddress } from './http/public-url.ts';
 import { limitsFrom, type Limits } from './limits/limits.ts';
-import { signInFrom, type SignInSettings } from './sign-in/settings.ts';
+import { signInSettingsFrom, type SignInSettings } from './sign-in/settings.ts';
 import { trustedProxies, type TrustsProxy } from './system/client-address.ts';
 
 export interface Config extends SiteAddress {
@@ -62,6 +62,6 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
     logLevel,
     limits: limitsFrom(env['LIMITS']),
     classPassword: env['CLASS_PASSWORD'] === '' ? null : (env['CLASS_PASSWORD'] ?? null),
-    signIn: signInFrom(env, site),
+    signIn: signInSettingsFrom(env, site),
   };
 }

@@ -11,8 +11,8 @@ import { judgeDesignsInThread, judgeInThread } from './judge/judge-in-thread.ts'
 import { sharedGuessCounter } from './limits/shared-guess-counter.ts';
 import { configFrom, type Config } from './config.ts';
 import { memoryStore } from '../shared/host/base/memory-store.ts';
-import { openDatabase } from './store/open-postgres.ts';
-import { openFolder } from './store/open-data-folder.ts';
+import { openPostgres } from './store/open-postgres.ts';
+import { openDataFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
 import { ALL_PROTOCOLS } from '../shared/protocols/registry.ts';
 import { signInReport } from './sign-in/settings.ts';
@@ -35,7 +35,7 @@ function readConfig(): Config {
 
 async function openStore({ data, database, limits }: Config, log: Logger): Promise<Store> {
   if (database === null && data === ':memory:') return memoryStore(wallTime);
-  const opened = await (database === null ? openFolder(data, log) : openDatabase(database, log, limits));
+  const opened = await (database === null ? openDataFolder(data, log) : openPostgres(database, log, limits));
   return typeof opened === 'string' ? fail(opened) : opened;
 }
 

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { encode } from 'uqr';
 import type { Config } from './config.ts';
-import { nameOf } from './store/open-postgres.ts';
+import { describeDatabase } from './store/open-postgres.ts';
 import { lanAddresses, listensEverywhere } from './system/network-addresses.ts';
 
 /** `port`: the one that the server got. `isTerminal`: a person reads the output, so it may have a QR code. */
@@ -30,7 +30,7 @@ export function startMessage(
 }
 
 function whereGamesAre({ data, database }: Config): string {
-  if (database !== null) return `Games are stored in ${nameOf(database)}`;
+  if (database !== null) return `Games are stored in ${describeDatabase(database)}`;
   return data === ':memory:'
     ? 'Games are held in memory only and will be lost when the server stops.'
     : `Games are stored in ${path.resolve(data)}`;

@@ -1,4 +1,4 @@
-import { backup } from '../server/commands/backup.ts';
+import { backupCommand } from '../server/commands/backup.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('backup', backup);
+await runAsScript('backup', backupCommand);

@@ -1,4 +1,4 @@
-import { check } from '../server/commands/check.ts';
+import { checkCommand } from '../server/commands/check.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('check-program', check);
+await runAsScript('check-program', checkCommand);

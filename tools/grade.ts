@@ -1,4 +1,4 @@
-import { grade } from '../server/commands/grade.ts';
+import { gradeCommand } from '../server/commands/grade.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('grade', grade);
+await runAsScript('grade', gradeCommand);

@@ -1,4 +1,4 @@
-import { judge } from '../server/commands/judge.ts';
+import { judgeCommand } from '../server/commands/judge.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('judge', judge);
+await runAsScript('judge', judgeCommand);

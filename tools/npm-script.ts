@@ -1,9 +1,9 @@
 /** Runs a command of `three-armies` from source, as an npm script with a clone's defaults. */
 import path from 'node:path';
-import { runCommand, type Command } from '../server/commands/command.ts';
+import { runCommand, type CliCommand } from '../server/commands/command.ts';
 import { ROOT } from './command.ts';
 
-export const runAsScript = (script: string, command: Command): Promise<void> =>
+export const runAsScript = (script: string, command: CliCommand): Promise<void> =>
   runCommand(command, {
     name: script === 'start' ? 'npm start --' : `npm run ${script} --`,
     args: process.argv.slice(2),

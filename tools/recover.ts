@@ -1,4 +1,4 @@
-import { recover } from '../server/commands/recover.ts';
+import { recoverCommand } from '../server/commands/recover.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('recover', recover);
+await runAsScript('recover', recoverCommand);

@@ -1,4 +1,4 @@
-import { restore } from '../server/commands/backup.ts';
+import { restoreBackupCommand } from '../server/commands/backup.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('restore', restore);
+await runAsScript('restore', restoreBackupCommand);

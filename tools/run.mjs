@@ -6,10 +6,10 @@
  */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { nodeTrouble } from '../server/system/node-version.mjs';
+import { nodeVersionError } from '../server/system/node-version.mjs';
 import { install } from './install.mjs';
 
-const trouble = nodeTrouble(process.versions.node);
+const trouble = nodeVersionError(process.versions.node);
 if (trouble !== null) {
   console.error(trouble);
   process.exit(1);

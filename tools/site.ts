@@ -1,6 +1,6 @@
-import { site } from '../server/commands/site.ts';
+import { siteCommand } from '../server/commands/site.ts';
 import { buildIfStale } from './build.ts';
 import { runAsScript } from './npm-script.ts';
 
 await buildIfStale();
-await runAsScript('site', site);
+await runAsScript('site', siteCommand);

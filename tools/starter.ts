@@ -1,4 +1,4 @@
-import { starter } from '../server/commands/starter.ts';
+import { starterCommand } from '../server/commands/starter.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('starter', starter);
+await runAsScript('starter', starterCommand);

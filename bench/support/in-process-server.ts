@@ -11,7 +11,7 @@ import { uploadPicture } from '../../server/http/pictures.ts';
 import { DiskBudget } from '../../server/limits/disk-budget.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newRateLimits } from '../../server/limits/rate-limiters.ts';
-import { Session, type SessionDeps } from '../../server/socket/session.ts';
+import { SocketSession, type SessionDeps } from '../../server/socket/session.ts';
 import type { Socket } from '../../server/socket/subscriber.ts';
 import { awakeClock } from '../../server/system/awake-clock.ts';
 import { newMetrics } from '../../server/system/metrics.ts';
@@ -65,7 +65,7 @@ export class Line {
       },
     };
     Object.defineProperty(socket, 'connected', { get: () => this.#connected });
-    void new Session(socket as unknown as Socket, deps);
+    void new SocketSession(socket as unknown as Socket, deps);
   }
 
   on<Name extends keyof ServerToClient>(event: Name, listener: ServerToClient[Name]): void {

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import * as store from '../store/backup.ts';
-import { CommandError, dataFolder, UsageError, type Command, type Invocation } from './command.ts';
+import { CommandError, dataFolder, UsageError, type CliCommand, type Invocation } from './command.ts';
 
 const options = { data: { type: 'string' } } as const;
 const usage = 'FILE [--data FOLDER]';
@@ -39,7 +39,7 @@ function warnOfDamage(file: string): void {
     );
 }
 
-export const backup: Command<typeof options> = {
+export const backupCommand: CliCommand<typeof options> = {
   usage,
   help: (invocation) => `Writes all games and classes to one new file. The server can keep running.
 With PostgreSQL, use pg_dump instead.
@@ -57,7 +57,7 @@ ${optionsHelp(invocation)}`,
   },
 };
 
-export const restore: Command<typeof options> = {
+export const restoreBackupCommand: CliCommand<typeof options> = {
   usage,
   help: (invocation) => `Replaces all games and classes with those in a backup. Stop the server first.
 The previous database stays in the folder under a new name. With PostgreSQL, use pg_restore instead.
@@ -68,7 +68,7 @@ ${optionsHelp(invocation)}`,
     const file = fileOf(operands, invocation);
     const advice = 'Restore them with: pg_restore --clean --if-exists --dbname="$DATABASE_URL" FILE';
     const folder = folderOf(data, invocation, advice);
-    const restored = store.restore(folder, file);
+    const restored = store.restoreBackup(folder, file);
     if (typeof restored === 'string') throw new CommandError(restored);
     console.log(`Restored ${file} to ${folder}.`);
     if (restored.before !== null) {

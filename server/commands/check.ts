@@ -12,13 +12,13 @@ import {
 } from '../../shared/learning/lab/role.ts';
 import { LABS, LAB_ROLES } from '../../shared/protocols/labs.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
-import { absentProgram } from '../programs/grading/command-words.ts';
-import { Run } from '../programs/program-run.ts';
+import { missingProgramFile } from '../programs/grading/command-words.ts';
+import { ProgramRun } from '../programs/program-run.ts';
 import { ProgramError } from '../programs/program.ts';
 import { TimeLimit } from '../programs/time-limit.ts';
-import { positiveNumber, quoted, UsageError, type Command } from './command.ts';
-import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
-import { loadGame, saveGame } from './saved-games.ts';
+import { positiveNumber, shellQuote, UsageError, type CliCommand } from './command.ts';
+import { TIMEOUT_HELP, TIMEOUT_OPTIONS, timeoutsFrom } from './patience.ts';
+import { readSavedGame, writeSavedGame } from './saved-games.ts';
 
 const DEFAULT_SEED = '1';
 
@@ -39,7 +39,7 @@ const options = {
   json: { type: 'boolean' },
   open: { type: 'boolean' },
   verbose: { type: 'boolean' },
-  ...PATIENCE_OPTIONS,
+  ...TIMEOUT_OPTIONS,
   gradescope: { type: 'string' },
   'time-limit': { type: 'string' },
 } as const;
@@ -77,7 +77,7 @@ class BrokenGame extends ProgramError {
 
 interface Session {
   readonly role: Role;
-  readonly run: Run;
+  readonly run: ProgramRun;
   readonly summary: Summary;
   readonly cwd: string;
   readonly opens: boolean;
@@ -87,7 +87,7 @@ interface Session {
   readonly commandWith: (...words: string[]) => string;
 }
 
-export const check: Command<typeof options> = {
+export const checkCommand: CliCommand<typeof options> = {
   usage: `${NAMES.join('|')} [--stage STAGE] [--seed SEED] [--replay FILE] [--open] [--json] [--verbose] [--startup SECONDS] [--per-line SECONDS] -- COMMAND`,
   help: ({ name }) => `Tests your own Paxos acceptor, Paxos proposer or Raft server against a referee. It works offline.
 The program reads one JSON object per line on stdin, and answers each with one line on stdout.
@@ -106,7 +106,7 @@ ${LABS.map(({ roles }) => `${' '.repeat(25)}${roles.map((role) => role.name).joi
   --gradescope FILE    Write the scores to Gradescope's results.json. Other roles' scores in that file are kept
   --time-limit SECONDS
                        Stop after this long, and keep the scores that are established (default: no limit)
-${PATIENCE_HELP}
+${TIMEOUT_HELP}
   -h, --help           Show this help
 
 Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it crashed or gave an invalid answer.`,
@@ -130,7 +130,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
         '--stage plays its own games and gives no scores, so it goes with neither --replay nor --gradescope.',
       );
     }
-    const saved = replay === null ? null : loadGame(replay, role, LAB_ROLES);
+    const saved = replay === null ? null : readSavedGame(replay, role, LAB_ROLES);
 
     const summary: Summary = {
       passed: false,
@@ -152,14 +152,14 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       feedback += `${text}\n`;
       console.log(text);
     };
-    const patience = patienceOf(more);
-    const absent = absentProgram(command, cwd);
+    const patience = timeoutsFrom(more);
+    const absent = missingProgramFile(command, cwd);
     const search = absent === undefined ? null : await import('../programs/grading/misplaced-program.ts');
     // Search for a misplaced program only on Gradescope, where the command is the instructor's and a student can't correct it.
-    const place = more.gradescope === undefined ? null : await search?.relocate(role, command, cwd);
+    const place = more.gradescope === undefined ? null : await search?.relocateProgram(role, command, cwd);
     const launch = place?.launch ?? { command, cwd };
     if (place?.launch) say(place.note);
-    const run = new Run({
+    const run = new ProgramRun({
       role,
       ...launch,
       isVerbose: verbose === true,
@@ -170,14 +170,14 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       values[option] === undefined ? [] : [`--${option}`, values[option]],
     );
     const commandWith = (...words: string[]): string =>
-      [name, ...[role.name, ...kept, ...words, '--', ...command].map(quoted)].join(' ');
+      [name, ...[role.name, ...kept, ...words, '--', ...command].map(shellQuote)].join(' ');
     const session: Session = { role, run, summary, cwd, opens: open === true, say, commandWith };
     try {
       await (saved === null ? checkAll(session) : replayOne(session, saved));
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       summary.error ??= error.message;
-      const advice = place?.note ?? (run.games === 0 ? search?.adviceOn(command, cwd) : undefined);
+      const advice = place?.note ?? (run.games === 0 ? search?.nearbyFilesAdvice(command, cwd) : undefined);
       feedback = [advice, error.message, run.log].filter(Boolean).join('\n').trimEnd();
       if (!(error instanceof BrokenGame)) throw new ProgramError(feedback);
       process.exitCode = 2;
@@ -214,14 +214,14 @@ async function checkAll(session: Session): Promise<void> {
     const message = [progress, checked.error, role.explainBreakdown(failed)].join('\n\n');
     if (failed.exchanges.length === 0) throw new ProgramError(message);
     const record = role.save(failed, `${role.name}-error`, null);
-    summary.errorRecord = saveGame(record, `${role.name}-error`, cwd);
+    summary.errorRecord = writeSavedGame(record, `${role.name}-error`, cwd);
     throw new BrokenGame(message, record, `\n${directionsTo(summary.errorRecord, session, checked)}`);
   }
   process.exitCode = 1;
   summary.rules = role.brokenRules(failed);
   const name = `${role.name}-${summary.rules.join('-') || 'stalled'}`;
   const record = role.save(failed, name, longer);
-  summary.record = saveGame(record, name, cwd);
+  summary.record = writeSavedGame(record, name, cwd);
   say(`${progress}\n`);
   say(`Failed with seed ${seed}.\n${isLeftover ? LEFTOVER : ''}\n${explanation(role, failed, longer)}${run.log}`);
   console.log(directionsTo(summary.record, session, checked));

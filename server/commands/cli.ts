@@ -2,27 +2,27 @@
 /** The `three-armies` executable. Commands are imported after the version check, because an old Node can't load them. */
 import { homedir } from 'node:os';
 import path from 'node:path';
-import type { Command } from './command.ts';
-import { nodeTrouble } from '../system/node-version.mjs';
+import type { CliCommand } from './command.ts';
+import { nodeVersionError } from '../system/node-version.mjs';
 
-const trouble = nodeTrouble(process.versions.node);
+const trouble = nodeVersionError(process.versions.node);
 if (trouble !== null) {
   console.error(trouble);
   process.exit(1);
 }
 
-const serve = async (): Promise<Command> => (await import('./serve.ts')).serveCommand(() => import('../main.ts'));
-const COMMANDS = new Map<string, () => Promise<Command>>([
+const serve = async (): Promise<CliCommand> => (await import('./serve.ts')).serveCommand(() => import('../main.ts'));
+const COMMANDS = new Map<string, () => Promise<CliCommand>>([
   ['serve', serve],
-  ['judge', async () => (await import('./judge.ts')).judge],
-  ['check', async () => (await import('./check.ts')).check],
-  ['grade', async () => (await import('./grade.ts')).grade],
+  ['judge', async () => (await import('./judge.ts')).judgeCommand],
+  ['check', async () => (await import('./check.ts')).checkCommand],
+  ['grade', async () => (await import('./grade.ts')).gradeCommand],
   ['play', async () => (await import('./play.ts')).play],
-  ['backup', async () => (await import('./backup.ts')).backup],
-  ['restore', async () => (await import('./backup.ts')).restore],
-  ['recover', async () => (await import('./recover.ts')).recover],
-  ['site', async () => (await import('./site.ts')).site],
-  ['starter', async () => (await import('./starter.ts')).starter],
+  ['backup', async () => (await import('./backup.ts')).backupCommand],
+  ['restore', async () => (await import('./backup.ts')).restoreBackupCommand],
+  ['recover', async () => (await import('./recover.ts')).recoverCommand],
+  ['site', async () => (await import('./site.ts')).siteCommand],
+  ['starter', async () => (await import('./starter.ts')).starterCommand],
 ]);
 
 const typed = process.argv.slice(2);

@@ -19,7 +19,7 @@ export interface Invocation {
 type Options = NonNullable<ParseArgsConfig['options']>;
 type Values<O extends Options> = { readonly [Name in keyof O]?: O[Name]['type'] extends 'string' ? string : true };
 
-export interface Command<O extends Options = Options> {
+export interface CliCommand<O extends Options = Options> {
   /** The arguments, as the usage line shows them. */
   readonly usage: string;
   readonly help: (invocation: Invocation) => string;
@@ -53,7 +53,7 @@ export function dataFolder(option: string | undefined, { cwd, defaultData }: Inv
 }
 
 /** Quotes a word for the user's shell, if it needs that. */
-export function quoted(word: string): string {
+export function shellQuote(word: string): string {
   if (process.platform === 'win32') return /^[\w.:\\-]+$/.test(word) ? word : `"${word}"`;
   return /^[\w./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }
@@ -79,7 +79,7 @@ function parse<O extends Options>(options: O, args: readonly string[]): { values
  * PowerShell drops the first `--` on its way to a command that npm has installed. Our own options may follow the program's
  * name, so the `--` is put back only if an option there can't be ours. Everything from that name on is then the program's.
  */
-function withSeparator({ options, programAt }: Command, { args, cwd }: Invocation): readonly string[] {
+function withSeparator({ options, programAt }: CliCommand, { args, cwd }: Invocation): readonly string[] {
   const { positionals, tokens } = parseArgs({ args: [...ownOf(args)], options, strict: false, tokens: true });
   const start = tokens.filter(({ kind }) => kind === 'positional')[programAt?.(positionals, cwd) ?? -1]?.index;
   if (start === undefined) return args;
@@ -88,11 +88,11 @@ function withSeparator({ options, programAt }: Command, { args, cwd }: Invocatio
   );
   if (foreign === undefined) return args;
   // It may be a misspelt option of ours.
-  console.error(`Taking all of this as the program's command: ${args.slice(start).map(quoted).join(' ')}`);
+  console.error(`Taking all of this as the program's command: ${args.slice(start).map(shellQuote).join(' ')}`);
   return args.toSpliced(start, 0, '--');
 }
 
-export async function runCommand(command: Command, invocation: Invocation): Promise<void> {
+export async function runCommand(command: CliCommand, invocation: Invocation): Promise<void> {
   const { name } = invocation;
   const usage = `usage: ${name} ${command.usage}`;
   const own = ownOf(invocation.args);

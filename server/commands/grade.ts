@@ -8,12 +8,12 @@ import { ArchiveError } from '../programs/grading/archives.ts';
 import { withSlashes } from '../programs/grading/command-words.ts';
 import { openDownload, type Entry } from '../programs/grading/download.ts';
 import type { Merged } from '../programs/grading/edits.ts';
-import { discard, gradeSubmission, ungraded, type Plan } from '../programs/grading/grade-submission.ts';
-import { maximumOf, oneLine, reasonOf, statusOf, totalOf, type Result } from '../programs/grading/grades-csv.ts';
+import { tryRemoveFolder, gradeSubmission, ungraded, type GradeOptions } from '../programs/grading/grade-submission.ts';
+import { maxScoreOf, oneLine, reasonOf, statusOf, totalScoreOf, type Result } from '../programs/grading/grades-csv.ts';
 import type { Layout } from '../programs/grading/layouts.ts';
-import { Output } from '../programs/grading/output.ts';
-import { CommandError, positiveNumber, UsageError, type Command } from './command.ts';
-import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
+import { GradesWriter } from '../programs/grading/output.ts';
+import { CommandError, positiveNumber, UsageError, type CliCommand } from './command.ts';
+import { TIMEOUT_HELP, TIMEOUT_OPTIONS, timeoutsFrom } from './patience.ts';
 
 const DEFAULT_OUT = 'grades.csv';
 const DEFAULT_SEED = '1';
@@ -29,10 +29,10 @@ const options = {
   seed: { type: 'string' },
   jobs: { type: 'string' },
   'time-limit': { type: 'string' },
-  ...PATIENCE_OPTIONS,
+  ...TIMEOUT_OPTIONS,
 } as const;
 
-export const grade: Command<typeof options> = {
+export const gradeCommand: CliCommand<typeof options> = {
   usage: `[${LAB_ROLES.map(({ name }) => name).join('|')}] DOWNLOAD [OPTION...] [-- COMMAND]`,
   help: ({
     name,
@@ -56,7 +56,7 @@ Options:
   --seed SEED          Selects the random games, which are the same for everyone (default: ${DEFAULT_SEED})
   --jobs NUMBER        How many submissions run at once (default: half the cores, here ${DEFAULT_JOBS})
   --time-limit SECONDS For each submission. Scores that are established by then are kept (default: ${DEFAULT_SECONDS})
-${PATIENCE_HELP}
+${TIMEOUT_HELP}
   -h, --help           Show this help
 
 Exit code: 0 once every submission has its row, whatever the scores, and 1 after Ctrl+C, which keeps the finished rows.`,
@@ -89,8 +89,8 @@ Exit code: 0 once every submission has its row, whatever the scores, and 1 after
       const words = line === undefined ? command : [...SHELL, line];
       if (isGraded) commands.set(role, words.length > 0 ? words.map(withSlashes) : null);
     }
-    const { first, later } = patienceOf(values);
-    const plan: Plan = {
+    const { first, later } = timeoutsFrom(values);
+    const plan: GradeOptions = {
       commands,
       seed: values.seed ?? DEFAULT_SEED,
       timeLimit: positiveNumber('--time-limit', values['time-limit']) ?? DEFAULT_SECONDS,
@@ -129,7 +129,7 @@ async function withScratch(task: (scratch: string, stop: AbortSignal) => Promise
   try {
     await task(scratch, stop.signal);
   } finally {
-    await discard(scratch);
+    await tryRemoveFolder(scratch);
     for (const signal of SIGNALS) process.off(signal, interrupt);
   }
 }
@@ -167,18 +167,24 @@ const real = (file: string): string =>
 async function gradeAll(
   { system, submissions }: Layout<Entry>,
   lab: Lab,
-  { plan, jobs, out, scratch, stop }: { plan: Plan; jobs: number; out: string; scratch: string; stop: AbortSignal },
+  {
+    plan,
+    jobs,
+    out,
+    scratch,
+    stop,
+  }: { plan: GradeOptions; jobs: number; out: string; scratch: string; stop: AbortSignal },
 ): Promise<void> {
   const roles = [...plan.commands.keys()];
   const waiting = roles.map((role) => ungraded(role, 'The run had not got this far.'));
   const results = submissions.map((submission): Result => ({ submission, marks: waiting }));
-  let output: Output;
+  let output: GradesWriter;
   try {
     const holdsOut = ({ entry }: { entry: Entry }): boolean =>
       real(out).startsWith(real(entry.location.toString()) + path.sep);
     const owner = submissions.find(({ parts }) => parts.some(holdsOut));
     if (owner !== undefined) throw new Error(`it is inside the submission "${oneLine(owner.name)}"`);
-    output = new Output(out, lab, roles, plan.seed);
+    output = new GradesWriter(out, lab, roles, plan.seed);
     output.save(results);
   } catch (error) {
     throw new CommandError(`Cannot write ${out}: ${(error as Error).message}. Name another file with --out.`);
@@ -197,9 +203,9 @@ async function gradeAll(
       const result = withSavedFeedback({ submission, marks }, output);
       results[i] = result;
       done += 1;
-      const total = totalOf(result);
+      const total = totalScoreOf(result);
       const seconds = Math.round((performance.now() - began) / 1000);
-      const outcome = total === null ? `. ${reasonOf(result)}` : `, ${total} of ${maximumOf(result)} (${seconds} s)`;
+      const outcome = total === null ? `. ${reasonOf(result)}` : `, ${total} of ${maxScoreOf(result)} (${seconds} s)`;
       console.error(oneLine(`[${done}/${results.length}] ${submission.name}: ${statusOf(result)}${outcome}`));
       try {
         output.save(results);
@@ -238,7 +244,7 @@ function notesOn(results: readonly Result[], system: Layout<Entry>['system']): s
   ];
 }
 
-function withSavedFeedback(result: Result, output: Output): Result {
+function withSavedFeedback(result: Result, output: GradesWriter): Result {
   try {
     output.saveFeedback(result);
     return result;
@@ -249,7 +255,7 @@ function withSavedFeedback(result: Result, output: Output): Result {
 }
 
 /** Saves the table for the last time, and names the copies that the run has made. */
-function finish(output: Output, results: readonly Result[]): Merged {
+function finish(output: GradesWriter, results: readonly Result[]): Merged {
   try {
     return output.save(results);
   } catch (error) {
@@ -265,7 +271,7 @@ function finish(output: Output, results: readonly Result[]): Merged {
   }
 }
 
-function summarise({ file, feedback }: Output, results: readonly Result[], { rows, unmatched }: Merged): void {
+function summarise({ file, feedback }: GradesWriter, results: readonly Result[], { rows, unmatched }: Merged): void {
   const statuses = results.map(statusOf);
   const counts = [...new Set(statuses)].map((status) => `${statuses.filter((one) => one === status).length} ${status}`);
   console.log(`Wrote ${file}: ${counts.join(', ')}.\nThe feedback is in ${feedback}`);

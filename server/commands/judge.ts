@@ -13,12 +13,12 @@ import type { RecordError } from '../../shared/engine/game/record-error.ts';
 import { readRecordFile } from '../../shared/engine/judge/judge.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { packageRoot } from '../system/package-root.ts';
-import { UsageError, type Command } from './command.ts';
+import { UsageError, type CliCommand } from './command.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 
 const options = { timeline: { type: 'boolean' } } as const;
 
-export const judge: Command<typeof options> = {
+export const judgeCommand: CliCommand<typeof options> = {
   usage: '[--timeline] FILE.jsonl [FILE.jsonl ...]',
   help: () => `Judges game records, and prints each verdict as one line of JSON.
 A record can be up to ${FILE_LIMITS.record} MB. The file name - stands for standard input.

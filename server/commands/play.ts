@@ -5,14 +5,14 @@ import { JOIN_CODE_PATTERN, normalizeCode } from '../../shared/engine/room/typed
 import { readOutput, type Input, type Output } from '../../shared/protocols/paxos/programs/lines.ts';
 import { LivePlay } from '../programs/live-play.ts';
 import { Program } from '../programs/program.ts';
-import { SeatError, type Destination } from '../programs/room-connection.ts';
-import { CommandError, UsageError, type Command } from './command.ts';
-import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
+import { SeatError, type SeatAddress } from '../programs/room-connection.ts';
+import { CommandError, UsageError, type CliCommand } from './command.ts';
+import { TIMEOUT_HELP, TIMEOUT_OPTIONS, timeoutsFrom } from './patience.ts';
 
-const options = { name: { type: 'string' }, ...PATIENCE_OPTIONS } as const;
+const options = { name: { type: 'string' }, ...TIMEOUT_OPTIONS } as const;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-export const play: Command<typeof options> = {
+export const play: CliCommand<typeof options> = {
   usage: '[--name NAME] [--startup SECONDS] [--per-line SECONDS] ADDRESS CODE SEAT -- COMMAND',
   help: ({ name }) => `Seats your acceptor or proposer in a live room, beside people and bots.
 It plays every game in the room until you press Ctrl+C. The program runs only on this machine.
@@ -25,7 +25,7 @@ A program can't play the march, so the room must be set to "One battle", as a ne
 
 Options:
   --name NAME          The name that the other players see
-${PATIENCE_HELP}
+${TIMEOUT_HELP}
   -h, --help           Show this help
 
 Example:
@@ -36,7 +36,7 @@ Example:
     const command = args.includes('--') ? args.slice(args.indexOf('--') + 1) : operands.slice(3);
     const to = destinationOf(operands.slice(0, operands.length - command.length), values.name);
     if (command.length === 0) throw new UsageError('Name your program after "--", as in "-- python3 acceptor.py".');
-    const patience = patienceOf(values);
+    const patience = timeoutsFrom(values);
     const stop = new AbortController();
     for (const signal of SIGNALS) process.on(signal, () => stop.abort());
     const program = new Program<Input, Output>(command, {
@@ -55,7 +55,7 @@ Example:
   },
 };
 
-function destinationOf(operands: readonly string[], typedName: string | undefined): Destination {
+function destinationOf(operands: readonly string[], typedName: string | undefined): SeatAddress {
   if (operands.length !== 3)
     throw new UsageError('Give the server\'s address, the room\'s code and a seat before "--".');
   const [address = '', typedCode = '', typedSeat = ''] = operands;

@@ -12,17 +12,17 @@ import type { ReadingDeps } from '../../shared/host/class/snapshots.ts';
 import { ALL_PROTOCOLS } from '../../shared/protocols/registry.ts';
 import { findJoinCode } from '../../shared/wire/altered-links.ts';
 import { configFrom, type Config } from '../config.ts';
-import { fileIn, openFolder } from '../store/open-data-folder.ts';
-import { nameOf, openDatabase } from '../store/open-postgres.ts';
+import { databaseFileIn, openDataFolder } from '../store/open-data-folder.ts';
+import { describeDatabase, openPostgres } from '../store/open-postgres.ts';
 import { newLog } from '../system/log.ts';
 import { packageRoot } from '../system/package-root.ts';
-import { hashOf, newToken } from '../system/random-ids.ts';
+import { hashToken, newToken } from '../system/random-ids.ts';
 import { systemClock, utcMinute } from '../system/system-clock.ts';
-import { CommandError, dataFolder, UsageError, type Command, type Invocation } from './command.ts';
+import { CommandError, dataFolder, UsageError, type CliCommand, type Invocation } from './command.ts';
 
 const options = { list: { type: 'boolean' }, url: { type: 'string' }, data: { type: 'string' } } as const;
 
-export const recover: Command<typeof options> = {
+export const recoverCommand: CliCommand<typeof options> = {
   usage: '(CODE [--url ADDRESS] | --list) [--data FOLDER]',
   help: ({ defaultData }) => `Prints a new instructor link for a class. The old link and the passphrase stop working.
 Marks, students' links and colleagues' links stay as they are.
@@ -47,7 +47,8 @@ Options:
       if (code === null) return console.log(table(await listClasses(deps), place));
       const { details } = await findClass(deps, code, place, invocation);
       const token = newToken();
-      if (!(await recoverClass(deps, code, hashOf(token)))) throw new CommandError(`Class ${code} has been deleted.`);
+      if (!(await recoverClass(deps, code, hashToken(token))))
+        throw new CommandError(`Class ${code} has been deleted.`);
       const notes = [
         url === undefined &&
           config.publicUrl === null &&
@@ -112,14 +113,14 @@ async function openExisting(
     return { store, place };
   };
   if (database !== null && data === undefined)
-    return opened(await openDatabase(database, log, { ...limits, mustExist: true }), nameOf(database));
+    return opened(await openPostgres(database, log, { ...limits, mustExist: true }), describeDatabase(database));
   const folder = dataFolder(data, invocation);
-  if (!existsSync(fileIn(folder))) {
+  if (!existsSync(databaseFileIn(folder))) {
     throw new CommandError(
       `There is no database in ${folder}. Name the server's folder with --data, or set its DATABASE_URL.`,
     );
   }
-  return opened(await openFolder(folder, log, 'Stop it, run this command again, and then start it.'), folder);
+  return opened(await openDataFolder(folder, log, 'Stop it, run this command again, and then start it.'), folder);
 }
 
 async function findClass(

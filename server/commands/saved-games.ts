@@ -8,7 +8,7 @@ import type { Role, SavedGame } from '../../shared/learning/lab/role.ts';
 import { UsageError } from './command.ts';
 
 /** The name depends on the content, so parallel runs in one folder don't overwrite each other's records. */
-export function saveGame(record: string, name: string, cwd: string): string {
+export function writeSavedGame(record: string, name: string, cwd: string): string {
   const file = `${name}-${createHash('sha256').update(record).digest('hex').slice(0, 6)}.jsonl`;
   const writeIn = (folder: string): string => {
     writeFileSync(path.join(folder, file), record);
@@ -23,7 +23,7 @@ export function saveGame(record: string, name: string, cwd: string): string {
 }
 
 /** `roles`: all the roles for which the file may have been saved. */
-export function loadGame(file: string, role: Role, roles: readonly Role[]): SavedGame {
+export function readSavedGame(file: string, role: Role, roles: readonly Role[]): SavedGame {
   const refusal = (cause: string): UsageError => new UsageError(`Cannot replay ${file}: ${cause}`);
   let text: string;
   try {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { packageRoot } from '../system/package-root.ts';
-import { UsageError, type Command } from './command.ts';
+import { UsageError, type CliCommand } from './command.ts';
 
 const options = {
   port: { type: 'string' },
@@ -13,7 +13,7 @@ const options = {
 } as const;
 
 /** `start` runs the server, once its settings are in the environment. */
-export const serveCommand = (start: () => Promise<unknown>): Command<typeof options> => ({
+export const serveCommand = (start: () => Promise<unknown>): CliCommand<typeof options> => ({
   usage: '[--port NUMBER] [--host ADDRESS] [--data FOLDER] [--public-url URL]',
   help: ({ defaultData }) => `Serves the game to this machine and its network.
 

@@ -6,9 +6,9 @@ import { gzipSync } from 'node:zlib';
 import { itemAddress, FORMER_IDS, COURSE_ITEMS } from '../../shared/learning/course/course.ts';
 import { builtInLessons } from '../../shared/learning/lessons/built-in.ts';
 import { PACKAGE_FILE, PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
-import { built } from '../system/package-root.ts';
+import { readBuiltFiles } from '../system/package-root.ts';
 import { packageTar } from '../system/package-tar.ts';
-import { CommandError, UsageError, type Command } from './command.ts';
+import { CommandError, UsageError, type CliCommand } from './command.ts';
 import { PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 /** Marks a folder as one that this command may overwrite. */
@@ -55,7 +55,7 @@ const ROUTES = new RegExp(${JSON.stringify(routes)});
 `;
 }
 
-function siteFiles(build: typeof built): Files {
+function siteFiles(build: typeof readBuiltFiles): Files {
   const files: Files = new Map([...build('client'), ...build('site-overlay')]);
   const text = (name: string): string => String(files.get(name));
 
@@ -84,7 +84,7 @@ const hasOtherFiles = (folder: string): boolean =>
   !existsSync(path.join(folder, MARK)) && readdirSync(folder).some((name) => !name.startsWith('.'));
 
 /** Replaces an earlier site. Files that were added beside it, such as CNAME or .git, stay. */
-export function writeSite(folder: string, build = built): void {
+export function writeSite(folder: string, build = readBuiltFiles): void {
   const files = siteFiles(build);
   mkdirSync(folder, { recursive: true });
   if (hasOtherFiles(folder)) throw new Error('it contains other files. Name a new or empty folder.');
@@ -97,7 +97,7 @@ export function writeSite(folder: string, build = built): void {
   }
 }
 
-export const site: Command = {
+export const siteCommand: CliCommand = {
   usage: '[FOLDER]',
   help: ({ defaultSite }) => `Writes a static site with the lessons, games against bots, replays and the judge.
 It works on any static host, under any path. Rooms and classes need a server.

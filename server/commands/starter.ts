@@ -4,7 +4,7 @@ import path from 'node:path';
 import { LABS } from '../../shared/protocols/labs.ts';
 import { labFiles, LANGUAGES } from '../system/lab-files.ts';
 import { packageRoot } from '../system/package-root.ts';
-import { CommandError, quoted, UsageError, type Command } from './command.ts';
+import { CommandError, shellQuote, UsageError, type CliCommand } from './command.ts';
 
 /** False if the file is already there. */
 function copyNew(source: string, file: string): boolean {
@@ -17,7 +17,7 @@ function copyNew(source: string, file: string): boolean {
   }
 }
 
-export const starter: Command = {
+export const starterCommand: CliCommand = {
   usage: `[${LABS.map(({ name }) => name).join('|')}] python|javascript [FOLDER]`,
   help: ({ name }) => `Writes the programs for you to complete, and the lab handout in English and Chinese.
 The programs have the input loop, but none of the protocol.
@@ -61,7 +61,7 @@ Options:
     const program = path.join(folder, `${roles[0].name}.${language.extension}`);
     const check = command.startsWith('npm ') ? 'npm run check-program --' : 'three-armies check';
     console.log(`\nRead ${path.join(folder, `${readme}.md`)} and fill in the TODOs in ${program}. Then test it:\n`);
-    console.log(`  ${check} ${roles[0].name} -- ${language.interpreter} ${quoted(program)}`);
+    console.log(`  ${check} ${roles[0].name} -- ${language.interpreter} ${shellQuote(program)}`);
     if (lab === undefined && LABS.slice(1).some((one) => one.name === folder)) {
       console.log(
         `\nHere, "${folder}" is only the folder. For the lab of that name, run: ${command} ${folder} ${name}`,

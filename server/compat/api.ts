@@ -18,22 +18,28 @@ import { anySettingsSchema } from '../../shared/engine/room/settings-schema.ts';
 import { isPlayable, type BaseProtocols } from '../../shared/full-protocol.ts';
 import { code, requestSchemas, type RequestSchemas } from '../../shared/wire/schemas.ts';
 import { BONUS_SINCE } from '../../shared/wire/wire.ts';
-import { checkAccess, checkNeed, MANAGE, RUN, type Need } from '../socket/access.ts';
+import {
+  checkAccess,
+  checkRequirement,
+  MANAGE_ACCESS,
+  RUN_MEETING_ACCESS,
+  type AccessRequirement,
+} from '../socket/access.ts';
 import { HANDLERS } from '../socket/handlers/all.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import type { Api } from '../socket/session.ts';
 import { OLD_CLIENT_HANDLERS } from './older-clients.ts';
 import { OLD_MARKS_HANDLERS, oldUploadsSchema } from './older-marks.ts';
 
-const RETIRED_NEEDS: Readonly<Record<RetiredCommand['type'], Need>> = {
-  step: RUN,
-  'next-round': RUN,
-  freeze: RUN,
-  show: RUN,
-  thaw: RUN,
-  plan: MANAGE,
-  collect: MANAGE,
-  'drop-sheets': MANAGE,
+const RETIRED_NEEDS: Readonly<Record<RetiredCommand['type'], AccessRequirement>> = {
+  step: RUN_MEETING_ACCESS,
+  'next-round': RUN_MEETING_ACCESS,
+  freeze: RUN_MEETING_ACCESS,
+  show: RUN_MEETING_ACCESS,
+  thaw: RUN_MEETING_ACCESS,
+  plan: MANAGE_ACCESS,
+  collect: MANAGE_ACCESS,
+  'drop-sheets': MANAGE_ACCESS,
 };
 
 /** Extends a request's schema, so that its `command` may also be one of the `retired` ones. */
@@ -57,10 +63,10 @@ export function allSchemas(protocols: BaseProtocols): RequestSchemas {
 }
 
 const checkAnyAccess: Api['checkAccess'] = (name, payload, sender) => {
-  if ((name as string) === 'sheets') return checkNeed(MANAGE, sender);
+  if ((name as string) === 'sheets') return checkRequirement(MANAGE_ACCESS, sender);
   const command = name === 'teach' ? (payload as { command: AnyClassCommand }).command : null;
   return command !== null && isRetiredCommand(command)
-    ? checkNeed(RETIRED_NEEDS[command.type], sender)
+    ? checkRequirement(RETIRED_NEEDS[command.type], sender)
     : checkAccess(name, payload, sender);
 };
 

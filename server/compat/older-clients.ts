@@ -16,12 +16,12 @@ import { sameName, tidyName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import { DATES_SINCE, GROUPS_SINCE, OWN_MEETING_SINCE, RECORDS_SINCE, WIRE_VERSION } from '../../shared/wire/wire.ts';
-import type { Handlers, Session } from '../socket/session.ts';
-import { ASSIGNMENT } from '../socket/handlers/assignment.ts';
-import { CLASS } from '../socket/handlers/class.ts';
-import { DEBRIEF } from '../socket/handlers/debrief.ts';
-import { INSTRUCTOR_ONLY, materialHandler } from '../socket/handlers/instructor.ts';
-import { MARKS } from '../socket/handlers/marks.ts';
+import type { Handlers, SocketSession } from '../socket/session.ts';
+import { ASSIGNMENT_HANDLERS } from '../socket/handlers/assignment.ts';
+import { CLASS_HANDLERS } from '../socket/handlers/class.ts';
+import { DEBRIEF_HANDLERS } from '../socket/handlers/debrief.ts';
+import { INSTRUCTOR_HANDLERS, materialHandler } from '../socket/handlers/instructor.ts';
+import { MARKS_HANDLERS } from '../socket/handlers/marks.ts';
 import { OLD_PROGRAM_HANDLERS } from './older-programs.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
@@ -38,18 +38,18 @@ export const OLD_CLIENT_HANDLERS = {
     if (command.type === 'remove' && session.version < RECORDS_SINCE) return removeStudent(session, { id, command });
     // A version-1 client assigns the built-in lessons that it knows.
     const script = command.type === 'assign' && 'lesson' in command && scriptLessonFor(session.version, command.lesson);
-    return INSTRUCTOR_ONLY.teach(session, script ? { ...request, command: { ...command, script } } : request);
+    return INSTRUCTOR_HANDLERS.teach(session, script ? { ...request, command: { ...command, script } } : request);
   },
 
   openClass: (session, request) => {
     const plan =
       request.plan &&
       fitStepsToProtocol(session.deps.protocols, request.settings?.room ?? {}, request.plan, session.version);
-    return CLASS.openClass(session, { ...request, ...(plan && { plan: [...plan] }) });
+    return CLASS_HANDLERS.openClass(session, { ...request, ...(plan && { plan: [...plan] }) });
   },
 
   enterClass: async (session, request) => {
-    const result = await CLASS.enterClass(session, request);
+    const result = await CLASS_HANDLERS.enterClass(session, request);
     if (typeof result !== 'function') return result;
     return async (respond) => {
       // Entering takes effect before the first `await`.
@@ -67,7 +67,7 @@ export const OLD_CLIENT_HANDLERS = {
   },
 
   meeting: async (session, request) => {
-    const answer = await INSTRUCTOR_ONLY.meeting(session, request);
+    const answer = await INSTRUCTOR_HANDLERS.meeting(session, request);
     if (!answer.ok) return answer;
     return {
       ...answer,
@@ -79,7 +79,7 @@ export const OLD_CLIENT_HANDLERS = {
   },
 
   material: (session, request) => {
-    const answer = (session.version < DATES_SINCE ? undatedMaterial : INSTRUCTOR_ONLY.material)(session, request);
+    const answer = (session.version < DATES_SINCE ? undatedMaterial : INSTRUCTOR_HANDLERS.material)(session, request);
     if (!answer.ok) return answer;
     const meetings = answer.material.meetings.map((one) =>
       withPackedDays({ ...one, steps: packSteps(session.deps.protocols, one.steps, session.version) }, session.version),
@@ -104,7 +104,7 @@ export const OLD_CLIENT_HANDLERS = {
 
   /** A version-1 client is shown the built-in lessons that it knows. */
   assignment: async (session, request) => {
-    const answer = await ASSIGNMENT.assignment(session, request);
+    const answer = await ASSIGNMENT_HANDLERS.assignment(session, request);
     if (!answer.ok || session.version >= OWN_MEETING_SINCE) return answer;
     const classroom = await session.deps.classes.find(request.code);
     if (classroom === null) return answer;
@@ -117,7 +117,7 @@ export const OLD_CLIENT_HANDLERS = {
   },
 
   worksheet: async (session, request) => {
-    const answer = await ASSIGNMENT.worksheet(session, request);
+    const answer = await ASSIGNMENT_HANDLERS.worksheet(session, request);
     if (!answer.ok || answer.worksheet.quiz === null) return answer;
     const picked = request.command?.type === 'pick' ? request.command.question : undefined;
     const quiz = quizForVersion(answer.worksheet.quiz, session.version, picked);
@@ -128,22 +128,22 @@ export const OLD_CLIENT_HANDLERS = {
     const place = session.class;
     const latest = () => place && place.classroom.viewFor({ ...place.subscriber, version: WIRE_VERSION });
     const isTooOld = request.command.type === 'pose' && isStuckAtOwnQuestion(latest, session.version);
-    return isTooOld ? refused('old-version') : CLASS.study(session, request);
+    return isTooOld ? refused('old-version') : CLASS_HANDLERS.study(session, request);
   },
 
   evidence: async (session, request) => {
-    const answer = await MARKS.evidence(session, request);
+    const answer = await MARKS_HANDLERS.evidence(session, request);
     return answer.ok ? { ok: true, ...workForVersion(answer, session.version) } : answer;
   },
 
   attemptEvidence: async (session, request) => {
-    const answer = await MARKS.attemptEvidence(session, request);
+    const answer = await MARKS_HANDLERS.attemptEvidence(session, request);
     return answer.ok ? { ok: true, work: answer.work && workForVersion(answer.work, session.version) } : answer;
   },
 
   /** A debrief comes with the results of the polls in its game. */
   debrief: async (session, request) => {
-    const answer = await DEBRIEF.debrief(session, request);
+    const answer = await DEBRIEF_HANDLERS.debrief(session, request);
     return answer.ok ? { ...answer, asks: await pollsIn(answer.session, session, request.room) } : answer;
   },
 } satisfies Partial<Handlers>;
@@ -191,7 +191,7 @@ const nameStudent = asInstructor(async ({ names, state }, request: Requests['nam
 });
 
 /** Whoever may lead the debrief also gets the results that the class was not shown. */
-async function pollsIn(game: string, { class: inClass, places, deps }: Session, code: string | undefined) {
+async function pollsIn(game: string, { class: inClass, places, deps }: SocketSession, code: string | undefined) {
   if (code === undefined && inClass !== null)
     return questionResults(inClass.classroom.state, game, inClass.subscriber.who === INSTRUCTOR);
   const place = places.in(code);

@@ -11,24 +11,24 @@ import { pointsOf, withBonus, type UploadedMark } from '../../shared/class/stude
 import type { RequestSchemas } from '../../shared/wire/schemas.ts';
 import { markSchema, markListSchema, record, uploadShapes } from '../../shared/wire/student-schemas.ts';
 import { BONUS_SINCE, EXCUSES_SINCE, MARK_DETAILS_SINCE, RECORDS_SINCE } from '../../shared/wire/wire.ts';
-import { MARKS } from '../socket/handlers/marks.ts';
+import { MARKS_HANDLERS } from '../socket/handlers/marks.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
-import type { Handlers, Session } from '../socket/session.ts';
+import type { Handlers, SocketSession } from '../socket/session.ts';
 
 export const OLD_MARKS_HANDLERS = {
   gradebook: async (session, request) => {
-    const answer = await MARKS.gradebook(session, request);
+    const answer = await MARKS_HANDLERS.gradebook(session, request);
     return answer.ok ? { ...answer, gradebook: bookFor(session.version, answer.gradebook) } : answer;
   },
 
   ownTerm: async (session) => {
-    const answer = await MARKS.ownTerm(session);
+    const answer = await MARKS_HANDLERS.ownTerm(session);
     return answer.ok ? { ...answer, gradebook: bookFor(session.version, answer.gradebook) } : answer;
   },
 
   /** A student who is excused from everything is left out, like one who was offered nothing. */
   marks: async (session, request) => {
-    const answer = await MARKS.marks(session, request);
+    const answer = await MARKS_HANDLERS.marks(session, request);
     if (!answer.ok || session.version >= EXCUSES_SINCE) return answer;
     const isMarked = (who: string): boolean => answer.marks[who]?.allExcused === undefined;
     const marks = Object.fromEntries(Object.entries(answer.marks).filter(([who]) => isMarked(who)));
@@ -57,12 +57,12 @@ export const OLD_MARKS_HANDLERS = {
   uploads: (session, request) => {
     const { command } = request;
     if (session.version >= BONUS_SINCE || session.class === null || command.type !== 'update')
-      return MARKS.uploads(session, request);
+      return MARKS_HANDLERS.uploads(session, request);
     const { names, state } = session.class.classroom;
     const { outOf = 100 } = state.marking.uploads?.find(({ id }) => id === command.column) ?? {};
     const isSameScale = (command.outOf ?? outOf) === outOf;
     const marks = command.marks.map((given) => asStored(names.register, command.column, given, isSameScale));
-    return MARKS.uploads(session, { command: { ...command, marks } });
+    return MARKS_HANDLERS.uploads(session, { command: { ...command, marks } });
   },
 } satisfies Partial<Handlers>;
 
@@ -120,10 +120,10 @@ function withKnownBlanks(version: number, book: Gradebook, whole: GradebookRow):
 
 /** Removes the stand-ins of `standInsFor` that a client sends back, so that they aren't stored as real overrides. */
 async function withoutStandIns(
-  session: Session,
+  session: SocketSession,
   command: Extract<RecordCommand, { type: 'adjust' | 'edit' }>,
 ): Promise<RecordCommand> {
-  const answer = await MARKS.gradebook(session, {});
+  const answer = await MARKS_HANDLERS.gradebook(session, {});
   const book = answer.ok ? answer.gradebook : null;
   const row = book?.rows.find(({ record: id }) => id === command.record);
   if (!book || !row) return command;

@@ -10,8 +10,8 @@ import { sameName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { BATTLES_SINCE, LONG_LETTERS_SINCE } from '../../shared/wire/wire.ts';
 import { newToken } from '../system/random-ids.ts';
-import type { Handlers, Session } from '../socket/session.ts';
-import { JOIN } from '../socket/handlers/join.ts';
+import type { Handlers, SocketSession } from '../socket/session.ts';
+import { JOIN_HANDLERS } from '../socket/handlers/join.ts';
 
 /** An older bot has no message for this refusal but prints its parameters, so the advice goes in one. */
 const ADVICE = 'This program cannot play what the room is set to. Ask the host to choose One battle, with Paxos.';
@@ -20,7 +20,7 @@ const NIGHT_ADVICE =
 
 export const OLD_PROGRAM_HANDLERS = {
   look: async (session, request) => {
-    const answer = await JOIN.look(session, request);
+    const answer = await JOIN_HANDLERS.look(session, request);
     const room = answer.ok ? session.deps.rooms.running(request.code) : null;
     if (room?.state.class === null && (session.isTooOldFor(room.state.settings) || session.givesUpIn(room)))
       room.turnedAway.add(session);
@@ -28,7 +28,7 @@ export const OLD_PROGRAM_HANDLERS = {
   },
 
   join: async (session, request) => {
-    const answer = await JOIN.join(session, request);
+    const answer = await JOIN_HANDLERS.join(session, request);
     const room = session.deps.rooms.running(request.code);
     if (answer.ok || room?.state.class !== null) return answer;
     if (answer.code === 'old-version') return turnAway(session, room);
@@ -39,7 +39,7 @@ export const OLD_PROGRAM_HANDLERS = {
     if (answer.code !== 'name-taken' || former === undefined) return answer;
     room.turnedAway.unseated.delete(former);
     await arrangeFor(room, former, 'leave');
-    return JOIN.join(session, request);
+    return JOIN_HANDLERS.join(session, request);
   },
 
   enter: async (session, request) => {
@@ -87,11 +87,11 @@ export const OLD_PROGRAM_HANDLERS = {
 } satisfies Partial<Handlers>;
 
 /** The running night, if it was dealt before this client came and has rules that it doesn't know. */
-function newerNightIn(room: Room | undefined, { version }: Session): ReturnType<typeof secondEditionIn> {
+function newerNightIn(room: Room | undefined, { version }: SocketSession): ReturnType<typeof secondEditionIn> {
   return version < LONG_LETTERS_SINCE && room?.playing ? secondEditionIn(room.game?.header) : null;
 }
 
-function turnAway(session: Session, room: Room): Refused {
+function turnAway(session: SocketSession, room: Room): Refused {
   room.turnedAway.add(session);
   return refused('old-version', { advice: ADVICE });
 }

@@ -10,11 +10,11 @@ import type { Logger, SerializedRequest } from 'pino';
 import { pinoHttp } from 'pino-http';
 import { decodeLink, repairAddress } from '../../shared/wire/altered-links.ts';
 import { PACKAGE_FILE, PAGE_ADDRESSES, SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
-import { peerOf, type ClientOf } from '../system/client-address.ts';
+import { peerOf, type ClientAddressOf } from '../system/client-address.ts';
 import type { Metrics } from '../system/metrics.ts';
 import { isAtServer, ownAddressOf } from '../system/network-addresses.ts';
 import { packageTar } from '../system/package-tar.ts';
-import { pageUnder } from './base-path.ts';
+import { htmlWithBasePath } from './base-path.ts';
 import type { SiteAddress } from './public-url.ts';
 
 export interface AppOptions extends SiteAddress {
@@ -22,7 +22,7 @@ export interface AppOptions extends SiteAddress {
   readonly page: string;
   readonly hasSignIn: boolean;
   readonly log: Logger;
-  readonly clientOf: ClientOf;
+  readonly clientOf: ClientAddressOf;
   readonly metrics: Metrics;
   /** Who may read /metrics: nobody, this machine, everybody. */
   readonly showMetrics: 'off' | 'local' | 'all';
@@ -117,7 +117,7 @@ export function createApp(options: AppOptions): Express {
       publicUrl !== null && `data-public-url="${publicUrl}"`,
       ownAddress !== null && `data-own-address="${ownAddress}"`,
     ];
-    const text = pageUnder(base, await readFile(path.join(page, file), 'utf8'));
+    const text = htmlWithBasePath(base, await readFile(path.join(page, file), 'utf8'));
     return text.replace('<html', ['<html', ...attributes.filter(Boolean)].join(' '));
   };
   // An open page fetches this whenever it reconnects, to learn of a new build or a new public address.

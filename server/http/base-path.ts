@@ -11,7 +11,7 @@ export function basePathFrom(text: string): string {
 }
 
 /** Strips the base path from each request URL. It works whether or not a proxy has already stripped it. */
-export function serveUnder(base: string, http: Server): void {
+export function stripBasePath(base: string, http: Server): void {
   if (base === '') return;
   for (const event of ['request', 'upgrade']) {
     http.prependListener(event, (request: { url: string }) => {
@@ -24,6 +24,6 @@ export function serveUnder(base: string, http: Server): void {
 }
 
 /** Inserts the base path into the HTML. The build writes URLs that begin with a dot. */
-export function pageUnder(base: string, html: string): string {
+export function htmlWithBasePath(base: string, html: string): string {
   return html.replaceAll('="./', `="${base}/`).replace('<html', `<html data-base="${base}"`);
 }

@@ -21,8 +21,8 @@ import type {
   ListedGame,
   ShareRequests,
 } from '../../shared/wire/shares.ts';
-import { hashOf } from '../system/random-ids.ts';
-import { accessTo, viewOf, type Sharing } from './replay-links.ts';
+import { hashToken } from '../system/random-ids.ts';
+import { gameAccessFor, finishedGameView, type ShareDeps } from './replay-links.ts';
 
 /**
  * The most games that are read for a list, since a large class has thousands. Older ones are listed unread until a search
@@ -34,13 +34,13 @@ const textOf = (view: GameView): string => ('text' in view ? view.text : JSON.st
 
 export async function listGames(
   { code, token, describe }: ShareRequests['shares/games'],
-  sharing: Sharing,
+  sharing: ShareDeps,
 ): Promise<ClassGames | Refused> {
   const classroom = await sharing.classes.find(code);
-  const who = classroom?.whoHas(hashOf(token)) ?? null;
+  const who = classroom?.whoHas(hashToken(token)) ?? null;
   if (classroom === null || who === null) return refused('bad-token');
   const { state, names, team } = classroom;
-  const teacher = teacherByToken(state, hashOf(token));
+  const teacher = teacherByToken(state, hashToken(token));
   const isTheirs = ({ room }: PlayedGame): boolean =>
     teacher ? team.seesGamesIn(teacher, room) : [...(state.members.get(room)?.values() ?? [])].includes(who);
 
@@ -89,16 +89,19 @@ export async function listGames(
 }
 
 /** The whole record if this member may share it, and otherwise their own seat's log. */
-export async function openGame(request: ShareRequests['shares/game'], sharing: Sharing): Promise<ClassGame | Refused> {
+export async function openGame(
+  request: ShareRequests['shares/game'],
+  sharing: ShareDeps,
+): Promise<ClassGame | Refused> {
   const classroom = await sharing.classes.find(request.code);
   if (classroom === null) return refused('bad-token');
-  const access = await accessTo(request, sharing, classroom.hidesReplays);
+  const access = await gameAccessFor(request, sharing, classroom.hidesReplays);
   if ('ok' in access) return access;
   const played = findClassGame(classroom.state, request.session);
   if (played === null) return refused('session-gone');
   const { everything, sight } = access;
   const seat = sight === 'red' ? null : sight;
   if (!everything && seat === null) return refused('record-closed');
-  const view = await viewOf(request.session, everything ? null : seat, sharing);
+  const view = await finishedGameView(request.session, everything ? null : seat, sharing);
   return 'ok' in view ? view : { ...view, room: played.room, lesson: played.lesson, place: sight };
 }

@@ -12,7 +12,7 @@ import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';
 import { checkUpload } from '../socket/access.ts';
-import { hashOf } from '../system/random-ids.ts';
+import { hashToken } from '../system/random-ids.ts';
 
 interface UploadDeps {
   readonly classes: Classes;
@@ -28,7 +28,7 @@ export async function uploadPicture(
 ): Promise<{ readonly id: string } | Refused> {
   const classroom = await classes.find(code);
   if (classroom === null) return refused('bad-token');
-  const forbidden = checkUpload(classroom, hashOf(token));
+  const forbidden = checkUpload(classroom, hashToken(token));
   if (forbidden !== null) return forbidden;
   if (disk.isNearlyFull) return refused('storage-full');
   const wait = await rateLimits.sendPicture(address, data.length);

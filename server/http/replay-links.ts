@@ -20,11 +20,11 @@ import type { Classes } from '../../shared/host/class/classes.ts';
 import type { Limits } from '../limits/limits.ts';
 import { replayFor } from '../../shared/host/room/catch-up.ts';
 import type { Rooms } from '../../shared/host/room/rooms.ts';
-import { hashOf } from '../system/random-ids.ts';
+import { hashToken } from '../system/random-ids.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { inSteps } from '../../shared/host/base/time-slicing.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import { grantIn, linkFor } from './signed-link.ts';
+import { verifyLink, signLink } from './signed-link.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import type { Protocol } from '../../shared/engine/game/protocol.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
@@ -32,7 +32,7 @@ import { storedRecord, type VerdictCache } from '../../shared/host/room/verdict-
 import { splitInstanceId } from '../../shared/engine/judge/instances.ts';
 import { teacherByToken } from '../../shared/class/state/students.ts';
 
-export interface Sharing {
+export interface ShareDeps {
   readonly protocols: readonly Protocol[];
   readonly store: Pick<Store, 'read'>;
   readonly verdicts: Pick<VerdictCache, 'on'>;
@@ -46,11 +46,11 @@ export interface Sharing {
 }
 
 /** Returns the views of the game that this member may share. People may share only the views that they may see. */
-export async function offerTo(
+export async function shareOfferFor(
   request: ShareRequests['shares/offer'],
-  sharing: Sharing,
+  sharing: ShareDeps,
 ): Promise<ShareOptions | Refused> {
-  const access = await accessTo(request, sharing);
+  const access = await gameAccessFor(request, sharing);
   if ('ok' in access) return access;
   const { everything, seats, sight } = access;
   const days = SHARE_DAYS.filter((count) => count <= sharing.limits.linkDays);
@@ -58,14 +58,14 @@ export async function offerTo(
 }
 
 /** `sight`: where this member played. `isVoting`: the class is withholding earlier games too, as its rooms do. */
-export async function accessTo(
+export async function gameAccessFor(
   { code, token, session }: ShareRequests['shares/offer'],
-  sharing: Sharing,
+  sharing: ShareDeps,
   isVoting = false,
 ): Promise<
   { readonly everything: boolean; readonly seats: readonly Seat[]; readonly sight: Seat | 'red' | null } | Refused
 > {
-  const tokenHash = hashOf(token);
+  const tokenHash = hashToken(token);
   const { game } = splitInstanceId(session);
   const place = await placeOf(code, tokenHash, game, sharing);
   if (place === null) return refused('bad-token');
@@ -85,28 +85,32 @@ export async function accessTo(
 }
 
 /** Creates a link, if the offer allows the requested view and duration. */
-export async function makeLink(request: ShareRequests['shares'], sharing: Sharing): Promise<ShareLink | Refused> {
-  const offer = await offerTo(request, sharing);
+export async function makeLink(request: ShareRequests['shares'], sharing: ShareDeps): Promise<ShareLink | Refused> {
+  const offer = await shareOfferFor(request, sharing);
   if ('ok' in offer) return offer;
   const { session, seat, days } = request;
   if (seat === null ? !offer.everything : !offer.seats.includes(seat)) return refused('record-closed');
   if (!offer.days.includes(days)) return refused('bad-request', { request: 'shares', at: 'days' });
   const until = sharing.wallTime() + days * DAY_MS;
-  return { link: linkFor({ session, seat, until }, await sharing.linkKey()), until };
+  return { link: signLink({ session, seat, until }, await sharing.linkKey()), until };
 }
 
 /** Reads the linked game from the store. Refuses if the game has been deleted since the link was made. */
-export async function openLink(link: string, sharing: Sharing): Promise<OpenedShare | Refused> {
-  const grant = grantIn(link, await sharing.linkKey());
+export async function openSignedLink(link: string, sharing: ShareDeps): Promise<OpenedShare | Refused> {
+  const grant = verifyLink(link, await sharing.linkKey());
   if (grant === null) return refused('bad-link');
   const { session, seat, until } = grant;
   if (until <= sharing.wallTime()) return refused('link-expired');
-  const view = await viewOf(session, seat, sharing);
+  const view = await finishedGameView(session, seat, sharing);
   return 'ok' in view ? view : { until, ...view };
 }
 
 /** A finished game as one seat saw it. With a null seat, its whole record. */
-export async function viewOf(session: string, seat: Seat | null, sharing: Sharing): Promise<GameView | Refused> {
+export async function finishedGameView(
+  session: string,
+  seat: Seat | null,
+  sharing: ShareDeps,
+): Promise<GameView | Refused> {
   const { protocols, clock } = sharing;
   const [head, ...lines] = await linesOf(session, sharing);
   if (head === undefined) return refused('session-gone');
@@ -137,7 +141,7 @@ async function placeOf(
   code: string,
   tokenHash: string,
   session: string,
-  { rooms, classes }: Sharing,
+  { rooms, classes }: ShareDeps,
 ): Promise<{ readonly room: string | null; readonly host: boolean } | null> {
   const classroom = await classes.find(code);
   if (classroom !== null) {
@@ -152,6 +156,6 @@ async function placeOf(
   return room === null || member === null ? null : { room: code, host: member === room.state.host };
 }
 
-async function linesOf(session: string, { protocols, store }: Sharing): Promise<readonly string[]> {
+async function linesOf(session: string, { protocols, store }: ShareDeps): Promise<readonly string[]> {
   return (await storedRecord(protocols, store, session)).split('\n').slice(0, -1);
 }

@@ -12,11 +12,11 @@ import { FIRST_FAULT, FORK_REQUEST, PICTURE_UPLOAD } from '../../shared/wire/sch
 import { SHARES, type ShareAnswers, type ShareRequests } from '../../shared/wire/shares.ts';
 import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
-import type { RateLimits, Tally } from '../limits/rate-limiters.ts';
+import type { RateLimits, SuccessLimiter } from '../limits/rate-limiters.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
-import { peerOf, type ClientOf } from '../system/client-address.ts';
+import { peerOf, type ClientAddressOf } from '../system/client-address.ts';
 import { listGames, openGame } from './class-games.ts';
-import { makeLink, offerTo, openLink, type Sharing } from './replay-links.ts';
+import { makeLink, shareOfferFor, openSignedLink, type ShareDeps } from './replay-links.ts';
 import { servePictures, uploadPicture } from './pictures.ts';
 import { PICTURE_LIMITS } from '../../shared/files/picture.ts';
 import type { Classes } from '../../shared/host/class/classes.ts';
@@ -25,12 +25,12 @@ export interface RoutesOptions {
   readonly store: Store;
   readonly classes: Classes;
   readonly forks: Forks;
-  readonly share: Sharing;
+  readonly share: ShareDeps;
   readonly rateLimits: RateLimits;
   readonly disk: DiskBudget;
   readonly limits: Limits;
   readonly log: Logger;
-  readonly clientOf: ClientOf;
+  readonly clientOf: ClientAddressOf;
   /** Further origins that pages may come from. */
   readonly origins: readonly string[];
 }
@@ -141,16 +141,16 @@ export function createRoutes(options: RoutesOptions): Router {
   const bytes = limits.messageBytes;
   const postShare = <Name extends keyof ShareRequests>(
     name: Name,
-    { count, waitFor }: Tally,
+    { count, waitFor }: SuccessLimiter,
     serve: (payload: ShareRequests[Name]) => Promise<ShareAnswers[Name] | Refused>,
   ): void => {
     post(`/${name}`, { schema: SHARE_SCHEMAS[name], bytes, count, waitFor: (address) => waitFor(address), serve });
   };
-  postShare('shares/offer', rateLimits.linksMade, (payload) => offerTo(payload, share));
+  postShare('shares/offer', rateLimits.linksMade, (payload) => shareOfferFor(payload, share));
   postShare('shares', rateLimits.linksMade, (payload) => makeLink(payload, share));
   postShare('shares/games', rateLimits.linksOpened, (payload) => listGames(payload, share));
   postShare('shares/game', rateLimits.linksOpened, (payload) => openGame(payload, share));
-  postShare('shared', rateLimits.linksOpened, ({ link }) => openLink(link, share));
+  postShare('shared', rateLimits.linksOpened, ({ link }) => openSignedLink(link, share));
 
   const failed: ErrorRequestHandler = (
     error: { readonly type?: string; readonly status?: number; readonly limit?: number },

@@ -3,7 +3,7 @@ import { createHmac, timingSafeEqual, randomBytes } from 'node:crypto';
 import type { Seat } from '../../shared/engine/game/seats.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 
-export interface Grant {
+export interface LinkGrant {
   readonly session: string;
   /** The seat whose view is shared. Null for the full view. */
   readonly seat: Seat | null;
@@ -11,19 +11,19 @@ export interface Grant {
   readonly until: number;
 }
 
-export function linkFor({ session, seat, until }: Grant, key: Buffer): string {
+export function signLink({ session, seat, until }: LinkGrant, key: Buffer): string {
   const payload = Buffer.from(JSON.stringify({ session, seat, until })).toString('base64url');
   return `${payload}.${signatureOf(payload, key)}`;
 }
 
 /** Returns null if this key did not sign the link. The payload is parsed only after the signature check. */
-export function grantIn(link: string, key: Buffer): Grant | null {
+export function verifyLink(link: string, key: Buffer): LinkGrant | null {
   const dot = link.indexOf('.');
   const payload = link.slice(0, Math.max(0, dot));
   // Compares the encoded text. Several encodings can give the same bytes, but only one was issued.
   const [right, given] = [Buffer.from(signatureOf(payload, key)), Buffer.from(link.slice(dot + 1))];
   if (dot < 0 || right.length !== given.length || !timingSafeEqual(right, given)) return null;
-  return JSON.parse(Buffer.from(payload, 'base64url').toString('utf8')) as Grant;
+  return JSON.parse(Buffer.from(payload, 'base64url').toString('utf8')) as LinkGrant;
 }
 
 function signatureOf(payload: string, key: Buffer): string {
@@ -33,7 +33,7 @@ function signatureOf(payload: string, key: Buffer): string {
 const KEY_STREAM = 'key/links';
 
 /** The signing key is created on first use, stored, and cached. After a failure, the next call retries. */
-export function linkKeyIn(store: Pick<Store, 'read' | 'commit'>): () => Promise<Buffer> {
+export function linkKeyLoader(store: Pick<Store, 'read' | 'commit'>): () => Promise<Buffer> {
   let cached: Promise<Buffer> | null = null;
   return () => {
     cached ??= readKey(store).catch((error: unknown) => {

@@ -2,7 +2,7 @@
 import { Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import type { JudgeGame } from '../../shared/host/base/judge-game.ts';
-import { channelTo } from '../system/thread-channel.ts';
+import { threadChannel } from '../system/thread-channel.ts';
 import type { JudgeDesign } from './design-checks.ts';
 import type { JudgeThread } from './judge-thread.ts';
 
@@ -26,7 +26,7 @@ function lazyThread(): () => BirpcReturn<JudgeThread> {
 
   function start(): BirpcReturn<JudgeThread> {
     const worker = new Worker(new URL('./judge-thread.mjs', import.meta.url));
-    const calls = createBirpc<JudgeThread>({}, channelTo(worker));
+    const calls = createBirpc<JudgeThread>({}, threadChannel(worker));
     worker.on('error', () => calls.$close());
     // A server that stops does not wait for a judge.
     worker.unref();

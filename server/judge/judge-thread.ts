@@ -4,7 +4,7 @@ import { protocolOfItem } from '../../shared/class/course-work.ts';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { designPasses } from '../../shared/learning/puzzles/workshop.ts';
-import { channelTo } from '../system/thread-channel.ts';
+import { threadChannel } from '../system/thread-channel.ts';
 import { ALL_PROTOCOLS, PROTOCOLS } from '../../shared/protocols/registry.ts';
 
 const FUNCTIONS = {
@@ -15,4 +15,4 @@ const FUNCTIONS = {
   },
 };
 export type JudgeThread = typeof FUNCTIONS;
-if (parentPort !== null) createBirpc(FUNCTIONS, channelTo(parentPort));
+if (parentPort !== null) createBirpc(FUNCTIONS, threadChannel(parentPort));

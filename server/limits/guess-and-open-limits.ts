@@ -12,7 +12,7 @@
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Limits } from './limits.ts';
 import type { RateLimits } from './rate-limiters.ts';
-import type { QueueingThrottle, Counts, Client } from './queueing-throttle.ts';
+import type { QueueingThrottle, CountsAgainstLimit, Client } from './queueing-throttle.ts';
 
 interface Connection {
   readonly connected: boolean;
@@ -48,7 +48,7 @@ class Counter implements Client {
     limit: QueueingThrottle,
     kind: string,
     work: () => Promise<Done>,
-    counts: Counts<Done | null>,
+    counts: CountsAgainstLimit<Done | null>,
   ): Promise<Done | Refused | null> {
     // A connection with the maximum number of pending requests must wait for some responses first.
     if (this.#waiting >= this.#most) return refused('too-fast', { seconds: 1 });

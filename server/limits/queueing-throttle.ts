@@ -4,7 +4,7 @@
  */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { consume, TEN_MINUTES } from './consume-quota.ts';
+import { consumeQuota, TEN_MINUTES_S } from './consume-quota.ts';
 import type { SharedGuessCounter } from './shared-guess-counter.ts';
 
 export interface Client {
@@ -16,7 +16,7 @@ export interface Client {
 }
 
 /** Whether a result counts against the limit, such as a wrong guess or an opened room. */
-export type Counts<Done> = (done: Done) => boolean;
+export type CountsAgainstLimit<Done> = (done: Done) => boolean;
 
 export interface ThrottleOptions {
   /** Counted operations that skip the queue within ten minutes: per address, and in total. */
@@ -40,8 +40,8 @@ export class QueueingThrottle {
   constructor(options: ThrottleOptions, clock: Clock) {
     this.#options = options;
     this.#clock = clock;
-    this.#byAddress = new RateLimiterMemory({ points: options.perAddress, duration: TEN_MINUTES });
-    this.#inAll = new RateLimiterMemory({ points: options.inAll, duration: TEN_MINUTES });
+    this.#byAddress = new RateLimiterMemory({ points: options.perAddress, duration: TEN_MINUTES_S });
+    this.#inAll = new RateLimiterMemory({ points: options.inAll, duration: TEN_MINUTES_S });
   }
 
   /** Returns the result of `work`, or null if the client has left. Each `kind` has its own counts and queue. */
@@ -49,13 +49,13 @@ export class QueueingThrottle {
     client: Client,
     kind: string,
     work: () => Promise<Done>,
-    counts: Counts<Done | null>,
+    counts: CountsAgainstLimit<Done | null>,
   ): Promise<Done | null> {
     const key = `${kind} ${client.address}`;
     // Counts before the work runs, so that concurrent requests each count.
-    const isAddressUnder = (await consume(this.#byAddress, key)) === 0;
+    const isAddressUnder = (await consumeQuota(this.#byAddress, key)) === 0;
     // An address over its own limit does not consume the total quota.
-    const isUnder = isAddressUnder && (await consume(this.#inAll, kind)) === 0;
+    const isUnder = isAddressUnder && (await consumeQuota(this.#inAll, kind)) === 0;
     let isCounted = false;
     try {
       const done =
@@ -112,7 +112,7 @@ export class ThrottleQueue {
   }
 
   /** Runs `work` when it is this client's turn, and returns the result. */
-  async take<Done>(client: Client, work: () => Promise<Done>, counts: Counts<Done>): Promise<Done | null> {
+  async take<Done>(client: Client, work: () => Promise<Done>, counts: CountsAgainstLimit<Done>): Promise<Done | null> {
     if (this.#isBusy && !(await this.#wait(client))) return null;
     this.#isBusy = true;
     let isCounted = false;

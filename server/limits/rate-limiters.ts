@@ -1,7 +1,7 @@
 /** Rate limiters against guessing and flooding. They count wrong guesses and opened rooms, among other things. */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { blocked, consume, TEN_MINUTES } from './consume-quota.ts';
+import { secondsUntilQuota, consumeQuota, TEN_MINUTES_S } from './consume-quota.ts';
 import type { SharedGuessCounter } from './shared-guess-counter.ts';
 import type { Limits } from './limits.ts';
 import { QueueingThrottle } from './queueing-throttle.ts';
@@ -21,7 +21,7 @@ export interface RateLimits {
   /** Counts a new connection. Returns 0 unless the address has opened too many. */
   readonly handshake: (address: string) => Promise<number>;
   /** Requests, other than moves, that were too quick for a person. */
-  readonly floods: Tally;
+  readonly floods: SuccessLimiter;
   readonly codes: QueueingThrottle;
   readonly known: KnownCodes;
   /** For class passphrases and the server password. People choose these, so the limit is stricter. */
@@ -30,7 +30,7 @@ export interface RateLimits {
   readonly openings: QueueingThrottle;
   readonly writes: WriteAllowance;
   /** Games that are forked into a new room. */
-  readonly forks: Tally;
+  readonly forks: SuccessLimiter;
   /**
    * Seconds until this address may send this many bytes of forks. A result of 0 means that the bytes were counted.
    * Reading a large fork is the costliest request, so an address that is flooding gets a smaller quota.
@@ -39,15 +39,15 @@ export interface RateLimits {
   /** The same for pictures. */
   readonly sendPicture: (address: string, bytes: number) => Promise<number>;
   /** Replay links that an address requests, and replay links that it opens. */
-  readonly linksMade: Tally;
-  readonly linksOpened: Tally;
+  readonly linksMade: SuccessLimiter;
+  readonly linksOpened: SuccessLimiter;
   /** Joins per room and address, and arrivals per class and address. */
-  readonly joins: Tally;
-  readonly arrivals: Tally;
+  readonly joins: SuccessLimiter;
+  readonly arrivals: SuccessLimiter;
 }
 
 /** Counts only successful operations. A refused request does not consume the quota of others. */
-export interface Tally {
+export interface SuccessLimiter {
   /** Seconds until one more may be done; 0 when it may. */
   readonly waitFor: (...where: readonly string[]) => Promise<number>;
   readonly count: (...where: readonly string[]) => Promise<unknown>;
@@ -61,7 +61,7 @@ export function newRateLimits(
 ): RateLimits {
   const counterFor = (name: string) => sharedCounter && ((key: string) => sharedCounter(`${name} ${key}`));
   const sent = new RateLimiterMemory({ points: FORKS_AT_ONCE * limits.forkBytes, duration: FORKS_SECONDS });
-  const pictures = new RateLimiterMemory({ points: limits.pictureBytesPerAddress, duration: TEN_MINUTES });
+  const pictures = new RateLimiterMemory({ points: limits.pictureBytesPerAddress, duration: TEN_MINUTES_S });
   const handshakes = new RateLimiterMemory({ points: limits.handshakesPerAddress, duration: MINUTE });
   const floods = tally(FLOOD, MINUTE);
   const codes = {
@@ -87,29 +87,29 @@ export function newRateLimits(
   };
   return {
     scheduler: new Scheduler(clock, limits.busyShare),
-    handshake: (address) => consume(handshakes, address),
+    handshake: (address) => consumeQuota(handshakes, address),
     floods,
     codes: new QueueingThrottle(codes, clock),
     known: new KnownCodes(clock),
     passphrases: new QueueingThrottle(passphrases, clock),
     openings: new QueueingThrottle(openings, clock),
     writes: new WriteAllowance(limits, clock),
-    forks: tally(limits.roomsPerAddress, TEN_MINUTES),
+    forks: tally(limits.roomsPerAddress, TEN_MINUTES_S),
     sendFork: async (address, bytes) =>
-      consume(sent, address, (await floods.waitFor(address)) > 0 ? FORKS_AT_ONCE * bytes : bytes),
-    sendPicture: (address, bytes) => consume(pictures, address, bytes),
-    linksMade: tally(limits.linksPerAddress, TEN_MINUTES),
-    linksOpened: tally(limits.linksOpenedPerAddress, TEN_MINUTES),
+      consumeQuota(sent, address, (await floods.waitFor(address)) > 0 ? FORKS_AT_ONCE * bytes : bytes),
+    sendPicture: (address, bytes) => consumeQuota(pictures, address, bytes),
+    linksMade: tally(limits.linksPerAddress, TEN_MINUTES_S),
+    linksOpened: tally(limits.linksOpenedPerAddress, TEN_MINUTES_S),
     joins: tally(limits.joinsPerRoom, MINUTE),
     arrivals: tally(limits.arrivalsPerClass, MINUTE),
   };
 }
 
-function tally(points: number, duration: number): Tally {
+function tally(points: number, duration: number): SuccessLimiter {
   const limiter = new RateLimiterMemory({ points, duration });
   return {
-    waitFor: (...where) => blocked(limiter, where.join(' ')),
-    count: (...where) => consume(limiter, where.join(' ')),
+    waitFor: (...where) => secondsUntilQuota(limiter, where.join(' ')),
+    count: (...where) => consumeQuota(limiter, where.join(' ')),
   };
 }
 

@@ -4,7 +4,7 @@ import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucke
 import type { RequestName } from '../../shared/wire/schemas.ts';
 import type { Limits } from './limits.ts';
 import type { RateLimits } from './rate-limiters.ts';
-import type { Lane, Priority } from './scheduler.ts';
+import type { ConnectionLane, Priority } from './scheduler.ts';
 
 /** Moves are cheap, and a quick program or a dragged slider sends many, so they never get background priority. */
 const MOVES: ReadonlySet<RequestName> = new Set(['act', 'lead'] as const);
@@ -35,7 +35,7 @@ interface Deps {
 
 export class RequestQueue {
   readonly #deps: Deps;
-  readonly #lane: Lane;
+  readonly #lane: ConnectionLane;
   readonly #pace: TokenBucket;
   #bytes = 0;
 

@@ -16,7 +16,7 @@ interface Job {
 }
 
 /** One connection. Its jobs start in the order of their arrival, whatever their priority. */
-export interface Lane {
+export interface ConnectionLane {
   readonly address: string;
   /** It may change only while the lane is empty. */
   isInstructor?: boolean;
@@ -56,7 +56,7 @@ export class Scheduler {
   }
 
   /** On a quiet server, the job starts before this returns. */
-  add(lane: Lane, priority: Priority, start: () => void): void {
+  add(lane: ConnectionLane, priority: Priority, start: () => void): void {
     if (priority === 'urgent' && lane.jobs.length === 0) return start();
     lane.jobs.push({ priority, start });
     this.#enqueue(lane);
@@ -65,26 +65,26 @@ export class Scheduler {
 
   /** Adds a job that has no lane, such as an HTTP request. Returns a function that cancels it. */
   addOne(address: string, priority: Priority, start: () => void): () => void {
-    const lane: Lane = { address, jobs: [] };
+    const lane: ConnectionLane = { address, jobs: [] };
     this.add(lane, priority, start);
     return () => this.#remove(lane);
   }
 
   /** Starts a closed connection's jobs at once, up to the first background job. A client may send a last command and hang up. */
-  close(lane: Lane): void {
+  close(lane: ConnectionLane): void {
     for (const { priority, start } of this.#remove(lane)) {
       if (priority === 'background') return;
       start();
     }
   }
 
-  #remove(lane: Lane): readonly Job[] {
+  #remove(lane: ConnectionLane): readonly Job[] {
     this.#normalFor(lane).delete(lane);
     this.#background.delete(lane);
     return lane.jobs.splice(0);
   }
 
-  #enqueue(lane: Lane): void {
+  #enqueue(lane: ConnectionLane): void {
     const [next] = lane.jobs;
     if (next !== undefined)
       (next.priority === 'background' ? this.#background : this.#normalFor(lane)).add(lane, this.#clock.now());
@@ -124,18 +124,18 @@ export class Scheduler {
     });
   }
 
-  #normalFor({ isInstructor }: Lane): RoundRobin {
+  #normalFor({ isInstructor }: ConnectionLane): RoundRobin {
     return isInstructor ? this.#normal.instructors : this.#normal.others;
   }
 
-  #nextNormal(): Lane | undefined {
+  #nextNormal(): ConnectionLane | undefined {
     const { instructors, others, isInstructorsTurn } = this.#normal;
     this.#normal.isInstructorsTurn = !isInstructorsTurn;
     return isInstructorsTurn ? (instructors.take() ?? others.take()) : (others.take() ?? instructors.take());
   }
 
   /** The next lane with a background job. If the spare time is used up, background work pauses after this job. */
-  #nextInBackground(): Lane | undefined {
+  #nextInBackground(): ConnectionLane | undefined {
     const at = this.#clock.now();
     if (this.#isPaused) return this.#background.take(at - LONGEST_WAIT_MS);
     const lane = this.#background.take();
@@ -162,25 +162,25 @@ export class Scheduler {
 /** Addresses take turns, and so do the lanes of each address. */
 class RoundRobin {
   /** For each address, its lanes and the time at which each joined the queue. */
-  readonly #byAddress = new Map<string, Map<Lane, number>>();
+  readonly #byAddress = new Map<string, Map<ConnectionLane, number>>();
 
   get isEmpty(): boolean {
     return this.#byAddress.size === 0;
   }
 
-  add(lane: Lane, now: number): void {
-    const lanes = this.#byAddress.get(lane.address) ?? new Map<Lane, number>();
+  add(lane: ConnectionLane, now: number): void {
+    const lanes = this.#byAddress.get(lane.address) ?? new Map<ConnectionLane, number>();
     if (!lanes.has(lane)) this.#byAddress.set(lane.address, lanes.set(lane, now));
   }
 
-  delete(lane: Lane): void {
+  delete(lane: ConnectionLane): void {
     const lanes = this.#byAddress.get(lane.address);
     lanes?.delete(lane);
     if (lanes?.size === 0) this.#byAddress.delete(lane.address);
   }
 
   /** Removes the next lane that had joined by this time. */
-  take(joinedBy = Infinity): Lane | undefined {
+  take(joinedBy = Infinity): ConnectionLane | undefined {
     for (const [address, lanes] of this.#byAddress) {
       const [first] = lanes;
       if (first === undefined || first[1] > joinedBy) continue;

@@ -4,8 +4,8 @@
  */
 import { Pool, type QueryConfig } from 'pg';
 import { RateLimiterPostgres } from 'rate-limiter-flexible';
-import { hashOf } from '../system/random-ids.ts';
-import { TEN_MINUTES } from './consume-quota.ts';
+import { hashToken } from '../system/random-ids.ts';
+import { TEN_MINUTES_S } from './consume-quota.ts';
 import type { Limits } from './limits.ts';
 
 /** Adds one. Resolves to the total of all servers, or to 0 if the total is unknown. */
@@ -29,11 +29,11 @@ export function sharedGuessCounter(database: string, { databaseMs }: Pick<Limits
     tableName: 'guesses',
     tableCreated: true,
     points: 1,
-    duration: TEN_MINUTES,
+    duration: TEN_MINUTES_S,
   });
   return (key) =>
     // The key contains an address. The hash hides it from casual view, but not from brute force: see SECURITY.md.
-    limiter.penalty(hashOf(key)).then(
+    limiter.penalty(hashToken(key)).then(
       ({ consumedPoints }) => consumedPoints,
       () => 0,
     );

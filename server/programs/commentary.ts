@@ -24,7 +24,7 @@ export function inputWords(input: Input): string {
 }
 
 /** Null for an event that needs no comment. */
-export function eventWords(event: PlayerEvent): string | null {
+export function eventCommentary(event: PlayerEvent): string | null {
   switch (event.type) {
     case 'sent':
       return event.letter.kind === 'announce' ? null : sentWords(event.letter);
@@ -51,10 +51,10 @@ export function eventWords(event: PlayerEvent): string | null {
 
 export function refusedMoveWords(move: ProgramMove, refusal: Refused): string {
   const what = move.type === 'answer' ? 'answer was neither stored nor sent' : `${move.type} was refused`;
-  return `The program's ${what}. ${refusalWords(refusal)}`;
+  return `The program's ${what}. ${refusalCommentary(refusal)}`;
 }
 
-export function refusalWords({ code, params }: Refused): string {
+export function refusalCommentary({ code, params }: Refused): string {
   if (code === 'blocked') return `The guided level blocks ${ruleWords(String(params['rule']))}`;
   if (code === 'bad-request' && String(params['at']).endsWith('value')) {
     return 'A value must be the one from init, or one that the program has received.';

@@ -5,7 +5,7 @@
 const SHARE_OF_LIMIT = 1 / 20;
 const TIMES_SLOWEST = 5;
 
-export class Hangs {
+export class HangTracker {
   /** What was said about the first hang, by the type of input. */
   readonly advice = new Map<string, string>();
   #slowest = 0;

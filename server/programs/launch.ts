@@ -4,14 +4,14 @@ import crossSpawn from 'cross-spawn';
 
 const IS_WINDOWS = process.platform === 'win32';
 
-export interface Launched {
+export interface LaunchedProcess {
   readonly child: ChildProcessWithoutNullStreams;
   /** Kills the child and its descendants. This also happens when the child exits, or when this process does. */
   readonly kill: () => void;
 }
 
 /** Like `spawn`, this throws for some causes of failure, and the child emits `error` for the others. */
-export function launch([file = '', ...args]: readonly string[], cwd: string): Launched {
+export function launchProcess([file = '', ...args]: readonly string[], cwd: string): LaunchedProcess {
   // Node's own spawn refuses Windows' .bat and .cmd files, which npm and gradlew are.
   const child = crossSpawn(file, args, { cwd, detached: !IS_WINDOWS });
   if (child.pid === undefined) return { child, kill: () => undefined };

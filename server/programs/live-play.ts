@@ -10,9 +10,9 @@ import { OUTPUT_FIELDS, type Input, type Output } from '../../shared/protocols/p
 import { ProgramSeat, type ProgramMove, type ProgramTurn } from '../../shared/protocols/paxos/programs/seat.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
-import { eventWords, inputWords, refusedMoveWords, verdictWords } from './commentary.ts';
+import { eventCommentary, inputWords, refusedMoveWords, verdictWords } from './commentary.ts';
 import type { Program } from './program.ts';
-import { OTHER_PROTOCOL, RoomConnection, SeatError, type Destination } from './room-connection.ts';
+import { OTHER_PROTOCOL_ERROR, RoomConnection, SeatError, type SeatAddress } from './room-connection.ts';
 import type { SeatInstructions } from '../../shared/protocols/paxos/play/stage.ts';
 
 /** How often an idle proposer checks whether its round has stalled. */
@@ -20,7 +20,7 @@ const POLL_MS = 250;
 const ADVICE = 'Ask the host for another lesson or a free game.';
 
 export class LivePlay {
-  readonly #to: Destination;
+  readonly #to: SeatAddress;
   readonly #program: Program<Input, Output>;
   readonly #say: (text: string) => void;
   readonly #connection: RoomConnection;
@@ -33,7 +33,7 @@ export class LivePlay {
   #fail: (error: unknown) => void = () => undefined;
   #isStopped = false;
 
-  constructor(to: Destination, program: Program<Input, Output>, say: (text: string) => void) {
+  constructor(to: SeatAddress, program: Program<Input, Output>, say: (text: string) => void) {
     this.#to = to;
     this.#program = program;
     this.#say = say;
@@ -150,7 +150,7 @@ export class LivePlay {
     }
     for (const event of events as readonly PlayerEvent[]) {
       this.#game?.seat.see(event);
-      const words = eventWords(event);
+      const words = eventCommentary(event);
       if (words !== null) this.#say(words);
     }
     this.#wake();
@@ -169,9 +169,9 @@ function isCovered({ seats, you }: RoomView): boolean {
 }
 
 /** Why the program can't play in this room, or null if it can. */
-function obstacleIn(room: RoomView, { seat }: Destination): string | null {
+function obstacleIn(room: RoomView, { seat }: SeatAddress): string | null {
   const { phase, game, you } = room;
-  if (protocolIdOf(room) !== outline.id) return OTHER_PROTOCOL;
+  if (protocolIdOf(room) !== outline.id) return OTHER_PROTOCOL_ERROR;
   if (you.seat !== seat) return `The room no longer has seat ${seat}. Run the command again with another seat.`;
   if (phase !== 'playing') return null;
   if ((game?.header as PlayerHeader | undefined)?.letters === 'announcements') {

@@ -3,9 +3,9 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { stripVTControlCharacters } from 'node:util';
 import { Breakdown, InvalidAnswer, type Input, type TestedProgram } from '../../shared/learning/lab/breakdown.ts';
 import type { Role } from '../../shared/learning/lab/role.ts';
-import { Hangs } from './hangs.ts';
-import { Program, ProgramError, type Patience } from './program.ts';
-import { errorMessageIn, Logs, showStderr, verboseWriter } from './stderr.ts';
+import { HangTracker } from './hangs.ts';
+import { Program, ProgramError, type AnswerTimeouts } from './program.ts';
+import { errorMessageIn, StderrTails, stderrExcerpt, verboseWriter } from './stderr.ts';
 import type { TimeLimit } from './time-limit.ts';
 
 export interface RunOptions {
@@ -13,7 +13,7 @@ export interface RunOptions {
   readonly command: readonly string[];
   readonly cwd: string;
   readonly isVerbose: boolean;
-  readonly patience: Patience;
+  readonly patience: AnswerTimeouts;
   readonly timeLimit: TimeLimit;
 }
 
@@ -29,15 +29,15 @@ const [DEBUG_LENGTH, DEBUG_INPUTS] = [4000, 600];
 /** Stderr is a pipe of its own, so it may arrive just after the answer. */
 const DEBUG_WAIT_MS = 3;
 
-export class Processes implements TestedProgram {
-  readonly logs = new Logs();
+export class ProgramProcesses implements TestedProgram {
+  readonly logs = new StderrTails();
   /** Called at the first hang with an early notice, because the full report comes only after the remaining games. */
   onFirstHang: ((notice: string) => void) | undefined;
   /** Keeps lines that belong to no game out of --verbose. */
   isMuted = false;
   readonly #options: RunOptions;
   readonly #running = new Map<number, Running>();
-  readonly #hangs = new Hangs();
+  readonly #hangs = new HangTracker();
   readonly #show = verboseWriter();
   /** The stderr of the process that broke down, at that moment. */
   readonly #lastWords = new WeakMap<Breakdown, string>();
@@ -175,7 +175,7 @@ export class Processes implements TestedProgram {
     this.#isBroken = true;
     this.#hasWrittenTooMuch ||= /wrote (too many|more) lines|Expected one JSON object/.test(error.message);
     const breakdown = new Breakdown(naming(running, error), running.lastInput, reason);
-    this.#lastWords.set(breakdown, showStderr(stderr, running.name));
+    this.#lastWords.set(breakdown, stderrExcerpt(stderr, running.name));
     throw breakdown;
   }
 }

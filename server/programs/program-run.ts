@@ -2,7 +2,7 @@
 import { Breakdown, type TestedProgram } from '../../shared/learning/lab/breakdown.ts';
 import { checkProgram, type CheckReport } from '../../shared/learning/lab/check.ts';
 import { noScores, type SavedGame, type AreaScores, type Trial } from '../../shared/learning/lab/role.ts';
-import { Processes, type RunOptions } from './processes.ts';
+import { ProgramProcesses, type RunOptions } from './processes.ts';
 import { ProgramError } from './program.ts';
 
 /** How long to search for a game in which a violation does harm. */
@@ -21,19 +21,19 @@ interface Findings {
 }
 
 /** One run of the program, with its progress and its log. */
-export class Run {
+export class ProgramRun {
   games = 0;
   scores: AreaScores;
   cutShort: CheckReport['cutShort'] = new Set();
   readonly #options: RunOptions;
-  readonly #processes: Processes;
+  readonly #processes: ProgramProcesses;
   #log: string | null = null;
   /** The stderr of each input in the last game that was played alone. */
   #debug: string[] = [];
 
   constructor(options: RunOptions) {
     this.#options = options;
-    this.#processes = new Processes(options);
+    this.#processes = new ProgramProcesses(options);
     this.scores = noScores(options.role);
   }
 

@@ -4,11 +4,11 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Input } from '../../shared/learning/lab/breakdown.ts';
 import { writeInput } from '../../shared/learning/lab/lines.ts';
 import type { Role, Trial } from '../../shared/learning/lab/role.ts';
-import { Hangs } from './hangs.ts';
-import { launch, type Launched } from './launch.ts';
-import { bannerAdvice, cannotRun, fileFault, printable } from './start-advice.ts';
+import { HangTracker } from './hangs.ts';
+import { launchProcess, type LaunchedProcess } from './launch.ts';
+import { bannerAdvice, spawnErrorWords, fileFault, printable } from './start-advice.ts';
 
-export interface Patience {
+export interface AnswerTimeouts {
   /** Milliseconds for the first answer, which includes starting the program. */
   readonly first: number;
   readonly later: number;
@@ -16,7 +16,7 @@ export interface Patience {
   readonly grace: number;
 }
 
-export const PATIENCE: Patience = { first: 10_000, later: 2000, grace: 300 };
+export const DEFAULT_TIMEOUTS: AnswerTimeouts = { first: 10_000, later: 2000, grace: 300 };
 const LONGEST_LINE = 1 << 20;
 /** How long the pipes may stay open after the program has exited. A child that it left behind can hold them for ever. */
 const DRAIN_MS = 1000;
@@ -28,9 +28,9 @@ export interface ProgramOptions<I extends Input = Input, O extends object = obje
   readonly log: (text: string) => void;
   /** Gets each input line and each answer, with an arrow in front. */
   readonly trace?: (line: string) => void;
-  readonly patience?: Patience;
+  readonly patience?: AnswerTimeouts;
   /** Shared by all the processes of one check. */
-  readonly hangs?: Hangs;
+  readonly hangs?: HangTracker;
 }
 
 /** The program can't be run, or has broken the line protocol. The message is ready to print, and the exit code is 2. */
@@ -41,9 +41,9 @@ export class Program<I extends Input = Input, O extends object = object> {
   readonly #command: readonly string[];
   readonly #cwd: string;
   /** Null if the command could not be run. */
-  #process: Launched | null = null;
-  readonly #patience: Patience;
-  readonly #hangs: Hangs;
+  #process: LaunchedProcess | null = null;
+  readonly #patience: AnswerTimeouts;
+  readonly #hangs: HangTracker;
   readonly #trace: ProgramOptions['trace'];
   /** Output that hasn't been taken as an answer. */
   #unread = '';
@@ -59,7 +59,7 @@ export class Program<I extends Input = Input, O extends object = object> {
   /** If the command can't be run, `ask` and `confirmRunning` say so. */
   constructor(
     command: readonly string[],
-    { readOutput, cwd, log, trace, patience = PATIENCE, hangs = new Hangs() }: ProgramOptions<I, O>,
+    { readOutput, cwd, log, trace, patience = DEFAULT_TIMEOUTS, hangs = new HangTracker() }: ProgramOptions<I, O>,
   ) {
     this.#readOutput = readOutput;
     this.#command = command;
@@ -68,14 +68,14 @@ export class Program<I extends Input = Input, O extends object = object> {
     this.#hangs = hangs;
     this.#trace = trace;
     try {
-      this.#process = launch(command, cwd);
+      this.#process = launchProcess(command, cwd);
       this.#listen(this.#process, log);
     } catch (error) {
       this.#failToRun(error as Error);
     }
   }
 
-  #listen({ child }: Launched, log: ProgramOptions['log']): void {
+  #listen({ child }: LaunchedProcess, log: ProgramOptions['log']): void {
     child.on('error', (error) => this.#failToRun(error));
     child.on('exit', (code, signal) => setTimeout(() => this.#endWith(exited(code, signal)), DRAIN_MS).unref());
     child.on('close', (code, signal) => this.#endWith(exited(code, signal)));
@@ -93,7 +93,7 @@ export class Program<I extends Input = Input, O extends object = object> {
 
   #failToRun(error: Error): void {
     this.#process = null;
-    this.#endWith(cannotRun(this.#command, this.#cwd, error));
+    this.#endWith(spawnErrorWords(this.#command, this.#cwd, error));
   }
 
   #endWith(reason: string): void {
@@ -214,7 +214,7 @@ export class Program<I extends Input = Input, O extends object = object> {
     return this.error(advice, heading);
   }
 
-  async #adviceOnSilence({ child }: Launched): Promise<string> {
+  async #adviceOnSilence({ child }: LaunchedProcess): Promise<string> {
     if (this.#unread !== '') {
       const isAnswer = this.#hasAnswered || this.#unread.trimStart().startsWith('{');
       return isAnswer ? 'Expected a newline after the answer.' : `${STARTING}\n${ONE_LINE}`;

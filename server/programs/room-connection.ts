@@ -15,12 +15,12 @@ import {
   type VerdictFrame,
 } from '../../shared/wire/wire.ts';
 import { newToken } from '../system/random-ids.ts';
-import { refusalWords } from './commentary.ts';
+import { refusalCommentary } from './commentary.ts';
 
 /** The seat can't be taken, or can't be played any longer. The message is ready to print. */
 export class SeatError extends Error {}
 
-export interface Destination {
+export interface SeatAddress {
   /** The server's address, with its base path if it has one. */
   readonly server: URL;
   readonly code: string;
@@ -44,7 +44,7 @@ const ADMISSION_POLL_MS = 1500;
 const LEAVE_MS = 2000;
 
 export class RoomConnection {
-  readonly #to: Destination;
+  readonly #to: SeatAddress;
   readonly #listener: RoomListener;
   readonly #socket: Socket;
   readonly #token = newToken();
@@ -56,7 +56,7 @@ export class RoomConnection {
   #isEntered = false;
   #isEntering = false;
 
-  constructor(to: Destination, listener: RoomListener) {
+  constructor(to: SeatAddress, listener: RoomListener) {
     this.#to = to;
     this.#listener = listener;
     this.#socket = io(to.server.origin, {
@@ -164,7 +164,7 @@ export class RoomConnection {
     const card = await this.#persist(() => this.#request('look', { code }));
     if (!card.ok) throw this.#errorFor(card);
     if (!('room' in card) || card.home !== code) throw new SeatError(IN_CLASS);
-    if (protocolIdOf(card.room) !== outline.id) throw new SeatError(OTHER_PROTOCOL);
+    if (protocolIdOf(card.room) !== outline.id) throw new SeatError(OTHER_PROTOCOL_ERROR);
     const { armies } = card.room;
     if (Number(seat.slice(1)) > armies) {
       throw new SeatError(`Room ${code} has no seat ${seat}. Its seats are A1 to A${armies} and P1 to P${armies}.`);
@@ -285,12 +285,12 @@ export class RoomConnection {
       'claim-over': "The host didn't let the program in.",
       'bad-token': 'The room has been deleted, or the program was removed from it.',
     };
-    return new SeatError(words[refusal.code] ?? refusalWords(refusal));
+    return new SeatError(words[refusal.code] ?? refusalCommentary(refusal));
   }
 }
 
 const OTHER_VERSION = 'The server runs an incompatible version of Three Armies. Install the same version on both.';
-export const OTHER_PROTOCOL =
+export const OTHER_PROTOCOL_ERROR =
   'This room plays the march or another protocol, and programs play only Paxos, one instance at a time. Ask the host to choose "One battle", with "Paxos" under Settings.';
 const REMOVED = 'The host removed the program from the room.';
 const IN_CLASS =

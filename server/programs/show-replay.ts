@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import express from 'express';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
-import { built } from '../system/package-root.ts';
+import { readBuiltFiles } from '../system/package-root.ts';
 
 /** The page loads its parts on demand, so it needs the server while it is open. A script must not wait that long. */
 const IDLE_LIMITS = {
@@ -15,7 +15,7 @@ const IDLE_LIMITS = {
 
 /** The static site's service worker is left out, because it would outlive this server and take over its port. */
 function appFor(recordText: string): express.Express {
-  const files = built('client');
+  const files = readBuiltFiles('client');
   const page = String(files.get('page.html')).replaceAll('="./', '="/').replace('<html', '<html data-server="none"');
   return express()
     .get('/lab/record.jsonl', (_request, response) => void response.type('text').send(recordText))

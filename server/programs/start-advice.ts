@@ -12,7 +12,7 @@ const WITH_INTERPRETER = 'as in "-- python3 acceptor.py"';
 const USE_LF = 'Save it with LF line ends, or run dos2unix on it.';
 
 /** The message for an error from `spawn`. */
-export function cannotRun(command: readonly string[], cwd: string, error: NodeJS.ErrnoException): string {
+export function spawnErrorWords(command: readonly string[], cwd: string, error: NodeJS.ErrnoException): string {
   return `Cannot run "${printable(command[0] ?? '')}": ${causeOf(command, cwd, error)}`;
 }
 
@@ -52,10 +52,10 @@ function causeOf(command: readonly string[], cwd: string, { code, message }: Nod
 export function fileFault([file = '', script = '']: readonly string[], cwd: string): string | null {
   if (process.platform === 'win32') return null;
   if (/^(ba|da|z)?sh$/.test(path.basename(file))) {
-    const hasCrlf = headOf(path.resolve(cwd, script))?.includes('\r\n') === true;
+    const hasCrlf = readFileStart(path.resolve(cwd, script))?.includes('\r\n') === true;
     return hasCrlf ? `${script} has Windows line ends (CRLF), which a shell can't read. ${USE_LF}` : null;
   }
-  const head = isPath(file) ? headOf(path.resolve(cwd, file))?.toString() : undefined;
+  const head = isPath(file) ? readFileStart(path.resolve(cwd, file))?.toString() : undefined;
   if (head === undefined) return null;
   if (head.startsWith('\uFEFF#!')) {
     return `${file} has a byte-order mark before its #! line. Save it as UTF-8 without BOM.`;
@@ -87,7 +87,7 @@ function kindOf(file: string): 'file' | 'folder' | null {
 }
 
 /** The first bytes of a file. Null if it is no file, or can't be read. */
-export function headOf(file: string): Buffer | null {
+export function readFileStart(file: string): Buffer | null {
   if (kindOf(file) !== 'file') return null;
   try {
     const [descriptor, buffer] = [openSync(file, 'r'), Buffer.alloc(1024)];

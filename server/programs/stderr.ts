@@ -33,7 +33,7 @@ export function errorMessageIn(stderr: string): string {
 }
 
 /** The end of stderr under a heading, or nothing. The error's message is kept even if a long trace follows it. */
-export function showStderr(stderr: string, name = '', most = SHOWN_LINES): string {
+export function stderrExcerpt(stderr: string, name = '', most = SHOWN_LINES): string {
   if (stderr === '') return '';
   const all = stderr
     .trimEnd()
@@ -47,14 +47,14 @@ export function showStderr(stderr: string, name = '', most = SHOWN_LINES): strin
   return `\n${whose} ends with:\n${lines.map((line) => `  ${line}\n`).join('')}`;
 }
 
-/** The reverse of `showStderr`, for a text that ends with its result. */
-export function stderrShownIn(text: string): string {
+/** The reverse of `stderrExcerpt`, for a text that ends with its result. */
+export function stderrInExcerpt(text: string): string {
   const shown = /\nThe (?:program's stderr|stderr of .+) ends with:\n([^]*)/.exec(text)?.[1] ?? '';
   return shown.replaceAll(/^ {2}/gm, '');
 }
 
 /** The end of each process's stderr, by the name of the process. */
-export class Logs {
+export class StderrTails {
   readonly #texts = new Map<string, string>();
 
   add(name: string, text: string): void {
@@ -74,7 +74,7 @@ export class Logs {
   /** Shows all logs. They share one limit on lines, so that they don't push the failure off the screen. */
   show(): string {
     const names = [...this.#texts.keys()].sort();
-    return names.map((name) => showStderr(this.of(name), name, Math.ceil(SHOWN_LINES / names.length))).join('');
+    return names.map((name) => stderrExcerpt(this.of(name), name, Math.ceil(SHOWN_LINES / names.length))).join('');
   }
 }
 

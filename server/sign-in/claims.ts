@@ -2,7 +2,7 @@
 import type { Account } from '../../shared/class/model/people.ts';
 import { sameIdentifier } from '../../shared/class/students/accounts.ts';
 import { tidyText } from '../../shared/engine/room/names.ts';
-import type { Condition, ProviderSettings } from './settings.ts';
+import type { ClaimCondition, ProviderSettings } from './settings.ts';
 
 export type Claims = Readonly<Record<string, unknown>>;
 type Rules = Pick<ProviderSettings, 'matchClaim' | 'matchField' | 'tenant' | 'instructors'>;
@@ -19,7 +19,7 @@ function valuesOf(claims: Claims, name: string): readonly string[] {
     .flatMap((value) => (['string', 'number', 'boolean'].includes(typeof value) ? String(value).trim() || [] : []));
 }
 
-function holds(claims: Claims, { claim, value }: Condition): boolean {
+function holds(claims: Claims, { claim, value }: ClaimCondition): boolean {
   return valuesOf(claims, claim).some((one) => sameIdentifier(one, value));
 }
 
@@ -28,7 +28,7 @@ function verifiedEmails(claims: Claims): readonly string[] {
 }
 
 /** Merges the claims, and the ID token's win. But one source's `email_verified` doesn't apply to the other's address. */
-export function combined(idToken: Claims, userInfo: Claims): Claims {
+export function mergeClaims(idToken: Claims, userInfo: Claims): Claims {
   const { email, email_verified } = [idToken, userInfo].find((one) => verifiedEmails(one).length > 0) ?? {
     email: idToken['email'] ?? userInfo['email'],
   };
@@ -36,7 +36,7 @@ export function combined(idToken: Claims, userInfo: Claims): Claims {
 }
 
 /** Whether these claims lack something that is needed, so that a sign-in can't do without UserInfo. */
-export function isIncomplete(claims: Claims, { matchClaim, tenant, instructors }: Rules): boolean {
+export function needsUserInfo(claims: Claims, { matchClaim, tenant, instructors }: Rules): boolean {
   const conditions = [tenant ?? [], instructors ?? []].flat().filter((one) => typeof one !== 'string');
   const needed = [matchClaim ?? [], conditions.map(({ claim }) => claim)].flat();
   if (matchClaim === null && verifiedEmails(claims).length === 0) return true;

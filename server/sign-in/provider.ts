@@ -1,10 +1,10 @@
-/** The authorization code flow with one OpenID provider. Failures are thrown, and `explain` classifies them. */
+/** The authorization code flow with one OpenID provider. Failures are thrown, and `classifySignInError` classifies them. */
 import * as oidc from 'openid-client';
-import { combined, isIncomplete, type Claims } from './claims.ts';
-import { GOOGLE, type ProviderSettings } from './settings.ts';
+import { mergeClaims, needsUserInfo, type Claims } from './claims.ts';
+import { GOOGLE_ISSUER_HOST, type ProviderSettings } from './settings.ts';
 
 /** What ties the provider's response to the browser that asked for it. */
-export interface Checks {
+export interface AuthFlowChecks {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
@@ -16,7 +16,7 @@ interface Login {
   readonly signOut?: string;
 }
 
-export class Provider {
+export class OidcProvider {
   readonly #settings: ProviderSettings;
   readonly #seconds: number;
   #discovering: Promise<oidc.ServerMetadata> | null = null;
@@ -45,7 +45,7 @@ export class Provider {
   }
 
   /** `fresh`: asks the provider not to reuse the session that this browser has with it. */
-  async begin(fresh: boolean): Promise<{ readonly url: string; readonly checks: Checks }> {
+  async begin(fresh: boolean): Promise<{ readonly url: string; readonly checks: AuthFlowChecks }> {
     const { issuer, redirectUri, scope } = this.#settings;
     const checks = { state: oidc.randomState(), nonce: oidc.randomNonce(), verifier: oidc.randomPKCECodeVerifier() };
     const url = oidc.buildAuthorizationUrl(this.#client(await this.discover()), {
@@ -57,13 +57,14 @@ export class Provider {
       code_challenge_method: 'S256',
       // Google has no `login`, so its list of accounts is the most that can be asked for. The others must report
       // `auth_time` only if they are sent `max_age`. A value of 0 makes Gluu ask again and again.
-      ...(fresh && (issuer.hostname === GOOGLE ? { prompt: 'select_account' } : { prompt: 'login', max_age: '1' })),
+      ...(fresh &&
+        (issuer.hostname === GOOGLE_ISSUER_HOST ? { prompt: 'select_account' } : { prompt: 'login', max_age: '1' })),
     });
     return { url: url.href, checks };
   }
 
   /** `response`: the query with which the provider sent the browser back. */
-  async finish(response: string, { state, nonce, verifier }: Checks): Promise<Login> {
+  async finish(response: string, { state, nonce, verifier }: AuthFlowChecks): Promise<Login> {
     const metadata = await this.discover();
     const url = Object.assign(new URL(this.#settings.redirectUri), { search: response });
     const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
@@ -86,10 +87,10 @@ export class Provider {
     if (idToken === undefined) throw new Error('the provider sent no ID token');
     if (metadata.userinfo_endpoint === undefined) return { claims: idToken, ...signOutField(client, tokens.id_token) };
     const userInfo = await oidc.fetchUserInfo(client, tokens.access_token, idToken.sub).catch((error: unknown) => {
-      if (isIncomplete(idToken, this.#settings)) throw error;
+      if (needsUserInfo(idToken, this.#settings)) throw error;
       return {};
     });
-    return { claims: combined(idToken, userInfo), ...signOutField(client, tokens.id_token) };
+    return { claims: mergeClaims(idToken, userInfo), ...signOutField(client, tokens.id_token) };
   }
 
   /** The settings allow http only on loopback. */
@@ -164,7 +165,7 @@ const UNREACHABLE =
   'Check DNS, the firewall and certificates. An outbound proxy needs HTTPS_PROXY, NODE_USE_ENV_PROXY=1, and Node 22.21, 24 or later';
 
 /** Whose fault it is, and a reason for the log. That has only messages, because an error's other fields can hold tokens. */
-export function explain(error: unknown): { readonly code: Failure; readonly reason: string } {
+export function classifySignInError(error: unknown): { readonly code: Failure; readonly reason: string } {
   const chain: Error[] = [];
   for (let one = error; one instanceof Error; one = one.cause) chain.push(one);
   const cause = chain.at(-1)?.cause as Details | undefined;

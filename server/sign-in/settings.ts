@@ -9,7 +9,7 @@ interface Site {
 }
 
 /** Holds if this claim has this value, or is a list that contains it. */
-export interface Condition {
+export interface ClaimCondition {
   readonly claim: string;
   readonly value: string;
 }
@@ -24,9 +24,9 @@ export interface ProviderSettings {
   readonly matchClaim: string | null;
   readonly matchField: keyof Identifiers | null;
   /** If set, only people who meet this condition can sign in. */
-  readonly tenant: Condition | null;
+  readonly tenant: ClaimCondition | null;
   /** Who may start a class: identifiers, `@domain`s and conditions. Null: anyone. */
-  readonly instructors: readonly (string | Condition)[] | null;
+  readonly instructors: readonly (string | ClaimCondition)[] | null;
 }
 
 export interface SignInSettings {
@@ -49,13 +49,13 @@ const VARIABLES = [
 ] as const;
 type Variable = (typeof VARIABLES)[number];
 
-export const GOOGLE = 'accounts.google.com';
+export const GOOGLE_ISSUER_HOST = 'accounts.google.com';
 const NAME_CLAIMS = ['name', 'given_name', 'family_name', 'middle_name', 'nickname'];
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 const MANY_TENANTS = /^https:\/\/login\.[^/]*microsoftonline\.\w+\/(common|organizations|consumers)(\/|$)/i;
 
 /** Undefined unless OIDC_ISSUER is set. */
-export function signInFrom(env: NodeJS.ProcessEnv, site: Site): SignInSettings | undefined {
+export function signInSettingsFrom(env: NodeJS.ProcessEnv, site: Site): SignInSettings | undefined {
   const read = (name: Variable): string | null => env[`OIDC_${name}`]?.trim() || null;
   if (read('ISSUER') === null) return undefined;
   const limitsClasses = read('INSTRUCTORS') !== null;
@@ -105,7 +105,7 @@ function providerFrom(read: (name: Variable) => string | null, { base, publicUrl
     fail('OIDC_ISSUER admits every Microsoft tenant. Use your own: https://login.microsoftonline.com/TENANT-ID/v2.0');
   const tenantText = read('TENANT');
   const tenant = tenantText === null ? null : conditionIn(tenantText, 'TENANT');
-  if (tenant === null && issuer.hostname === GOOGLE)
+  if (tenant === null && issuer.hostname === GOOGLE_ISSUER_HOST)
     fail('Google signs in anybody, so name your domain: OIDC_TENANT=hd=example.edu');
 
   // Sign-in works only at the redirect URI's origin, so that must be the one which every link names.
@@ -138,7 +138,7 @@ function providerFrom(read: (name: Variable) => string | null, { base, publicUrl
   };
 }
 
-function conditionIn(text: string, name: string): Condition {
+function conditionIn(text: string, name: string): ClaimCondition {
   const [, claim, value] = /^([^=]+?)\s*=\s*(.+)$/.exec(text) ?? [];
   return claim === undefined || value === undefined
     ? fail(`OIDC_${name} needs CLAIM=VALUE, and not "${text}".`)

@@ -8,12 +8,12 @@ import type { Account } from '../../shared/class/model/people.ts';
 import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
-import { hashOf } from '../system/random-ids.ts';
+import { hashToken } from '../system/random-ids.ts';
 import { accountIn, isInTenant, isOldLogin, mayStartClass } from './claims.ts';
-import { explain, Provider, type Checks } from './provider.ts';
+import { classifySignInError, OidcProvider, type AuthFlowChecks } from './provider.ts';
 import type { ProviderSettings, SignInSettings } from './settings.ts';
 
-export interface SignedIn {
+export interface SignedInUser {
   readonly account: Account;
   /** Derived from the issuer and the `sub`, and never stored. `account.person` is its hash. */
   readonly secret: string;
@@ -24,8 +24,8 @@ export interface SignedIn {
 
 interface Sealed {
   /** `freshSince`: when the provider was asked to make the person log in again, if it was. */
-  readonly flow: Checks & { readonly to: string; readonly freshSince?: number };
-  readonly proof: SignedIn;
+  readonly flow: AuthFlowChecks & { readonly to: string; readonly freshSince?: number };
+  readonly proof: SignedInUser;
 }
 
 interface SignInDeps {
@@ -56,12 +56,12 @@ export function startSignIn(settings: SignInSettings | undefined, deps: SignInDe
 export class SignIn {
   readonly #settings: ProviderSettings;
   readonly #deps: SignInDeps;
-  readonly #provider: Provider;
+  readonly #provider: OidcProvider;
 
   constructor(settings: ProviderSettings, deps: SignInDeps) {
     this.#settings = settings;
     this.#deps = deps;
-    this.#provider = new Provider(settings, deps.timeoutMs);
+    this.#provider = new OidcProvider(settings, deps.timeoutMs);
   }
 
   /** Logs why the provider can't be used, so that the operator hears of it before the users do. It never rejects. */
@@ -96,8 +96,8 @@ export class SignIn {
       log.warn({ claims: Object.keys(claims) }, 'sign-in refused: the account does not meet OIDC_TENANT');
       return refused('other-tenant', wayOut);
     }
-    const secret = hashOf(JSON.stringify([claims['iss'], claims['sub']]));
-    const account = accountIn(claims, hashOf(secret), this.#settings);
+    const secret = hashToken(JSON.stringify([claims['iss'], claims['sub']]));
+    const account = accountIn(claims, hashToken(secret), this.#settings);
     const names = Object.keys(claims).filter((name) => claims[name] !== undefined);
     if (account.identifiers.length === 0) {
       log.warn(
@@ -114,12 +114,12 @@ export class SignIn {
     return { ok: true, to: flow.to, proof: await this.#seal('proof', signedIn), label: account.label, ...wayOut };
   }
 
-  async read(proof: string): Promise<SignedIn | Refused> {
+  async read(proof: string): Promise<SignedInUser | Refused> {
     return (await this.#unseal('proof', proof)) ?? refused('sign-in-expired');
   }
 
   #failed(error: unknown): Refused {
-    const { code, reason } = explain(error);
+    const { code, reason } = classifySignInError(error);
     const isServers = code === 'provider-down' || code === 'sign-in-misconfigured';
     this.#deps.log[isServers ? 'error' : 'warn']({ code, reason }, 'sign-in failed');
     return refused(code);
@@ -155,6 +155,6 @@ export class SignIn {
 }
 
 /** Derives a person's token from their secret and a salt. Hexadecimal, so that no link ends in `-` or `_`. */
-export function tokenOf({ secret }: SignedIn, salt: string): string {
+export function deriveToken({ secret }: SignedInUser, salt: string): string {
   return createHmac('sha256', secret).update(salt).digest('hex').slice(0, 32);
 }

@@ -11,7 +11,7 @@ import { teacherByToken } from '../../shared/class/state/students.ts';
 import type { Sitting } from '../../shared/class/model/sections.ts';
 
 /** The minimum role for a request. The other fields say what must be within the sections of a limited assistant. */
-export interface Need {
+export interface AccessRequirement {
   readonly role: TeamRole;
   /** Pseudonyms or record ids. */
   readonly students?: readonly string[];
@@ -24,97 +24,97 @@ export interface Need {
  * These need no role. `anyone`: the request brings its own code, token, passphrase or proof. `student`: it concerns only its
  * sender. `room`: the room decides, and `Team.passFor` says which colleagues it takes for its host.
  */
-type Access = Need | 'anyone' | 'student' | 'room';
+type Access = AccessRequirement | 'anyone' | 'student' | 'room';
 
-export interface Sender {
+export interface RequestSender {
   readonly classroom: Classroom;
   readonly subscriber: ClassViewer;
 }
 
-type Row<Payload> = Access | ((payload: Payload, sender: Sender | null) => Access);
+type Row<Payload> = Access | ((payload: Payload, sender: RequestSender | null) => Access);
 type Table<Payloads> = { readonly [Name in keyof Payloads]: Row<Payloads[Name]> };
 type ByType<Command extends { readonly type: string }> = { [Type in Command['type']]: Command & { type: Type } };
 
-const OWN: Need = { role: 'owner' };
-export const MANAGE: Need = { role: 'co-instructor' };
-const READ: Need = { role: 'assistant' };
-export const RUN: Need = { role: 'assistant', meeting: true };
+const OWN: AccessRequirement = { role: 'owner' };
+export const MANAGE_ACCESS: AccessRequirement = { role: 'co-instructor' };
+const READ: AccessRequirement = { role: 'assistant' };
+export const RUN_MEETING_ACCESS: AccessRequirement = { role: 'assistant', meeting: true };
 
 const TEACH: Table<ByType<Requests['teach']['command']>> = {
-  go: RUN,
-  slide: RUN,
-  'next-meeting': RUN,
+  go: RUN_MEETING_ACCESS,
+  slide: RUN_MEETING_ACCESS,
+  'next-meeting': RUN_MEETING_ACCESS,
   'hold-meeting': ({ meeting, section }) =>
-    section === undefined ? RUN : { role: 'assistant', sitting: { meeting, section } },
-  settle: RUN,
-  lock: RUN,
-  seat: RUN,
-  close: RUN,
-  move: ({ student }) => ({ ...RUN, students: [student] }),
-  swap: ({ students }) => ({ ...RUN, students }),
-  dismiss: ({ student }) => ({ ...RUN, students: [student] }),
-  'hold-nights': RUN,
-  'count-activity': RUN,
-  'hold-wall': RUN,
-  'show-solution': RUN,
-  'show-attempt': RUN,
-  discuss: RUN,
-  'advance-discussion': RUN,
-  'show-shortlist': RUN,
-  'open-moment': RUN,
-  'show-shot': RUN,
+    section === undefined ? RUN_MEETING_ACCESS : { role: 'assistant', sitting: { meeting, section } },
+  settle: RUN_MEETING_ACCESS,
+  lock: RUN_MEETING_ACCESS,
+  seat: RUN_MEETING_ACCESS,
+  close: RUN_MEETING_ACCESS,
+  move: ({ student }) => ({ ...RUN_MEETING_ACCESS, students: [student] }),
+  swap: ({ students }) => ({ ...RUN_MEETING_ACCESS, students }),
+  dismiss: ({ student }) => ({ ...RUN_MEETING_ACCESS, students: [student] }),
+  'hold-nights': RUN_MEETING_ACCESS,
+  'count-activity': RUN_MEETING_ACCESS,
+  'hold-wall': RUN_MEETING_ACCESS,
+  'show-solution': RUN_MEETING_ACCESS,
+  'show-attempt': RUN_MEETING_ACCESS,
+  discuss: RUN_MEETING_ACCESS,
+  'advance-discussion': RUN_MEETING_ACCESS,
+  'show-shortlist': RUN_MEETING_ACCESS,
+  'open-moment': RUN_MEETING_ACCESS,
+  'show-shot': RUN_MEETING_ACCESS,
 
   // A plan has the exit ticket's questions and keys.
-  'set-steps': MANAGE,
-  'add-meeting': MANAGE,
-  'move-meeting': MANAGE,
-  'swap-meeting': MANAGE,
-  'remove-meeting': MANAGE,
-  'set-topic': MANAGE,
-  'set-dates': MANAGE,
-  'name-class': MANAGE,
-  'correct-key': MANAGE,
-  'grade-by': MANAGE,
-  'count-column': MANAGE,
-  remove: MANAGE,
-  'add-section': MANAGE,
-  'rename-section': MANAGE,
-  'move-to-section': MANAGE,
-  'label-sitting': MANAGE,
-  'set-section-deadline': MANAGE,
-  'require-links': MANAGE,
-  assign: MANAGE,
-  'set-assignment': MANAGE,
-  'move-assignment': MANAGE,
-  'drop-assignment': MANAGE,
-  'save-draft': MANAGE,
-  'drop-draft': MANAGE,
-  'add-material': MANAGE,
-  'keep-lesson': MANAGE,
-  'drop-lesson': MANAGE,
-  keep: MANAGE,
-  'end-rehearsal': MANAGE,
+  'set-steps': MANAGE_ACCESS,
+  'add-meeting': MANAGE_ACCESS,
+  'move-meeting': MANAGE_ACCESS,
+  'swap-meeting': MANAGE_ACCESS,
+  'remove-meeting': MANAGE_ACCESS,
+  'set-topic': MANAGE_ACCESS,
+  'set-dates': MANAGE_ACCESS,
+  'name-class': MANAGE_ACCESS,
+  'correct-key': MANAGE_ACCESS,
+  'grade-by': MANAGE_ACCESS,
+  'count-column': MANAGE_ACCESS,
+  remove: MANAGE_ACCESS,
+  'add-section': MANAGE_ACCESS,
+  'rename-section': MANAGE_ACCESS,
+  'move-to-section': MANAGE_ACCESS,
+  'label-sitting': MANAGE_ACCESS,
+  'set-section-deadline': MANAGE_ACCESS,
+  'require-links': MANAGE_ACCESS,
+  assign: MANAGE_ACCESS,
+  'set-assignment': MANAGE_ACCESS,
+  'move-assignment': MANAGE_ACCESS,
+  'drop-assignment': MANAGE_ACCESS,
+  'save-draft': MANAGE_ACCESS,
+  'drop-draft': MANAGE_ACCESS,
+  'add-material': MANAGE_ACCESS,
+  'keep-lesson': MANAGE_ACCESS,
+  'drop-lesson': MANAGE_ACCESS,
+  keep: MANAGE_ACCESS,
+  'end-rehearsal': MANAGE_ACCESS,
 };
 
 const RECORDS: Table<ByType<NonNullable<Requests['records']['command']>>> = {
   edit: ({ record }) => ({ role: 'marker', students: [record] }),
   adjust: ({ record }) => ({ role: 'marker', students: [record] }),
   excuse: ({ record }) => ({ role: 'marker', students: [record] }),
-  restart: MANAGE,
-  merge: MANAGE,
-  unmerge: MANAGE,
-  split: MANAGE,
-  delete: MANAGE,
-  keep: MANAGE,
-  restored: MANAGE,
-  'replace-link': MANAGE,
+  restart: MANAGE_ACCESS,
+  merge: MANAGE_ACCESS,
+  unmerge: MANAGE_ACCESS,
+  split: MANAGE_ACCESS,
+  delete: MANAGE_ACCESS,
+  keep: MANAGE_ACCESS,
+  restored: MANAGE_ACCESS,
+  'replace-link': MANAGE_ACCESS,
 };
 
 const UPLOADS: Table<ByType<Requests['uploads']['command']>> = {
   add: ({ marks }) => ({ role: 'marker', students: marks.map(({ record }) => record) }),
   update: ({ marks }) => ({ role: 'marker', students: marks.map(({ record }) => record) }),
-  set: MANAGE,
-  drop: MANAGE,
+  set: MANAGE_ACCESS,
+  drop: MANAGE_ACCESS,
 };
 
 const REQUESTS: Table<Requests> = {
@@ -150,18 +150,18 @@ const REQUESTS: Table<Requests> = {
   follow: 'student',
 
   teach: ({ command }, sender) => lookUp(TEACH, command.type, command, sender),
-  nudge: ({ student }) => ({ ...RUN, students: [student] }),
-  hint: ({ student }) => ({ ...RUN, students: [student] }),
-  puzzleAttempts: RUN,
-  discussion: RUN,
-  ticketAnswers: ({ cell }) => ({ ...RUN, students: cell ? [cell.student] : [] }),
-  shortlist: RUN,
+  nudge: ({ student }) => ({ ...RUN_MEETING_ACCESS, students: [student] }),
+  hint: ({ student }) => ({ ...RUN_MEETING_ACCESS, students: [student] }),
+  puzzleAttempts: RUN_MEETING_ACCESS,
+  discussion: RUN_MEETING_ACCESS,
+  ticketAnswers: ({ cell }) => ({ ...RUN_MEETING_ACCESS, students: cell ? [cell.student] : [] }),
+  shortlist: RUN_MEETING_ACCESS,
   answerClaim: ({ room, claim }, sender) =>
     room === undefined ? { ...READ, students: [sender?.classroom.claims.find(claim)?.whose ?? []].flat() } : 'room',
   admitClaims: ({ claims }) => ({ ...READ, students: claims.map(({ student }) => student) }),
   lead: ({ room, cursor }, sender) =>
-    room === undefined && sender !== null ? { ...RUN, game: cursor?.session } : 'room',
-  debrief: ({ room }, sender) => (room === undefined && sender?.subscriber.teacher ? RUN : 'room'),
+    room === undefined && sender !== null ? { ...RUN_MEETING_ACCESS, game: cursor?.session } : 'room',
+  debrief: ({ room }, sender) => (room === undefined && sender?.subscriber.teacher ? RUN_MEETING_ACCESS : 'room'),
 
   records: ({ command }, sender) => (command ? lookUp(RECORDS, command.type, command, sender) : READ),
   evidence: ({ who }, sender) => (sender?.subscriber.teacher ? { ...READ, students: [who] } : 'student'),
@@ -177,14 +177,14 @@ const REQUESTS: Table<Requests> = {
   meeting: READ,
   tieAccount: READ,
 
-  roster: MANAGE,
+  roster: MANAGE_ACCESS,
   // A name can move work to another student, and whoever has a student's link can work as that student.
-  nameStudent: MANAGE,
-  links: MANAGE,
-  waitingAccounts: MANAGE,
-  deleteSession: MANAGE,
-  draft: MANAGE,
-  material: MANAGE,
+  nameStudent: MANAGE_ACCESS,
+  links: MANAGE_ACCESS,
+  waitingAccounts: MANAGE_ACCESS,
+  deleteSession: MANAGE_ACCESS,
+  draft: MANAGE_ACCESS,
+  material: MANAGE_ACCESS,
 
   team: OWN,
   relink: OWN,
@@ -196,14 +196,14 @@ const REQUESTS: Table<Requests> = {
 export function checkUpload(classroom: Classroom, tokenHash: string): Refused | null {
   const teacher = teacherByToken(classroom.state, tokenHash);
   if (teacher === null) return refused(classroom.whoHas(tokenHash) === null ? 'bad-token' : 'not-instructor');
-  return hasRole(teacher, MANAGE.role) ? null : refused('not-permitted');
+  return hasRole(teacher, MANAGE_ACCESS.role) ? null : refused('not-permitted');
 }
 
 function lookUp<Payloads, Name extends keyof Payloads>(
   table: Table<Payloads>,
   name: Name,
   payload: Payloads[Name],
-  sender: Sender | null,
+  sender: RequestSender | null,
 ): Access {
   const row: Row<Payloads[Name]> = table[name];
   return typeof row === 'function' ? row(payload, sender) : row;
@@ -213,13 +213,13 @@ function lookUp<Payloads, Name extends keyof Payloads>(
 export function checkAccess<Name extends RequestName>(
   name: Name,
   payload: Requests[Name],
-  sender: Sender | null,
+  sender: RequestSender | null,
 ): Refused | null {
   const need = lookUp(REQUESTS, name, payload, sender);
-  return typeof need === 'string' ? null : checkNeed(need, sender);
+  return typeof need === 'string' ? null : checkRequirement(need, sender);
 }
 
-export function checkNeed(need: Need, sender: Sender | null): Refused | null {
+export function checkRequirement(need: AccessRequirement, sender: RequestSender | null): Refused | null {
   if (sender === null) return refused('not-entered');
   const { team } = sender.classroom;
   const teacher = team.find(sender.subscriber.teacher);

@@ -6,7 +6,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer, type ServerOptions } from 'ws';
 import { MESSAGE_BYTES } from '../../shared/wire/wire.ts';
-import { MessageCompression, type Negotiated } from './message-compression.ts';
+import { MessageCompression, type DeflateParams } from './message-compression.ts';
 
 type Callback = (error?: Error) => void;
 
@@ -26,7 +26,7 @@ interface Internals {
   readonly _socket: Duplex | null;
   readonly _extensions: {
     readonly 'permessage-deflate'?: {
-      readonly params: Negotiated;
+      readonly params: DeflateParams;
       decompress: (fragment: Buffer, isLast: boolean, done: (error: unknown, bytes?: Buffer) => void) => void;
     };
   };

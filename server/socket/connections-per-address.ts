@@ -1,7 +1,7 @@
 /** Tracks connections by address. At a limit, a connection in no room and no class is closed to make space. */
 
 /** An Engine.IO connection, the layer below Socket.IO. */
-export interface Connection {
+export interface EngineIoConnection {
   readonly close: () => unknown;
   readonly on: (event: 'close', closed: () => void) => unknown;
 }
@@ -10,10 +10,10 @@ interface Session {
   readonly isIdle: boolean;
 }
 
-export class Connections {
+export class ConnectionsByAddress {
   readonly #most: number;
   /** Oldest first. Null: the connection has no session yet. */
-  readonly #byAddress = new Map<string, Map<Connection, Session | null>>();
+  readonly #byAddress = new Map<string, Map<EngineIoConnection, Session | null>>();
 
   constructor(most: number) {
     this.#most = most;
@@ -21,13 +21,13 @@ export class Connections {
 
   /** Whether this address may open another connection. On a full server, the busiest addresses lose one first. */
   makeRoom(address: string, isFull: boolean): boolean {
-    const connections = this.#byAddress.get(address) ?? new Map<Connection, Session | null>();
+    const connections = this.#byAddress.get(address) ?? new Map<EngineIoConnection, Session | null>();
     if (connections.size >= this.#most) return closeIdle(connections);
     return !isFull || [...this.#byAddress.values()].sort((a, b) => b.size - a.size).some(closeIdle);
   }
 
-  add(address: string, connection: Connection): void {
-    const connections = this.#byAddress.get(address) ?? new Map<Connection, Session | null>();
+  add(address: string, connection: EngineIoConnection): void {
+    const connections = this.#byAddress.get(address) ?? new Map<EngineIoConnection, Session | null>();
     this.#byAddress.set(address, connections.set(connection, null));
     connection.on('close', () => {
       connections.delete(connection);
@@ -36,14 +36,14 @@ export class Connections {
   }
 
   /** Attaches the session, which tells whether the connection is in a room or a class. */
-  attach(address: string, connection: Connection, session: Session): void {
+  attach(address: string, connection: EngineIoConnection, session: Session): void {
     const connections = this.#byAddress.get(address);
     if (connections?.has(connection) === true) connections.set(connection, session);
   }
 }
 
 /** Closes the oldest connection that is in no room and no class. Returns false if there is none. */
-function closeIdle(connections: Map<Connection, Session | null>): boolean {
+function closeIdle(connections: Map<EngineIoConnection, Session | null>): boolean {
   for (const [connection, session] of connections) {
     if (session?.isIdle === false) continue;
     connections.delete(connection);

@@ -8,7 +8,7 @@ import type { Limits } from '../limits/limits.ts';
 import type { Metrics } from '../system/metrics.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';
-import type { ClientOf } from '../system/client-address.ts';
+import type { ClientAddressOf } from '../system/client-address.ts';
 import type { BaseProtocols } from '../../shared/full-protocol.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { SignIn } from '../sign-in/sign-in.ts';
@@ -27,7 +27,7 @@ export interface SocketDeps {
   readonly tokenHash: (token: string) => string;
   readonly rateLimits: RateLimits;
   readonly disk: DiskBudget;
-  readonly clientOf: ClientOf;
+  readonly clientOf: ClientAddressOf;
   readonly limits: Limits;
   readonly clock: Clock;
   readonly metrics: Metrics;

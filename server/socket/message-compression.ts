@@ -7,7 +7,7 @@
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 
 /** What the handshake has agreed on. */
-export interface Negotiated {
+export interface DeflateParams {
   readonly server_max_window_bits?: number;
   readonly server_no_context_takeover?: true;
 }
@@ -27,11 +27,11 @@ const COMPRESSIBLE = /^42|^43\d+\[\{"ok":true,"room":\{/;
 
 /** The server's end of one connection. */
 export class MessageCompression {
-  readonly #negotiated: Negotiated;
+  readonly #negotiated: DeflateParams;
   #sent = Buffer.alloc(0);
   #received = Buffer.alloc(0);
 
-  constructor(negotiated: Negotiated) {
+  constructor(negotiated: DeflateParams) {
     this.#negotiated = negotiated;
   }
 

@@ -21,7 +21,7 @@ import type { DeputyHost } from '../../shared/host/room/room-view.ts';
 import type { Authorship, TeacherId } from '../../shared/class/model/team.ts';
 import type { DesignChecks } from '../judge/design-checks.ts';
 import type { Named } from '../../shared/engine/game/protocol-id.ts';
-import { givesUp, isTooOld } from './known-protocols.ts';
+import { isPlayCommandLeaving, isClientTooOld } from './known-protocols.ts';
 import type { checkAccess } from './access.ts';
 
 /** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
@@ -57,7 +57,10 @@ type Acknowledge = (answer: HandlerReply<RequestName>) => void;
  * arrival order, so their handlers return no promise and await nothing.
  */
 export type Handlers = {
-  readonly [Name in RequestName]: (session: Session, payload: Requests[Name]) => Result<Name> | Promise<Result<Name>>;
+  readonly [Name in RequestName]: (
+    session: SocketSession,
+    payload: Requests[Name],
+  ) => Result<Name> | Promise<Result<Name>>;
 };
 
 /** The requests that a server knows. Each is validated, then checked for access, and then handled. */
@@ -66,7 +69,7 @@ export interface Api {
   /** Takes the place of `schemas` where a client's wire version makes a difference. */
   readonly schemasFor?: (version: number) => RequestSchemas;
   /** Rewrites a request before it is validated. Like the schemas, it must cope with any JSON value. */
-  readonly translate?: (name: RequestName, request: unknown, session: Session) => unknown;
+  readonly translate?: (name: RequestName, request: unknown, session: SocketSession) => unknown;
   readonly checkAccess: typeof checkAccess;
   readonly handlers: Handlers;
 }
@@ -75,12 +78,12 @@ export interface SessionDeps extends SocketDeps, Api {
   readonly designs: DesignChecks;
 }
 
-export interface ClassPlace {
+export interface EnteredClass {
   readonly classroom: Classroom;
   readonly subscriber: ClassSubscriber;
 }
 
-export class Session implements SubscribingClient {
+export class SocketSession implements SubscribingClient {
   readonly deps: SessionDeps;
   readonly throttle: GuessAndOpenLimits;
   readonly places: EnteredRooms;
@@ -90,7 +93,7 @@ export class Session implements SubscribingClient {
   readonly #bucket: TokenBucket;
   readonly #writes: TokenBucket;
   readonly #queue: RequestQueue;
-  #class: ClassPlace | null = null;
+  #class: EnteredClass | null = null;
   #hasTaught = false;
 
   constructor(socket: Socket, deps: SessionDeps) {
@@ -124,11 +127,11 @@ export class Session implements SubscribingClient {
   }
 
   isTooOldFor(named: Named): boolean {
-    return isTooOld(this.#socket, named);
+    return isClientTooOld(this.#socket, named);
   }
 
   givesUpIn(room: Room): boolean {
-    return givesUp(this.#socket, room.state.settings);
+    return isPlayCommandLeaving(this.#socket, room.state.settings);
   }
 
   get isIdle(): boolean {
@@ -136,7 +139,7 @@ export class Session implements SubscribingClient {
   }
 
   /** Null if the socket has entered no class, which is common. */
-  get class(): ClassPlace | null {
+  get class(): EnteredClass | null {
     return this.#class;
   }
 

@@ -7,8 +7,8 @@ import { isSameOrigin } from '../limits/same-origin.ts';
 import { peerOf } from '../system/client-address.ts';
 import { BatchingServer } from './batching-websocket.ts';
 import { parser } from './packet-encoder.ts';
-import { Connections, type Connection } from './connections-per-address.ts';
-import { Session, type SessionDeps } from './session.ts';
+import { ConnectionsByAddress, type EngineIoConnection } from './connections-per-address.ts';
+import { SocketSession, type SessionDeps } from './session.ts';
 
 export interface SocketsOptions extends SessionDeps {
   /** Further origins that pages may come from, where a proxy changes the host: "https://play.example.org". */
@@ -20,7 +20,7 @@ export interface SocketsOptions extends SessionDeps {
 }
 
 /** An Engine.IO connection, the layer below Socket.IO. */
-interface EngineConnection extends Connection {
+interface EngineConnection extends EngineIoConnection {
   readonly readyState: string;
   readonly transport: {
     readonly writable: boolean;
@@ -42,7 +42,7 @@ export type Sockets = Server<ClientToServer, ServerToClient>;
 
 export function createSockets(httpServer: HttpServer, options: SocketsOptions): Sockets {
   const { limits, origins, clientOf, rateLimits } = options;
-  const connections = new Connections(limits.socketsPerAddress);
+  const connections = new ConnectionsByAddress(limits.socketsPerAddress);
   const sockets: Sockets = new Server(httpServer, {
     serveClient: false,
     parser,
@@ -87,7 +87,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     // A client that reconnects names its dead connection, often before the server notices. Only that client knows the id.
     const replaced: unknown = socket.handshake.auth['replaces'];
     if (typeof replaced === 'string') sockets.sockets.sockets.get(replaced)?.disconnect(true);
-    const session = new Session(socket, options);
+    const session = new SocketSession(socket, options);
     connections.attach(session.throttle.address, socket.conn, session);
   });
   return sockets;

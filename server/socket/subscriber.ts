@@ -9,7 +9,7 @@ import { isAtServer } from '../system/network-addresses.ts';
 import type { RawJson } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { ClassSubscriber } from '../../shared/host/class/class-presence.ts';
-import { givesUp, isTooOld } from './known-protocols.ts';
+import { isPlayCommandLeaving, isClientTooOld } from './known-protocols.ts';
 import { withoutGame, type DeputyHost } from '../../shared/host/room/room-view.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
@@ -71,10 +71,11 @@ export class RoomSocket implements RoomSubscriber {
   }
 
   room(whole: RoomView): void {
-    const view = isTooOld(this.#socket, whole.game?.header ?? {}) ? withoutGame(whole) : whole;
-    const leavesByItself = whole.class === null && whole.phase !== 'playing' && givesUp(this.#socket, view);
+    const view = isClientTooOld(this.#socket, whole.game?.header ?? {}) ? withoutGame(whole) : whole;
+    const leavesByItself =
+      whole.class === null && whole.phase !== 'playing' && isPlayCommandLeaving(this.#socket, view);
     // Any other client is told why when it enters again.
-    if (isTooOld(this.#socket, view) && !leavesByItself) forceReconnect(this.#socket);
+    if (isClientTooOld(this.#socket, view) && !leavesByItself) forceReconnect(this.#socket);
     else if (this.#canSend()) {
       const frame = this.#owner.lastViews?.roomFrame(view) ?? null;
       if (frame === null) this.#socket.emit('room', view);

@@ -6,10 +6,10 @@ import { isDamagedRecord } from '../../shared/class/students/stored-records.ts';
 import { isCache } from '../../shared/host/base/stream-names.ts';
 import { BEYOND_REPAIR } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';
-import { fileIn } from './open-data-folder.ts';
-import { isIntact, isIntactHead, type Head, type Row } from './row-checksum.ts';
+import { databaseFileIn } from './open-data-folder.ts';
+import { isIntactRow, isIntactHead, type Head, type StreamRow } from './row-checksum.ts';
 import { driverFailure } from './sqlite-driver.ts';
-import { VERSION } from './sqlite-file.ts';
+import { SCHEMA_VERSION } from './sqlite-file.ts';
 import { checkedNames } from './sqlite-names.ts';
 import { wallDate } from '../system/system-clock.ts';
 
@@ -18,7 +18,7 @@ const ALL_PAGES = 0x7fffffff;
 
 /** Returns null on success. A server may keep running in the folder. */
 export async function backUp(folder: string, file: string): Promise<string | null> {
-  const source = fileIn(folder);
+  const source = databaseFileIn(folder);
   if (existsSync(file)) return `${file} already exists. Choose another name for the backup file.`;
   if (!existsSync(source))
     return `There are no games in ${folder}. If they are stored elsewhere, name the folder with --data.`;
@@ -50,8 +50,8 @@ export function damageIn(file: string): Readonly<Record<'correctable' | 'lost', 
   const db = new Database(file, { readonly: true });
   try {
     if (db.pragma('quick_check(1)', { simple: true }) !== 'ok') return 'structure';
-    for (const row of db.prepare<[], Row>('SELECT * FROM log').iterate())
-      if (!isIntact({ ...row, sum: row.sum ?? null })) lost.add(String(row.stream));
+    for (const row of db.prepare<[], StreamRow>('SELECT * FROM log').iterate())
+      if (!isIntactRow({ ...row, sum: row.sum ?? null })) lost.add(String(row.stream));
     for (const head of db.prepare<[], Head>('SELECT * FROM heads').iterate())
       if (!isIntactHead(head)) correctable.add(String(head.stream));
     for (const { row, wasDamaged } of checkedNames(db)) {
@@ -67,12 +67,12 @@ export function damageIn(file: string): Readonly<Record<'correctable' | 'lost', 
   }
 }
 
-export interface Restored {
+export interface RestoreResult {
   /** The path of the file with the previous games. Null if there were none. */
   readonly before: string | null;
 }
 
-export function restore(folder: string, file: string): Restored | string {
+export function restoreBackup(folder: string, file: string): RestoreResult | string {
   const failure = driverFailure();
   if (failure !== null) return failure;
   const fault = faultIn(file);
@@ -81,7 +81,7 @@ export function restore(folder: string, file: string): Restored | string {
     const lock = lockFolder(folder);
     if (!lock.ok) return `A server is using ${folder} (${lock.holder}). Stop it first.`;
     try {
-      return { before: replace(fileIn(folder), file) };
+      return { before: replace(databaseFileIn(folder), file) };
     } finally {
       lock.release();
     }
@@ -123,7 +123,7 @@ function faultIn(file: string): string | null {
       const version = Number(db.pragma('user_version', { simple: true }));
       const isOurs = db.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'heads'`).get() !== undefined;
       if (!isOurs || version === 0) return 'is not a Three Armies backup.';
-      if (version > VERSION) return 'was written by a newer version of Three Armies. Upgrade first.';
+      if (version > SCHEMA_VERSION) return 'was written by a newer version of Three Armies. Upgrade first.';
       return db.pragma('quick_check(1)', { simple: true }) === 'ok' ? null : 'is damaged.';
     } finally {
       db.close();

@@ -2,7 +2,7 @@
 import { crc32 } from 'node:zlib';
 import type { Log } from '../../shared/host/base/deps.ts';
 import { CACHE_KINDS } from '../../shared/host/base/stream-names.ts';
-import { nameChecksum, type Name } from './row-checksum.ts';
+import { nameChecksum, type NameRow } from './row-checksum.ts';
 
 /** Called with the stream of each damaged row that a store finds. */
 export type OnDamage = (stream: string, outcome: 'corrected' | 'damaged') => void;
@@ -60,12 +60,12 @@ export function correctedKey(stream: string, bytes: Buffer, sum: number): string
   return correctedColumns([...[stream, '0', ''].map((text) => Buffer.from(text)), bytes], sum)?.[3] ?? null;
 }
 
-export interface RawName extends Readonly<Record<'stream' | 'member' | 'name', Buffer>> {
+export interface RawNameRow extends Readonly<Record<'stream' | 'member' | 'name', Buffer>> {
   readonly sum: number;
 }
 
 /** The row as it was written, or else what is legible of it, marked as beyond repair. */
-export function correctedName({ stream, member, name, sum }: RawName): Required<Name> {
+export function correctedName({ stream, member, name, sum }: RawNameRow): Required<NameRow> {
   const columns = [stream, member, name];
   const corrected = correctedColumns(columns, sum);
   const texts = corrected ?? columns.map((column) => column.toString().replaceAll('\0', '\ufffd'));
@@ -74,7 +74,7 @@ export function correctedName({ stream, member, name, sum }: RawName): Required<
 }
 
 /** The streams to which one flipped bit can move a row of this one. */
-export function neighboursOf(stream: string): readonly string[] {
+export function streamsOneBitAway(stream: string): readonly string[] {
   return stream.split('').flatMap((character, at) =>
     [1, 2, 4, 8, 16, 32, 64].flatMap((bit) => {
       const code = character.charCodeAt(0) ^ bit;

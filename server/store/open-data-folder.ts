@@ -6,10 +6,10 @@ import type { DiskUse, Store } from '../../shared/host/base/store.ts';
 import { damageLogger } from './correct-row.ts';
 import { lockFolder } from './folder-lock.ts';
 import { driverFailure } from './sqlite-driver.ts';
-import type { Repair } from './sqlite-repair.ts';
+import type { FileRepair } from './sqlite-repair.ts';
 import { storeInThread } from './store-in-thread.ts';
 
-export const fileIn = (folder: string): string => path.join(folder, 'three-armies.db');
+export const databaseFileIn = (folder: string): string => path.join(folder, 'three-armies.db');
 
 const ELSEWHERE = 'choose another folder with --data, as in: npm start -- --data /some/folder';
 
@@ -34,7 +34,7 @@ export function openFailureMessage(folder: string, error: unknown): string {
 ${code === 'NEWER_FILE' ? 'Upgrade this server, or restore' : 'Restore'} a backup, which keeps the present file under a new name:
   ${restoreCommand(folder)}
   (in a clone: npm run restore -- BACKUP_FILE --data "${folder}")
-To start without your games instead, move ${fileIn(folder)} and any -wal file beside it out of the folder.`;
+To start without your games instead, move ${databaseFileIn(folder)} and any -wal file beside it out of the folder.`;
   }
   const known = ADVICE.find(([codes]) => codes.test(code));
   const [, why, advice] = known ?? [null, message, null];
@@ -43,7 +43,11 @@ To start without your games instead, move ${fileIn(folder)} and any -wal file be
 }
 
 /** `ifInUse` is the advice for when a server has the folder. */
-export async function openFolder(folder: string, log: Pick<Log, 'warn'>, ifInUse?: string): Promise<Store | string> {
+export async function openDataFolder(
+  folder: string,
+  log: Pick<Log, 'warn'>,
+  ifInUse?: string,
+): Promise<Store | string> {
   const failure = driverFailure();
   if (failure !== null) return failure;
   try {
@@ -52,13 +56,13 @@ export async function openFolder(folder: string, log: Pick<Log, 'warn'>, ifInUse
       const use = `Three Armies server is using ${folder}: ${lock.holder}.`;
       return ifInUse === undefined ? `Another ${use}\nStop that server, or ${ELSEWHERE}` : `A ${use}\n${ifInUse}`;
     }
-    const onRepair = ({ original, incomplete }: Repair): void => {
+    const onRepair = ({ original, incomplete }: FileRepair): void => {
       log.warn(
         { broken: original, incomplete, restore: restoreCommand(folder) },
         'the database file was corrupt; recovered the intact data into a new file and kept the original. If anything is missing, stop the server and restore a backup',
       );
     };
-    const store = await storeInThread(fileIn(folder), onRepair, damageLogger(log));
+    const store = await storeInThread(databaseFileIn(folder), onRepair, damageLogger(log));
     return {
       ...store,
       diskUse: () => diskUseIn(folder),
@@ -74,7 +78,7 @@ export async function openFolder(folder: string, log: Pick<Log, 'warn'>, ifInUse
 
 /** Counts the database and its write-ahead log. Backups in the folder only reduce the free space. */
 async function diskUseIn(folder: string): Promise<DiskUse> {
-  const file = fileIn(folder);
+  const file = databaseFileIn(folder);
   const [database, wal, disk] = await Promise.all([
     stat(file),
     stat(`${file}-wal`).catch(() => null),

@@ -5,7 +5,7 @@ import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { damageLogger } from './correct-row.ts';
 import { prepareTables } from './postgres-schema.ts';
-import { postgresStore, TYPES } from './postgres-store.ts';
+import { postgresStore, PG_TYPE_PARSERS } from './postgres-store.ts';
 
 const READERS = 4;
 
@@ -60,7 +60,7 @@ const ADVICE: readonly (readonly [RegExp, sentence: string])[] = [
 ];
 
 /** Describes the database without revealing the password. */
-export function nameOf(address: string): string {
+export function describeDatabase(address: string): string {
   const { hostname, port, pathname, searchParams } = new URL(address);
   const host = hostname || searchParams.get('host') || 'localhost';
   return `the database ${pathname.slice(1) || 'named after the user'} at ${host}${port && `:${port}`}`;
@@ -71,7 +71,7 @@ function openFailureMessage(address: string, error: unknown, mustExist: boolean)
   const { code = '', message } = error as { readonly code?: string; readonly message: string };
   const known = ADVICE.find(([signs]) => signs.test(`${code} ${message}`));
   const why = known === undefined ? message : `${known[1]}\nThe error was: ${message || code}`;
-  return `Cannot ${mustExist ? 'open' : 'store games in'} ${nameOf(address)}.\n${why}`;
+  return `Cannot ${mustExist ? 'open' : 'store games in'} ${describeDatabase(address)}.\n${why}`;
 }
 
 export interface DatabaseOptions {
@@ -83,7 +83,7 @@ export interface DatabaseOptions {
   readonly mustExist?: boolean;
 }
 
-export async function openDatabase(
+export async function openPostgres(
   address: string,
   log: Pick<Log, 'warn'>,
   { version = LOG_VERSION, databaseMs, mustExist = false }: DatabaseOptions,
@@ -93,7 +93,7 @@ export async function openDatabase(
       connectionString: address,
       max,
       query_timeout,
-      types: TYPES,
+      types: PG_TYPE_PARSERS,
       connectionTimeoutMillis: 2 * databaseMs,
       keepAlive: true,
       application_name: 'three-armies',

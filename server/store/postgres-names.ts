@@ -1,20 +1,20 @@
 /** The `names` table in PostgreSQL. A row with a flipped bit is corrected before its stream is read or erased. */
 import type { Pool } from 'pg';
 import { CACHE_KINDS, isCache } from '../../shared/host/base/stream-names.ts';
-import { BEYOND_REPAIR, correctedName, neighboursOf, type OnDamage, type RawName } from './correct-row.ts';
-import { NAME_CHECKSUM } from './postgres-schema.ts';
-import { isIntactName, nameChecksum, type Name } from './row-checksum.ts';
+import { BEYOND_REPAIR, correctedName, streamsOneBitAway, type OnDamage, type RawNameRow } from './correct-row.ts';
+import { NAME_CHECKSUM_SQL } from './postgres-schema.ts';
+import { isIntactName, nameChecksum, type NameRow } from './row-checksum.ts';
 
 export interface NamesTable {
   /** The stream's rows, including those that are beyond repair. */
-  readonly rowsOf: (stream: string) => Promise<readonly Name[]>;
+  readonly rowsOf: (stream: string) => Promise<readonly NameRow[]>;
   /** Brings back the rows that a damaged key hides, so that a deletion finds them. True if any row was damaged. */
   readonly check: (stream: string) => Promise<boolean>;
   /** Checks the rows of all streams, and adds the checksums that an older server left out. */
   readonly scrub: () => Promise<void>;
 }
 
-interface Found extends Required<Name> {
+interface Found extends Required<NameRow> {
   /** `place` and `writer` together identify one version of a row, whatever has happened to its key. */
   readonly place: string;
   readonly writer: string;
@@ -24,7 +24,7 @@ interface Found extends Required<Name> {
 
 const FIND = `
   SELECT ctid::text AS place, xmin::text AS writer, stream, member, name, sum,
-    CASE WHEN sum IS NULL THEN checksum = ${NAME_CHECKSUM} END AS matches
+    CASE WHEN sum IS NULL THEN checksum = ${NAME_CHECKSUM_SQL} END AS matches
     FROM three_armies.names`;
 const THAT_VERSION = 'ctid = $1::tid AND xmin::text = $2';
 /** Unlike the other conversions, `textsend` accepts invalid UTF-8. */
@@ -48,7 +48,7 @@ const isNewlyDamaged = (row: Found): boolean =>
 
 export function namesTable(pool: Pool, onDamage: OnDamage): NamesTable {
   async function repair({ place, writer }: Found): Promise<void> {
-    const [raw] = (await pool.query<RawName>(AS_BYTES, [place, writer])).rows;
+    const [raw] = (await pool.query<RawNameRow>(AS_BYTES, [place, writer])).rows;
     // Another server has replaced the row meanwhile.
     if (raw === undefined) return;
     const { stream, member, name, sum } = correctedName(raw);
@@ -66,7 +66,7 @@ export function namesTable(pool: Pool, onDamage: OnDamage): NamesTable {
   }
 
   async function find(stream: string): Promise<readonly Found[]> {
-    const streams = isCache(stream) ? [stream] : [stream, ...neighboursOf(stream)];
+    const streams = isCache(stream) ? [stream] : [stream, ...streamsOneBitAway(stream)];
     return (await pool.query<Found>(`${FIND} WHERE stream = ANY($1)`, [streams])).rows;
   }
 
@@ -77,7 +77,7 @@ export function namesTable(pool: Pool, onDamage: OnDamage): NamesTable {
     return damaged.length > 0;
   }
 
-  async function rowsOf(stream: string): Promise<readonly Name[]> {
+  async function rowsOf(stream: string): Promise<readonly NameRow[]> {
     const found = await find(stream);
     const rows = (await repairAll(found)) ? await find(stream) : found;
     return rows.filter((row) => row.stream === stream && row.matches !== false);

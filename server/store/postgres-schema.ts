@@ -8,8 +8,8 @@ import type { ClientBase } from 'pg';
  * PostgreSQL computes these checksums itself, so they stay right when an older server writes a row during a rolling
  * upgrade. They are part of a migration, so never change them.
  */
-export const HEAD_CHECKSUM = `hashtextextended(stream || ' ' || length::text || ' ' || at::text || ' ' || version::text, 0)`;
-export const NAME_CHECKSUM = `hashtextextended(stream || ' ' || member || ' ' || name, 0)`;
+export const HEAD_CHECKSUM_SQL = `hashtextextended(stream || ' ' || length::text || ' ' || at::text || ' ' || version::text, 0)`;
+export const NAME_CHECKSUM_SQL = `hashtextextended(stream || ' ' || member || ' ' || name, 0)`;
 
 /** Migrations, each from one version to the next. Only ever append: an older server may still be running. */
 const STEPS: readonly string[] = [
@@ -46,8 +46,8 @@ const STEPS: readonly string[] = [
   )`,
   // Adding a generated column fills it in for all existing rows.
   `
-  ALTER TABLE three_armies.heads ADD COLUMN checksum bigint GENERATED ALWAYS AS (${HEAD_CHECKSUM}) STORED;
-  ALTER TABLE three_armies.names ADD COLUMN checksum bigint GENERATED ALWAYS AS (${NAME_CHECKSUM}) STORED;
+  ALTER TABLE three_armies.heads ADD COLUMN checksum bigint GENERATED ALWAYS AS (${HEAD_CHECKSUM_SQL}) STORED;
+  ALTER TABLE three_armies.names ADD COLUMN checksum bigint GENERATED ALWAYS AS (${NAME_CHECKSUM_SQL}) STORED;
   `,
   // A CRC-32 can locate a flipped bit, and unlike a generated column it survives a dump. An older server's upsert would
   // leave the previous one in place, so its writes replace the whole row.

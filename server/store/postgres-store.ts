@@ -14,10 +14,10 @@ import { isKey } from '../../shared/host/base/stream-names.ts';
 import { wallTime } from '../system/system-clock.ts';
 import { correctedKey, type OnDamage } from './correct-row.ts';
 import { namesTable } from './postgres-names.ts';
-import { HEAD_CHECKSUM } from './postgres-schema.ts';
-import { isIntact, isIntactName, nameChecksum, rowChecksum } from './row-checksum.ts';
+import { HEAD_CHECKSUM_SQL } from './postgres-schema.ts';
+import { isIntactRow, isIntactName, nameChecksum, rowChecksum } from './row-checksum.ts';
 
-const INTACT_HEAD = `checksum = ${HEAD_CHECKSUM}`;
+const INTACT_HEAD = `checksum = ${HEAD_CHECKSUM_SQL}`;
 
 /**
  * Each stream may appear only once. The length in its head is the only lock. A second writer waits for the first, and
@@ -126,7 +126,7 @@ const INVALID_INPUT = /^(22|23|54)/;
 const DEADLOCK = '40P01';
 
 /** Parses 64-bit integers as numbers instead of strings. Ours are timestamps and checksums, which fit in a number. */
-export const TYPES: CustomTypesConfig = {
+export const PG_TYPE_PARSERS: CustomTypesConfig = {
   getTypeParser: (type, format) => (type === types.builtins.INT8 ? Number : types.getTypeParser(type, format)) as never,
 };
 
@@ -254,7 +254,7 @@ export function postgresStore({ writing, reading }: Pools, version: number, onDa
     if (head.after === null) throw damaged(stream, `the chunk containing line ${head.wanted + 1} is missing`);
     let at = head.after;
     const stretches = rows.map(({ after: start, commands, lines, sum }): StoredChunk => {
-      if (start !== at || !isIntact({ stream, after: at, commands, lines, sum })) {
+      if (start !== at || !isIntactRow({ stream, after: at, commands, lines, sum })) {
         throw damaged(stream, `the chunk after line ${at} is missing or corrupt`);
       }
       const stretch = {

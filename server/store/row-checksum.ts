@@ -1,7 +1,7 @@
 /** Checksums for stored rows. A row with even one changed character is rejected. */
 import { crc32 } from 'node:zlib';
 
-export interface Row {
+export interface StreamRow {
   readonly stream: string;
   readonly after: number;
   readonly commands: string;
@@ -10,14 +10,14 @@ export interface Row {
   readonly sum: number | null;
 }
 
-export function rowChecksum({ stream, after, commands, lines }: Omit<Row, 'sum'>): number {
+export function rowChecksum({ stream, after, commands, lines }: Omit<StreamRow, 'sum'>): number {
   return crc32(`${stream}\n${after}\n${commands}\n${lines}`);
 }
 
 /**
  * A text that damage turned into a blob is read as text. A row without a checksum is accepted if its lines are JSON.
  */
-export function isIntact(row: Row): boolean {
+export function isIntactRow(row: StreamRow): boolean {
   return row.sum === null ? String(row.lines).split('\n').every(isJson) : row.sum === rowChecksum(row);
 }
 
@@ -40,7 +40,7 @@ export interface Head {
   readonly sum?: number | null;
 }
 
-export interface Name {
+export interface NameRow {
   readonly stream: string;
   readonly member: string;
   readonly name: string;
@@ -49,14 +49,14 @@ export interface Name {
 
 export const headChecksum = ({ stream, length, last, at }: Head): number =>
   crc32(`${stream}\n${length}\n${last}\n${at}`);
-export const nameChecksum = ({ stream, member, name }: Name): number => crc32(`${stream}\n${member}\n${name}`);
+export const nameChecksum = ({ stream, member, name }: NameRow): number => crc32(`${stream}\n${member}\n${name}`);
 
 /** A head with shifted columns can look like an old one without a checksum. Its time, which isn't in this century, reveals it. */
 const isPlausible = ({ sum = null, at }: Head): boolean => sum !== null || at === undefined || (at > 1e12 && at < 4e12);
 
 export const isIntactHead = (head: Head): boolean =>
   matches(head.sum, headChecksum(head), [head.stream]) && isPlausible(head);
-export const isIntactName = (name: Name): boolean =>
+export const isIntactName = (name: NameRow): boolean =>
   matches(name.sum, nameChecksum(name), [name.stream, name.member, name.name]);
 
 /** Damage can turn a text into a blob with the same checksum, so the types are checked too. */

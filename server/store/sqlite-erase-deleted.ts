@@ -3,7 +3,7 @@
  * steps, so that other calls are served in between.
  */
 import type Database from 'better-sqlite3';
-import { WAITING_MS } from './sqlite-file.ts';
+import { LOCK_WAIT_MS } from './sqlite-file.ts';
 
 export interface Eraser {
   /** Call this after a delete or a replace. The old data is fully erased within a minute. */
@@ -83,7 +83,7 @@ export function eraserOf(db: Database.Database): Eraser {
   function emptyLog(): boolean {
     db.pragma('busy_timeout = 0');
     const busy = number('wal_checkpoint(TRUNCATE)');
-    db.pragma(`busy_timeout = ${WAITING_MS}`);
+    db.pragma(`busy_timeout = ${LOCK_WAIT_MS}`);
     return busy === 0;
   }
 

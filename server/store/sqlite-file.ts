@@ -10,15 +10,15 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { headChecksum, isIntact, nameChecksum, rowChecksum } from './row-checksum.ts';
+import { headChecksum, isIntactRow, nameChecksum, rowChecksum } from './row-checksum.ts';
 
 /**
  * The schema version, which is stored in the file. When you change the tables, raise it and add a migration. Also raise
  * it with LOG_VERSION, so that an older server refuses the file.
  */
-export const VERSION = 12;
+export const SCHEMA_VERSION = 12;
 
-export const NAMES_TABLE = `CREATE TABLE IF NOT EXISTS names (
+export const NAMES_TABLE_SQL = `CREATE TABLE IF NOT EXISTS names (
     stream TEXT NOT NULL,
     member TEXT NOT NULL,
     name TEXT NOT NULL,
@@ -46,13 +46,13 @@ const TABLES = `
     at INTEGER NOT NULL,
     sum INTEGER
   ) WITHOUT ROWID;
-  ${NAMES_TABLE}
+  ${NAMES_TABLE_SQL}
   -- Streams that are deleted, by the last of their rows that is still there.
   CREATE TABLE IF NOT EXISTS dropped (
     id INTEGER PRIMARY KEY,
     stream TEXT NOT NULL
   );
-  PRAGMA user_version = ${VERSION};
+  PRAGMA user_version = ${SCHEMA_VERSION};
 `;
 
 /** Migrations. Each one upgrades a file from the version in its key to the next version. */
@@ -92,7 +92,7 @@ function migrate(db: Database.Database, version: number): void {
   db.function('row_checksum', (stream: string, after: number, commands: string, lines: string) => {
     const row = { stream, after, commands, lines, sum: null };
     // A row that is already unreadable gets no checksum, so it is still reported as damaged.
-    return isIntact(row) ? rowChecksum(row) : null;
+    return isIntactRow(row) ? rowChecksum(row) : null;
   });
   db.function('head_checksum', (stream: string, length: number, last: number, at: number) =>
     headChecksum({ stream, length, last, at }),
@@ -122,7 +122,7 @@ export function columnsIn(version: number): Readonly<Record<string, readonly str
 /** A server that is just stopping may still hold the file. */
 const OPENING_MS = 5000;
 /** Waiting for a lock blocks the caller's thread, so the wait is short. A refused caller retries without blocking. */
-export const WAITING_MS = 250;
+export const LOCK_WAIT_MS = 250;
 
 /** SQLite's number for `auto_vacuum = INCREMENTAL`. */
 const INCREMENTAL = 2;
@@ -144,8 +144,8 @@ export function openSqliteFile(file: string): Database.Database {
   const db = new Database(file, { timeout: OPENING_MS });
   try {
     const version = db.pragma('user_version', { simple: true }) as number;
-    if (version > VERSION) {
-      const message = `it was written by a newer version of Three Armies (schema version ${version}; this server supports up to ${VERSION})`;
+    if (version > SCHEMA_VERSION) {
+      const message = `it was written by a newer version of Three Armies (schema version ${version}; this server supports up to ${SCHEMA_VERSION})`;
       throw Object.assign(new Error(message), { code: 'NEWER_FILE' });
     }
     // Lets a new file release the space of deleted data.
@@ -158,9 +158,9 @@ export function openSqliteFile(file: string): Database.Database {
     db.pragma('foreign_keys = OFF');
     // A name that was forgotten leaves no trace in the pages of the file.
     db.pragma('secure_delete = ON');
-    if (version < VERSION) migrate(db, version);
+    if (version < SCHEMA_VERSION) migrate(db, version);
     if (db.pragma('auto_vacuum', { simple: true }) !== INCREMENTAL) rewrite(db);
-    db.pragma(`busy_timeout = ${WAITING_MS}`);
+    db.pragma(`busy_timeout = ${LOCK_WAIT_MS}`);
     return db;
   } catch (error) {
     db.close();

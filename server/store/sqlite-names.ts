@@ -1,13 +1,13 @@
 /** The `names` table of a SQLite file. A row with a flipped bit is corrected before its stream is read or erased. */
 import type Database from 'better-sqlite3';
 import { isCache } from '../../shared/host/base/stream-names.ts';
-import { BEYOND_REPAIR, correctedName, neighboursOf, type OnDamage, type RawName } from './correct-row.ts';
-import { isIntactName, nameChecksum, type Name } from './row-checksum.ts';
-import { NAMES_TABLE } from './sqlite-file.ts';
+import { BEYOND_REPAIR, correctedName, streamsOneBitAway, type OnDamage, type RawNameRow } from './correct-row.ts';
+import { isIntactName, nameChecksum, type NameRow } from './row-checksum.ts';
+import { NAMES_TABLE_SQL } from './sqlite-file.ts';
 
 export interface NamesTable {
   /** The stream's rows, including those that are beyond repair. */
-  readonly rowsOf: (stream: string) => readonly Name[];
+  readonly rowsOf: (stream: string) => readonly NameRow[];
   readonly set: (stream: string, member: string, name: string) => void;
   readonly forget: (stream: string, member: string) => void;
   readonly clear: (stream: string) => void;
@@ -18,15 +18,15 @@ export interface NamesTable {
 /** In a file of this version or later, a missing checksum is damage too. */
 const ALL_CHECKED = 6;
 
-function isNewlyDamaged(row: Name, version = ALL_CHECKED): boolean {
+function isNewlyDamaged(row: NameRow, version = ALL_CHECKED): boolean {
   return row.sum === null ? version >= ALL_CHECKED : row.sum !== BEYOND_REPAIR && !isIntactName(row);
 }
 
 /** Every row, in the order of the file, with the damaged ones corrected or marked. */
-export function* checkedNames(db: Database.Database): Generator<{ row: Name; wasDamaged: boolean }> {
+export function* checkedNames(db: Database.Database): Generator<{ row: NameRow; wasDamaged: boolean }> {
   const version = Number(db.pragma('user_version', { simple: true }));
   const asBytes = ['stream', 'member', 'name'].map((one) => `CAST(coalesce(${one}, '') AS BLOB) AS raw_${one}`);
-  type Found = Name & Readonly<Record<`raw_${Exclude<keyof RawName, 'sum'>}`, Buffer>>;
+  type Found = NameRow & Readonly<Record<`raw_${Exclude<keyof RawNameRow, 'sum'>}`, Buffer>>;
   for (const found of db.prepare<[], Found>(`SELECT *, ${asBytes.join()} FROM names`).iterate()) {
     const { raw_stream: stream, raw_member: member, raw_name: name, ...row } = found;
     const wasDamaged = isNewlyDamaged(row, version);
@@ -35,20 +35,20 @@ export function* checkedNames(db: Database.Database): Generator<{ row: Name; was
 }
 
 export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTable {
-  const all = db.prepare<[], Name>('SELECT * FROM names');
-  const own = db.prepare<[string], Name>('SELECT * FROM names WHERE stream = ?');
-  const onwards = db.prepare<[string], Name>('SELECT * FROM names WHERE stream >= ? ORDER BY stream');
-  const backwards = db.prepare<[string], Name>('SELECT * FROM names WHERE stream < ? ORDER BY stream DESC');
-  const among = db.prepare<[string], Name>('SELECT * FROM names WHERE stream IN (SELECT value FROM json_each(?))');
+  const all = db.prepare<[], NameRow>('SELECT * FROM names');
+  const own = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream = ?');
+  const onwards = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream >= ? ORDER BY stream');
+  const backwards = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream < ? ORDER BY stream DESC');
+  const among = db.prepare<[string], NameRow>('SELECT * FROM names WHERE stream IN (SELECT value FROM json_each(?))');
   const replace = db.prepare<[string, string, string, number]>('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
   const forget = db.prepare<[string, string]>('DELETE FROM names WHERE stream = ? AND member = ?');
   const clear = db.prepare<[string]>('DELETE FROM names WHERE stream = ?');
 
   /** A damaged key leaves its row out of order, where SQLite can't find it to replace it. So the table is written anew. */
-  const rewrite = db.transaction((): readonly Name[] => {
+  const rewrite = db.transaction((): readonly NameRow[] => {
     const rows = [...checkedNames(db)];
     const damaged = rows.flatMap(({ row, wasDamaged }) => (wasDamaged ? [row] : []));
-    db.exec(`DROP TABLE names; ${NAMES_TABLE}`);
+    db.exec(`DROP TABLE names; ${NAMES_TABLE_SQL}`);
     // An intact row with the same key was written later, so it replaces the corrected one.
     for (const row of [...damaged, ...rows.flatMap((one) => (one.wasDamaged ? [] : [one.row]))])
       replace.run(row.stream, row.member, row.name, Number(row.sum));
@@ -61,7 +61,7 @@ export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTabl
   }
 
   /** Whether a damaged row comes before the first intact one of another stream. */
-  function meetsDamage(rows: Iterable<Name>, stream: string | null): boolean {
+  function meetsDamage(rows: Iterable<NameRow>, stream: string | null): boolean {
     for (const row of rows) {
       if (isNewlyDamaged(row)) return true;
       if (stream !== null && row.stream !== stream) break;
@@ -78,7 +78,7 @@ export function namesTable(db: Database.Database, onDamage: OnDamage): NamesTabl
     if (
       meetsDamage(onwards.iterate(stream), stream) ||
       meetsDamage(backwards.iterate(stream), stream) ||
-      meetsDamage(among.iterate(JSON.stringify(neighboursOf(stream))), null)
+      meetsDamage(among.iterate(JSON.stringify(streamsOneBitAway(stream))), null)
     )
       repair();
   }

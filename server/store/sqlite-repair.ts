@@ -8,7 +8,7 @@ import Database from 'better-sqlite3';
 import { isMarkedReadOnly, isTruncated, keysInPages, PAGE_SIZE, rowsInPages } from './sqlite-salvage-rows.ts';
 import { BEYOND_REPAIR } from './correct-row.ts';
 import { checkedNames } from './sqlite-names.ts';
-import { columnsIn, openSqliteFile, VERSION } from './sqlite-file.ts';
+import { columnsIn, openSqliteFile, SCHEMA_VERSION } from './sqlite-file.ts';
 import {
   headChecksum,
   isIntactHead,
@@ -16,12 +16,12 @@ import {
   nameChecksum,
   rowChecksum,
   type Head,
-  type Name,
-  type Row,
+  type NameRow,
+  type StreamRow,
 } from './row-checksum.ts';
 import { wallDate, wallTime } from '../system/system-clock.ts';
 
-export interface Repair {
+export interface FileRepair {
   /** The path of the damaged file, which is kept unchanged. */
   readonly original: string;
   /** The streams that are known to have lost rows. A stream that has vanished without a trace is not among them. */
@@ -30,7 +30,7 @@ export interface Repair {
 
 interface Keys {
   readonly heads: readonly Head[];
-  readonly names: readonly Name[];
+  readonly names: readonly NameRow[];
   /** Whether a stream that has rows but no head may still be in use. */
   readonly isLive: (stream: string) => boolean;
 }
@@ -40,14 +40,14 @@ interface RowLink {
   readonly prev: number | null;
 }
 
-const linesIn = ({ lines }: Row): number => lines.split('\n').length;
+const linesIn = ({ lines }: StreamRow): number => lines.split('\n').length;
 const keyOf = (stream: string, after: number, end: number): string => `${after} ${end} ${stream}`;
 
 /**
  * Returns null if the file is intact, and throws if nothing can be recovered from it. The check takes about 2 s per
  * gigabyte.
  */
-export function repairFile(file: string): Repair | null {
+export function repairFile(file: string): FileRepair | null {
   if (!existsSync(file) || isFileIntact(file)) return null;
   const starts = new Map<string, Map<number, number>>();
   for (const row of rowsInPages(file)) {
@@ -94,7 +94,7 @@ function isFileIntact(file: string): boolean {
   if (isMarkedReadOnly(file)) return false;
   const check = (db: Database.Database): boolean => {
     const version = Number(db.pragma('user_version', { simple: true }));
-    if (version > VERSION) return true;
+    if (version > SCHEMA_VERSION) return true;
     const columnsOf = db.prepare<[string], string>('SELECT name FROM pragma_table_info(?)').pluck();
     if (version <= 0) return columnsOf.all('heads').length === 0;
     return (
@@ -117,9 +117,9 @@ function keysOf(file: string): Keys {
   const heads = reading(file, (db) => allOf<Head>(db, 'heads', ['stream'], isIntactHead));
   const { corrected, lost, marked } = reading(file, namesIn) ?? { corrected: [], lost: [], marked: [] };
   const raw = keysInPages(file);
-  const isSound = (row: Name): boolean =>
+  const isSound = (row: NameRow): boolean =>
     isIntactName(row) && (row.sum !== null || lost.length + raw.realigned.length === 0);
-  const names = reading(file, (db) => allOf<Name>(db, 'names', ['stream', 'member'], isSound));
+  const names = reading(file, (db) => allOf<NameRow>(db, 'names', ['stream', 'member'], isSound));
   // A row whose columns have shifted can't be recognised, so the two lists are compared only by their lengths.
   const remains = [...marked, ...(lost.length > raw.realigned.length ? lost : [])];
   return {
@@ -131,8 +131,8 @@ function keysOf(file: string): Keys {
 }
 
 /** The damaged names: those that can be corrected, those that can't, and those already known to be beyond repair. */
-function namesIn(db: Database.Database): Readonly<Record<'corrected' | 'lost' | 'marked', readonly Name[]>> {
-  const found = { corrected: [] as Name[], lost: [] as Name[], marked: [] as Name[] };
+function namesIn(db: Database.Database): Readonly<Record<'corrected' | 'lost' | 'marked', readonly NameRow[]>> {
+  const found = { corrected: [] as NameRow[], lost: [] as NameRow[], marked: [] as NameRow[] };
   for (const { row, wasDamaged } of checkedNames(db)) {
     if (row.sum === BEYOND_REPAIR) found[wasDamaged ? 'lost' : 'marked'].push(row);
     else if (wasDamaged) found.corrected.push(row);

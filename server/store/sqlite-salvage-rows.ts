@@ -3,7 +3,7 @@
  * format: https://sqlite.org/fileformat2.html, 1.3, 1.6, 2.1 and 4.1.
  */
 import { closeSync, existsSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
-import { isIntact, isIntactHead, isIntactName, type Head, type Name, type Row } from './row-checksum.ts';
+import { isIntactRow, isIntactHead, isIntactName, type Head, type NameRow, type StreamRow } from './row-checksum.ts';
 
 /** Page types. `log` and `dropped` are on table leaves, while `heads` and `names` are stored as indexes. */
 const TABLE_LEAF = 0x0d;
@@ -74,14 +74,14 @@ function* scan<Found>(file: string, find: (page: Buffer, pageAt: Page) => Iterab
   }
 }
 
-export const rowsInPages = (file: string): Generator<Row> => scan(file, rowsOn);
+export const rowsInPages = (file: string): Generator<StreamRow> => scan(file, rowsOn);
 
 interface Keys {
   readonly heads: Head[];
-  readonly names: Name[];
+  readonly names: NameRow[];
   readonly dropped: Set<string>;
   /** The names that could be read only after flipping a bit in the bytes that say where their columns are. */
-  readonly realigned: Name[];
+  readonly realigned: NameRow[];
 }
 
 /** The rows of the small tables, which are told apart by the types of their columns. */
@@ -102,7 +102,7 @@ export function keysInPages(file: string): Keys {
   return found;
 }
 
-function checkedNameAmong(variants: Iterable<Values>): Name | null {
+function checkedNameAmong(variants: Iterable<Values>): NameRow | null {
   for (const values of variants) if (shapeOf(values) === 'sssn' && nameIn(values) !== null) return nameIn(values);
   return null;
 }
@@ -119,7 +119,7 @@ function headIn(values: Values): Head | null {
   return at > 0 && isIntactHead({ stream, length, last, at, sum }) ? { stream, length, last, at } : null;
 }
 
-function nameIn(values: Values): Name | null {
+function nameIn(values: Values): NameRow | null {
   if (!/^sss[n-]?$/.test(shapeOf(values))) return null;
   const [stream, member, name, sum = null] = values as [string, string, string, number?];
   return isIntactName({ stream, member, name, sum }) ? { stream, member, name } : null;
@@ -153,19 +153,19 @@ function* withEachFlip(page: Buffer, offsets: readonly number[], read: (page: Bu
 }
 
 /** The list of row offsets ends where the first row begins. The page's own row count is not trusted. */
-function* rowsOn(page: Buffer, pageAt: Page): Generator<Row> {
+function* rowsOn(page: Buffer, pageAt: Page): Generator<StreamRow> {
   let first = page.length;
   for (let at = 8; at + 2 <= first; at += 2) {
     const start = page.readUInt16BE(at);
     if (start <= at || start >= page.length) continue;
     const row = rowFrom(page, start, pageAt);
-    if (row === null || !isIntact(row) || (row.sum === null && page[0] !== TABLE_LEAF)) continue;
+    if (row === null || !isIntactRow(row) || (row.sum === null && page[0] !== TABLE_LEAF)) continue;
     first = Math.min(first, start);
     yield row;
   }
 }
 
-function rowFrom(page: Buffer, start: number, pageAt: Page): Row | null {
+function rowFrom(page: Buffer, start: number, pageAt: Page): StreamRow | null {
   const [, stream, after, , commands, lines, sum = null] = valuesAt(page, start, true, pageAt);
   if (typeof stream !== 'string' || typeof commands !== 'string' || typeof lines !== 'string') return null;
   if (typeof after !== 'number' || typeof sum === 'string') return null;

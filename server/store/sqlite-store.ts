@@ -1,13 +1,13 @@
 /** Stores streams in one SQLite file. Every commit is durable. `sqlite-file.ts` explains the layout. */
 import { wallTime } from '../system/system-clock.ts';
 import {
-  isIntact,
+  isIntactRow,
   isIntactHead,
   isIntactName,
   rowChecksum,
   headChecksum,
   type Head,
-  type Row,
+  type StreamRow,
 } from './row-checksum.ts';
 import { isKey } from '../../shared/host/base/stream-names.ts';
 import { correctedKey, type OnDamage } from './correct-row.ts';
@@ -24,7 +24,7 @@ import {
   type StoredChunk,
 } from '../../shared/host/base/store.ts';
 
-interface LinkedRow extends Row {
+interface LinkedRow extends StreamRow {
   readonly prev: number | null;
 }
 
@@ -45,7 +45,7 @@ export function sqliteStore(
     onDamage(stream, outcome);
   });
   const head = db.prepare<[string], Required<Head>>('SELECT * FROM heads WHERE stream = ?');
-  const lastRow = db.prepare<[string], Row & { id: number; bytes: Buffer }>(
+  const lastRow = db.prepare<[string], StreamRow & { id: number; bytes: Buffer }>(
     'SELECT *, CAST(lines AS BLOB) AS bytes FROM log WHERE stream = ? ORDER BY id DESC LIMIT 1',
   );
   const setHead = db.prepare<[string, number, number, number, number]>(
@@ -66,7 +66,7 @@ export function sqliteStore(
     const found = head.get(stream);
     if (found === undefined || isIntactHead(found)) return found;
     const end = lastRow.get(stream);
-    if (end === undefined || !isIntact(end)) return { ...found, at: now() };
+    if (end === undefined || !isIntactRow(end)) return { ...found, at: now() };
     const rebuilt = { stream, length: end.after + String(end.lines).split('\n').length, last: end.id, at: now() };
     setHead.run(stream, rebuilt.length, rebuilt.last, rebuilt.at, headChecksum(rebuilt));
     onDamage(stream, 'corrected');
@@ -107,7 +107,7 @@ export function sqliteStore(
     for (let id = last; before > from;) {
       const found = id === null ? undefined : row.get(id);
       const lines = found === undefined ? [] : String(found.lines).split('\n');
-      if (found?.stream !== stream || found.after + lines.length !== before || !isIntact(found)) {
+      if (found?.stream !== stream || found.after + lines.length !== before || !isIntactRow(found)) {
         throw damaged(stream, `the chunk that ends after line ${before} is missing or corrupt`);
       }
       stretches.push({ after: found.after, lines, commands: found.commands === '' ? [] : found.commands.split(' ') });

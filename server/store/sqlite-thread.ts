@@ -2,11 +2,11 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import type { Store } from '../../shared/host/base/store.ts';
-import { channelTo } from '../system/thread-channel.ts';
+import { threadChannel } from '../system/thread-channel.ts';
 import type { OnDamage } from './correct-row.ts';
-import { repairFile, type Repair } from './sqlite-repair.ts';
+import { repairFile, type FileRepair } from './sqlite-repair.ts';
 import { sqliteStore } from './sqlite-store.ts';
-import { chunksOf, packed, type Chunk } from './thread-messages.ts';
+import { chunksOf, packError, type Chunk } from './thread-messages.ts';
 
 /** What the thread may call in the server. */
 export interface StoreListener {
@@ -15,7 +15,7 @@ export interface StoreListener {
 
 export interface StoreThread extends Required<Omit<Store, 'read' | 'diskUse'>> {
   /** Null if the file needed no repair. */
-  readonly repair: () => Repair | null;
+  readonly repair: () => FileRepair | null;
   /** Begins to read. The caller chooses the number `reading`. Null: there are no lines. */
   readonly firstChunk: (stream: string, after: number | undefined, reading: number) => Promise<Chunk | null>;
   readonly nextChunk: (reading: number) => Chunk | null;
@@ -49,7 +49,7 @@ const withPackedErrors =
     try {
       return await serve(...args);
     } catch (error) {
-      throw packed(error, args);
+      throw packError(error, args);
     }
   };
 
@@ -58,8 +58,8 @@ try {
   const { file } = workerData as { readonly file: string };
   const server: BirpcReturn<StoreListener, StoreThread> = createBirpc<StoreListener, StoreThread>(
     open(file, (stream, outcome) => void server.onDamage(stream, outcome)),
-    { ...channelTo(parentPort), eventNames: ['onDamage'], resolver: (_name, serve) => withPackedErrors(serve) },
+    { ...threadChannel(parentPort), eventNames: ['onDamage'], resolver: (_name, serve) => withPackedErrors(serve) },
   );
 } catch (error) {
-  throw packed(error, []);
+  throw packError(error, []);
 }

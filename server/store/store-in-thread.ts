@@ -2,16 +2,16 @@
 import { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { Store, StoredChunk } from '../../shared/host/base/store.ts';
-import { channelTo } from '../system/thread-channel.ts';
+import { threadChannel } from '../system/thread-channel.ts';
 import type { OnDamage } from './correct-row.ts';
-import type { Repair } from './sqlite-repair.ts';
+import type { FileRepair } from './sqlite-repair.ts';
 import type { StoreListener, StoreThread } from './sqlite-thread.ts';
-import { stretchOf, unpacked } from './thread-messages.ts';
+import { decodeChunk, unpackError } from './thread-messages.ts';
 
 /** Rejects if the file cannot be opened. Calls `onRepair` if the file was damaged. */
 export async function storeInThread(
   file: string,
-  onRepair: (repair: Repair) => void = () => undefined,
+  onRepair: (repair: FileRepair) => void = () => undefined,
   onDamage: OnDamage = () => undefined,
 ): Promise<Store> {
   const worker = new Worker(new URL('./sqlite-thread.mjs', import.meta.url), { workerData: { file } });
@@ -19,10 +19,10 @@ export async function storeInThread(
   const thread = createBirpc<StoreThread, StoreListener>(
     { onDamage },
     {
-      ...channelTo(worker),
+      ...threadChannel(worker),
       onRequest: async (request, send) => {
         if (whyGone !== null) throw whyGone;
-        await send(request).catch((error: Error) => Promise.reject(unpacked(error)));
+        await send(request).catch((error: Error) => Promise.reject(unpackError(error)));
       },
     },
   );
@@ -41,7 +41,7 @@ export async function storeInThread(
     const stretches: StoredChunk[] = [];
     let chunk = await thread.firstChunk(stream, after, reading);
     for (; chunk !== null; chunk = chunk.isLast ? null : await thread.nextChunk(reading))
-      stretches.push(stretchOf(chunk));
+      stretches.push(decodeChunk(chunk));
     return stretches;
   }
 

@@ -28,7 +28,7 @@ export function* chunksOf(stretches: readonly StoredChunk[]): Generator<Chunk, u
   }
 }
 
-export function stretchOf({ after, lines, commands }: Chunk): StoredChunk {
+export function decodeChunk({ after, lines, commands }: Chunk): StoredChunk {
   return { after, lines: lines.split('\n'), commands: commands === '' ? [] : commands.split(' ') };
 }
 
@@ -44,7 +44,7 @@ interface Details {
  * Wraps an error for the other thread, which receives only a plain Error intact, with its message and cause. The second
  * parameter is the failed call's arguments.
  */
-export function packed(error: unknown, [stream]: readonly unknown[]): Error {
+export function packError(error: unknown, [stream]: readonly unknown[]): Error {
   const { message, code } = error as { readonly message: string; readonly code?: string };
   const cause: Details = {
     kind: error instanceof DamagedStream ? 'damaged' : error instanceof RangeError ? 'range' : 'other',
@@ -56,8 +56,8 @@ export function packed(error: unknown, [stream]: readonly unknown[]): Error {
 
 const isDetails = (cause: unknown): cause is Details => cause instanceof Object && 'kind' in cause;
 
-/** The error as it was before `packed`. Any other error stays as it is. */
-export function unpacked(error: Error): Error {
+/** The error as it was before `packError`. Any other error stays as it is. */
+export function unpackError(error: Error): Error {
   const { message, cause } = error;
   if (!isDetails(cause)) return error;
   const { kind, code, stream } = cause;

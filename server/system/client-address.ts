@@ -17,7 +17,7 @@ export interface Peer {
 export type TrustsProxy = (address: string, hop: number) => boolean;
 
 /** Returns the client address that all rate limits use as their key. */
-export type ClientOf = (asker: Peer) => string;
+export type ClientAddressOf = (asker: Peer) => string;
 
 /** Parses Express's format: a comma-separated list of addresses, networks and their names, or a number of proxies. */
 export function trustedProxies(text: string): TrustsProxy {
@@ -38,7 +38,7 @@ export function peerOf({ socket, headers }: Pick<IncomingMessage, 'socket' | 'he
 }
 
 /** Logs one warning when an untrusted address first sends X-Forwarded-For. */
-export function clientAddressResolver(trusts: TrustsProxy, log: Pick<Logger, 'warn'>): ClientOf {
+export function clientAddressResolver(trusts: TrustsProxy, log: Pick<Logger, 'warn'>): ClientAddressOf {
   let hasWarned = false;
   return ({ address = '', headers }) => {
     if (!hasWarned && headers['x-forwarded-for'] !== undefined && !trusts(address, 0)) {

@@ -7,7 +7,7 @@ export function packageRoot(folder: string = import.meta.dirname): string {
 }
 
 /** The files in a folder of the build, by relative path. */
-export function built(name: string): Map<string, Buffer | string> {
+export function readBuiltFiles(name: string): Map<string, Buffer | string> {
   const folder = path.join(packageRoot(), 'dist', name);
   return new Map(
     readdirSync(folder, { recursive: true, withFileTypes: true })

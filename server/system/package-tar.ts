@@ -4,7 +4,7 @@ import path from 'node:path';
 import { Header } from 'tar/header';
 import { LABS } from '../../shared/protocols/labs.ts';
 import { labFiles, LANGUAGES } from './lab-files.ts';
-import { built, packageRoot } from './package-root.ts';
+import { readBuiltFiles, packageRoot } from './package-root.ts';
 
 const BLOCK = 512;
 const BUILT = ['client', 'server', 'site-overlay'];
@@ -40,7 +40,9 @@ export function packageTar(): Buffer {
     ...entry('package.json', manifestFrom(String(read('package.json')))),
     ...entry(SETTINGS_PAGE, String(read(SETTINGS_PAGE)).replaceAll(LINK_TO_PAGE, '$1')),
     ...[...OTHERS, ...records.map((name) => `examples/${name}`)].flatMap((name) => entry(name, read(name))),
-    ...BUILT.flatMap((part) => [...built(part)].flatMap(([name, content]) => entry(`dist/${part}/${name}`, content))),
+    ...BUILT.flatMap((part) =>
+      [...readBuiltFiles(part)].flatMap(([name, content]) => entry(`dist/${part}/${name}`, content)),
+    ),
     Buffer.alloc(2 * BLOCK),
   ]);
 }

@@ -19,7 +19,7 @@ export async function hashPassphrase(words: string | null): Promise<string> {
 }
 
 /** Takes the same time for a class without a passphrase. */
-export async function isPassphrase(words: string, kept: string): Promise<boolean> {
+export async function matchesPassphrase(words: string, kept: string): Promise<boolean> {
   const [salt = '', key = ''] = kept.split('.');
   const expected = Buffer.from(key, 'base64url');
   const found = await derive(words, Buffer.from(salt, 'base64url'));

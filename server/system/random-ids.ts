@@ -18,7 +18,7 @@ export function newToken(): string {
 }
 
 /** Only this hash of a token is stored. The timing of a hash comparison reveals nothing about the token. */
-export function hashOf(token: string): string {
+export function hashToken(token: string): string {
   return createHash('sha256').update(token).digest('base64url');
 }
 
@@ -26,6 +26,6 @@ export const randomIds: Ids = {
   code: () => Array.from({ length: CODE_LENGTH }, () => CODE_LETTERS.charAt(randomInt(CODE_LETTERS.length))).join(''),
   session: () => linkSafe(9),
   seed: () => randomBytes(24).toString('base64url'),
-  tokenHash: hashOf,
+  tokenHash: hashToken,
   sha256: (text) => hash('sha256', text, 'binary'),
 };

@@ -2,7 +2,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
+import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';
 import { cellOf } from '../../shared/class/marks/gradebook.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -50,8 +50,8 @@ test.each([
 
 test("today's dashboard finishes a meeting that was stored in the middle of a poll", async () => {
   const folder = temporaryFolder();
-  cpSync(path.join(CASES_FOLDER, 'mid-round.db'), fileIn(folder));
-  const store = await openFolder(folder, console);
+  cpSync(path.join(CASES_FOLDER, 'mid-round.db'), databaseFileIn(folder));
+  const store = await openDataFolder(folder, console);
   if (typeof store === 'string') throw new Error(store);
   const server = await startServer({ store, wallTime: () => RETURN_VISIT });
   onTestFinished(server.close);
@@ -133,10 +133,10 @@ test.each(['apostrophes.db', 'apostrophes-6bffcfcf.db'])(
   async (file) => {
     const { code, grades } = JSON.parse(read('apostrophes.json')) as { code: string; grades: object };
     const folder = temporaryFolder();
-    cpSync(path.join(CASES_FOLDER, file), fileIn(folder));
+    cpSync(path.join(CASES_FOLDER, file), databaseFileIn(folder));
     // The second start reads whatever the first one stored.
     for (const start of ['first start', 'second start']) {
-      const store = await openFolder(folder, console);
+      const store = await openDataFolder(folder, console);
       if (typeof store === 'string') throw new Error(store);
       const server = await startServer({
         store,

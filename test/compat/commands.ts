@@ -3,16 +3,16 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import Papa from 'papaparse';
-import type { Command } from '../../server/commands/command.ts';
+import type { CliCommand } from '../../server/commands/command.ts';
 
 /** The options of each `three-armies` command in the checkout at `root`. */
-export async function commandsIn(root: string): Promise<Record<string, Command['options']>> {
+export async function commandsIn(root: string): Promise<Record<string, CliCommand['options']>> {
   const folder = path.join(root, 'server/commands');
   // Importing the executable would run it.
   const files = readdirSync(folder).filter((file) => file !== 'cli.ts');
   const modules = files.map((file) => import(pathToFileURL(path.join(folder, file)).href) as Promise<object>);
   const exported = (await Promise.all(modules)).flatMap(
-    (module) => Object.entries(module) as [string, Partial<Command>][],
+    (module) => Object.entries(module) as [string, Partial<CliCommand>][],
   );
   // `serve` is made from a function that starts the server.
   const commands = exported.map(([name, one]) => (name === 'serveCommand' ? ['serve', one()] : [name, one]));

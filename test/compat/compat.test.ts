@@ -7,9 +7,9 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
 import { merged, NO_PROGRESS, progressIn } from '../../client/learning/progress/stored-progress.ts';
 import { configFrom } from '../../server/config.ts';
-import { restore } from '../../server/store/backup.ts';
-import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
-import { openDatabase } from '../../server/store/open-postgres.ts';
+import { restoreBackup } from '../../server/store/backup.ts';
+import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';
+import { openPostgres } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { readClassFile } from '../../shared/class/material/class-file.ts';
 import { readAgendaFile } from '../../shared/class/plan-file.ts';
@@ -104,13 +104,13 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   test('its data folder opens with nothing lost', async () => {
     const folder = temporaryFolder();
     cpSync(fixture('sqlite'), folder, { recursive: true });
-    await expectStoredData(await openFolder(folder, console));
+    await expectStoredData(await openDataFolder(folder, console));
   });
 
   test('its CSV files are still exported, with the same columns and grades', async () => {
     const folder = temporaryFolder();
     cpSync(fixture('sqlite'), folder, { recursive: true });
-    const store = await openFolder(folder, console);
+    const store = await openDataFolder(folder, console);
     if (typeof store === 'string') throw new Error(store);
     const driver = new Driver(RETURN_VISIT, WIRE_VERSION);
     const server = await startServer({ store: driver.tracked(store), clock: driver.clock, wallTime: driver.wallTime });
@@ -134,7 +134,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
     test.each(['expire', 'end with their meeting'])('its class keeps its grades when the games %s', async (how) => {
       const folder = temporaryFolder();
       cpSync(fixture('sqlite'), folder, { recursive: true });
-      const store = await openFolder(folder, console);
+      const store = await openDataFolder(folder, console);
       if (typeof store === 'string') throw new Error(store);
       const server = await startServer({ store, wallTime: () => RETURN_VISIT + 170 * 86_400_000 });
       onTestFinished(server.close);
@@ -160,7 +160,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   test('its class plays the campaign at its next missions', async () => {
     const folder = temporaryFolder();
     cpSync(fixture('sqlite'), folder, { recursive: true });
-    const store = await openFolder(folder, console);
+    const store = await openDataFolder(folder, console);
     if (typeof store === 'string') throw new Error(store);
     const server = await startServer({ store, wallTime: () => RETURN_VISIT });
     onTestFinished(server.close);
@@ -188,15 +188,15 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
     test('its data folder is recovered with nothing lost when the first page is destroyed', async () => {
       const folder = temporaryFolder();
       cpSync(fixture('sqlite'), folder, { recursive: true });
-      writeFileSync(fileIn(folder), readFileSync(fileIn(folder)).fill(0, 0, 4096));
-      await expectStoredData(await openFolder(folder, { warn: () => undefined }));
+      writeFileSync(databaseFileIn(folder), readFileSync(databaseFileIn(folder)).fill(0, 0, 4096));
+      await expectStoredData(await openDataFolder(folder, { warn: () => undefined }));
     });
   }
 
   test('after the upgrade, a flipped bit in one of its games is detected', async () => {
     const folder = temporaryFolder();
     cpSync(fixture('sqlite'), folder, { recursive: true });
-    const file = fileIn(folder);
+    const file = databaseFileIn(folder);
     await sqliteStore(file).close();
     writeFileSync(file, readFileSync(file, 'latin1').replaceAll('"value":"06:00"', '"value":"07:00"'), 'latin1');
     const store = sqliteStore(file);
@@ -208,8 +208,8 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   if (isSampled && existsSync(fixture('backup.db'))) {
     test('its backup restores with nothing lost', async () => {
       const folder = temporaryFolder();
-      expect(restore(folder, fixture('backup.db'))).toEqual({ before: null });
-      await expectStoredData(await openFolder(folder, console));
+      expect(restoreBackup(folder, fixture('backup.db'))).toEqual({ before: null });
+      await expectStoredData(await openDataFolder(folder, console));
     });
   }
 
@@ -217,7 +217,7 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
     test.runIf(isInstalled('PostgreSQL'))('its PostgreSQL database opens with nothing lost', async () => {
       const address = await newDatabase();
       await sql(address, readFileSync(fixture('postgres.sql'), 'utf8'));
-      await expectStoredData(await openDatabase(address, console, { databaseMs: PATIENCE_MS }));
+      await expectStoredData(await openPostgres(address, console, { databaseMs: PATIENCE_MS }));
     });
   }
 

@@ -3,7 +3,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
+import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { startServer } from '../support/live-server.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -39,11 +39,11 @@ async function expectEveryPlan({ desk, request }, log): Promise<void> {
 
 async function exportedToday(name: string, start: number, restarts = 0): Promise<Files> {
   const folder = temporaryFolder();
-  cpSync(path.join(MARKS_FOLDER, `${name}.db`), fileIn(folder));
+  cpSync(path.join(MARKS_FOLDER, `${name}.db`), databaseFileIn(folder));
   vi.stubGlobal('navigator', { language: 'en' });
   onTestFinished(() => void vi.unstubAllGlobals());
   for (let left = restarts; ; left -= 1) {
-    const store = await openFolder(folder, console);
+    const store = await openDataFolder(folder, console);
     if (typeof store === 'string') throw new Error(store);
     const driver = new Driver(start, WIRE_VERSION);
     const server = await startServer({ store: driver.tracked(store), clock: driver.clock, wallTime: driver.wallTime });

@@ -14,7 +14,7 @@ import type { linkTo } from '../../client/replay/library/share/lasting-link.ts';
 import type { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
 import type { configFrom } from '../../server/config.ts';
 import type { backUp } from '../../server/store/backup.ts';
-import type { openDatabase } from '../../server/store/open-postgres.ts';
+import type { openPostgres } from '../../server/store/open-postgres.ts';
 import type { sqliteStore } from '../../server/store/sqlite-store.ts';
 import type { recordOfLine, sideLineOf } from '../../shared/engine/replay/side-line.ts';
 import type { Role } from '../../shared/learning/lab/role.ts';
@@ -113,7 +113,7 @@ export interface ReleaseCode extends ExportCode {
   readonly rememberAccount: typeof rememberAccount;
   readonly noteStarted: typeof noteStarted;
   readonly backUp?: typeof backUp;
-  readonly openDatabase?: typeof openDatabase;
+  readonly openDatabase?: typeof openPostgres;
   readonly progress: Record<'note' | 'showed' | 'practised', Method> &
     Partial<Record<'finish' | 'answered', Method>> & { readonly text: () => string };
 }

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test as base } from '@playwright/test';
-import { built } from '../../server/system/package-root.ts';
+import { readBuiltFiles } from '../../server/system/package-root.ts';
 import { isInstalled, onPath } from '../../tools/programs.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
@@ -43,7 +43,7 @@ const test = base.extend<{ origin: string }>({
     const page = info.outputPath('page');
     mkdirSync(path.join(page, 'assets'), { recursive: true });
     writeFileSync(path.join(page, 'watch.js'), `(${watchForTrouble.toString()})();`);
-    for (const [name, content] of built('client')) {
+    for (const [name, content] of readBuiltFiles('client')) {
       const watched = () => String(content).replace('<script', '<script src="/watch.js"></script><script');
       writeFileSync(path.join(page, name), name.endsWith('.html') ? watched() : content);
     }

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { startServer } from '../support/live-server.ts';
 import { writeSite } from '../../server/commands/site.ts';
-import { built } from '../../server/system/package-root.ts';
+import { readBuiltFiles } from '../../server/system/package-root.ts';
 import { expect, NO_NETWORK, test as base } from './fixtures.ts';
 import { goOffline, serveFolder, untilCached, type StaticHost } from './table/site.ts';
 
@@ -24,10 +24,10 @@ const test = base.extend<{ host: StaticHost & { readonly folder: string } }>({
 });
 
 /** A build in which every script and its messages have a new name, as after a real change. */
-function buildOf(version: string, part: string): ReturnType<typeof built> {
+function buildOf(version: string, part: string): ReturnType<typeof readBuiltFiles> {
   const renamed = (text: string): string =>
     text.replaceAll(/-[\w-]{8}(?=\.(js|messages|\w+\.json)\b)/g, `$&${version}`);
-  const files = [...built(part)].map(
+  const files = [...readBuiltFiles(part)].map(
     ([name, content]) => [renamed(name), /\.(js|html)$/.test(name) ? renamed(String(content)) : content] as const,
   );
   return new Map(files);

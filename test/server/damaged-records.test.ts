@@ -4,11 +4,11 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { Client } from 'pg';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { backup, restore } from '../../server/commands/backup.ts';
-import { linkKeyIn } from '../../server/http/signed-link.ts';
+import { backupCommand, restoreBackupCommand } from '../../server/commands/backup.ts';
+import { linkKeyLoader } from '../../server/http/signed-link.ts';
 import { damageLogger } from '../../server/store/correct-row.ts';
-import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
-import { openDatabase } from '../../server/store/open-postgres.ts';
+import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';
+import { openPostgres } from '../../server/store/open-postgres.ts';
 import { repairFile } from '../../server/store/sqlite-repair.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { gradeFile } from '../../client/class/dashboard/gradebook/grade-files.ts';
@@ -31,7 +31,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-function inSqlite(file = fileIn(temporaryFolder())) {
+function inSqlite(file = databaseFileIn(temporaryFolder())) {
   return {
     file,
     open: () => {
@@ -51,7 +51,7 @@ function inSqlite(file = fileIn(temporaryFolder())) {
 async function inPostgres(given?: string) {
   const address = given ?? (await newDatabase());
   return {
-    open: () => openDatabase(address, log, { databaseMs: PATIENCE_MS }),
+    open: () => openPostgres(address, log, { databaseMs: PATIENCE_MS }),
     sql: async (text) => {
       const client = new Client({ connectionString: address, options: '-c search_path=three_armies' });
       await client.connect();
@@ -174,9 +174,9 @@ for (const [kind, create, isThere] of DATABASES)
       const db = await create();
       const store = await db.open();
       onTestFinished(store.close);
-      const key = await linkKeyIn(store)();
+      const key = await linkKeyLoader(store)();
       await db.sql(`UPDATE log SET lines = replace(lines, '"key"', '"kex"')`);
-      expect(await linkKeyIn(store)()).toEqual(key);
+      expect(await linkKeyLoader(store)()).toEqual(key);
     });
 
     test('a row that nobody reads is corrected by the regular check', async () => {
@@ -261,10 +261,10 @@ test.runIf(isInstalled('PostgreSQL'))(
 
 test('a server logs the class whose row its SQLite thread has corrected', async () => {
   const folder = temporaryFolder();
-  const db = inSqlite(fileIn(folder));
+  const db = inSqlite(databaseFileIn(folder));
   await fill(await db.open());
   await db.sql(`UPDATE names SET name = 'Ano' WHERE name = 'Ann' AND stream = 'roster/B'`);
-  const store = await openFolder(folder, log);
+  const store = await openDataFolder(folder, log);
   onTestFinished(store.close);
   expect(await store.names('roster/B')).toEqual(NAMES);
   await eventually(() => warnings.length > 0, 'a warning');
@@ -273,17 +273,17 @@ test('a server logs the class whose row its SQLite thread has corrected', async 
 
 test('backup and restore name the damage that the file holds', async () => {
   const [data, cwd] = [temporaryFolder(), temporaryFolder()];
-  const db = inSqlite(fileIn(data));
+  const db = inSqlite(databaseFileIn(data));
   await fill(await db.open());
   vi.spyOn(console, 'log').mockReturnValue();
   const error = vi.spyOn(console, 'error').mockReturnValue();
   onTestFinished(() => vi.restoreAllMocks());
-  await backup.run({ data }, ['whole'], { cwd });
+  await backupCommand.run({ data }, ['whole'], { cwd });
   expect(error).not.toHaveBeenCalled();
 
   await db.sql(`UPDATE names SET name = 'Ano' WHERE name = 'Ann' AND stream = 'roster/A'`);
   await db.sql(`UPDATE names SET name = '~~~' WHERE name = 'Ann' AND stream = 'roster/B'`);
-  for (const command of [backup, restore]) {
+  for (const command of [backupCommand, restoreBackupCommand]) {
     error.mockClear();
     await command.run({ data }, ['damaged'], { cwd });
     expect(error.mock.calls.join('\n')).toMatch(/corrects, in: roster\/A\.\n.*beyond repair, in: roster\/B\./);

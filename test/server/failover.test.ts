@@ -9,7 +9,7 @@ import { pino } from 'pino';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
-import { openDatabase } from '../../server/store/open-postgres.ts';
+import { openPostgres } from '../../server/store/open-postgres.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { RECONNECTION } from '../../shared/wire/wire.ts';
 import { isInstalled } from '../../tools/programs.ts';
@@ -152,7 +152,7 @@ test.runIf(isInstalled('PostgreSQL'))(
     const line = await badLineTo(Number(address.port));
     address.port = String(line.port);
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    const store = await openDatabase(address.href, pino({ level: 'silent' }), LIMITS);
+    const store = await openPostgres(address.href, pino({ level: 'silent' }), LIMITS);
     onTestFinished(async () => {
       vi.useRealTimers();
       line.close();

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
-import { openDatabase } from '../../server/store/open-postgres.ts';
+import { openPostgres } from '../../server/store/open-postgres.ts';
 import { LOG_VERSION, NewerStream } from '../../shared/host/base/log-version.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
@@ -25,7 +25,7 @@ const log = pino({ level: 'silent' });
 
 /** So many versions ahead of this one, in its logs and on the wire. */
 async function serverOn(address: string, newer: number, port = 0): Promise<LiveServer> {
-  const store = await openDatabase(address, log, { version: LOG_VERSION + newer, databaseMs: PATIENCE_MS });
+  const store = await openPostgres(address, log, { version: LOG_VERSION + newer, databaseMs: PATIENCE_MS });
   if (typeof store === 'string') throw new Error(store);
   return startServer({ store, shared: true, wireVersion: WIRE_VERSION + newer, port });
 }

@@ -1,6 +1,6 @@
 /** A class on a server with campus sign-in. */
 import { onTestFinished } from 'vitest';
-import { signInFrom } from '../../server/sign-in/settings.ts';
+import { signInSettingsFrom } from '../../server/sign-in/settings.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { logIn, startCampus, verified, type CampusOptions } from './campus.ts';
 import { accepted, TermClass } from './term-class.ts';
@@ -19,7 +19,7 @@ export async function campusClass(env: Record<string, string> = {}, store?: Stor
   const term = await TermClass.open(store);
   onTestFinished(() => term.close());
   // The class is older than the operator's settings, which may not let just anybody start one.
-  term.options = { signIn: signInFrom({ ...campus.env, ...env }, { base: '/paxos', publicUrl: null }) };
+  term.options = { signIn: signInSettingsFrom({ ...campus.env, ...env }, { base: '/paxos', publicUrl: null }) };
   await term.restart();
   const ask = (name, payload) => term.phone.request(name, payload);
   const begin = async () => accepted(await ask('beginSignIn', { to: `${HOME}/desk` }));

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { LIMITS } from '../../server/limits/limits.ts';
-import { VERSION } from '../../server/store/sqlite-file.ts';
+import { SCHEMA_VERSION } from '../../server/store/sqlite-file.ts';
 import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { deadLinks } from '../support/dead-links.ts';
@@ -54,7 +54,7 @@ test('the table of releases ends with today’s formats, and a new log version h
     .slice(-2)
     .map((row) => row.split('|').map((cell) => Number(/\d+ $/.exec(cell))))
     .map((cells) => ({ sqlite: cells[3], log: cells[5], wire: cells[6] }));
-  expect(now).toEqual({ sqlite: VERSION, log: LOG_VERSION, wire: WIRE_VERSION });
+  expect(now).toEqual({ sqlite: SCHEMA_VERSION, log: LOG_VERSION, wire: WIRE_VERSION });
   expect(now.log === before.log || now.sqlite > before.sqlite).toBe(true);
 });
 

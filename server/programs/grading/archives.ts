@@ -5,8 +5,8 @@ import { constants, crc32, gunzipSync } from 'node:zlib';
 import { list } from 'tar';
 import { getFileNameLowLevel, type Entry } from 'yauzl';
 import { MEGABYTE } from '../../../shared/files/text-file.ts';
-import { headOf } from '../start-advice.ts';
-import { decodeName, segmentsOf, unusedName } from './file-names.ts';
+import { readFileStart } from '../start-advice.ts';
+import { decodeName, safePathSegments, unusedName } from './file-names.ts';
 import { openZip } from './open-zip.ts';
 
 /** No program needs these, and they can be far larger than the rest. */
@@ -48,7 +48,7 @@ interface Unpacked {
 export async function unpack(archive: string, folder: string, budget: Budget, stop: AbortSignal): Promise<Unpacked> {
   const target = new Target(folder, budget);
   // Students rename archives to get them past an upload form, so the extension means little.
-  const head = headOf(archive)?.toString('latin1') ?? '';
+  const head = readFileStart(archive)?.toString('latin1') ?? '';
   try {
     if (head.startsWith('PK')) await unzip(archive, target, stop);
     else if (head.startsWith('\x1f\x8b') || head.startsWith('ustar', 257)) untar(archive, target);
@@ -126,7 +126,7 @@ function untar(archive: string, target: Target): void {
 }
 
 function isSkipped(name: string): boolean {
-  const segments = segmentsOf(name);
+  const segments = safePathSegments(name);
   return segments.length === 0 || segments.some((segment) => SKIPPED.test(segment));
 }
 
@@ -145,7 +145,7 @@ class Target {
 
   #place(name: string, bytes: number): string {
     this.#budget.spend(bytes);
-    const file = path.join(this.#root, ...segmentsOf(name));
+    const file = path.join(this.#root, ...safePathSegments(name));
     mkdirSync(path.dirname(file), { recursive: true });
     return file;
   }

@@ -1,10 +1,10 @@
 /** Recognises an instructor's command that would fail with a correct program too. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { shellLineOf, wordsOf } from './command-words.ts';
+import { shellLineOf, commandTokens } from './command-words.ts';
 import { CODE, wordPattern } from './file-names.ts';
-import type { Launch } from './find-program.ts';
-import { sourceOf, type WorkingCopy } from './working-copy.ts';
+import type { LaunchSpec } from './find-program.ts';
+import { readSourceText, type WorkingCopy } from './working-copy.ts';
 
 const LANGUAGES = [
   { interpreter: /^python[\d.]*$/, source: /\.py$/ },
@@ -17,7 +17,7 @@ const LANGUAGES = [
 /** What is wrong with the command of a program that has given no answer, or null. `error` is the check's message. */
 export function commandFault(
   copy: WorkingCopy,
-  { command, cwd }: Launch,
+  { command, cwd }: LaunchSpec,
   error: string,
   stderr: string,
 ): string | null {
@@ -44,7 +44,7 @@ export function commandFault(
   }
 
   const tool = /^(\w+) wrote this to stdout/m.exec(error)?.[1]?.toLowerCase();
-  if (tool !== undefined && wordsOf(command).includes(tool))
+  if (tool !== undefined && commandTokens(command).includes(tool))
     return `${tool} writes to stdout. Silence it in the command`;
   const isLoud = (step: readonly string[]): boolean =>
     step[0] === 'make' && !step.some((word) => /^(-s|--silent|--quiet)$|^[1&]?>/.test(word));
@@ -59,5 +59,5 @@ function isFromMake({ root, levels }: WorkingCopy, error: string): boolean {
   if (word === undefined) return false;
   if (/^(make(\[\d+\])?:|cc|[cg]\+\+)$/.test(word)) return true;
   const recipe = new RegExp(String.raw`(^\t|[=;] *|echo ["']?)${wordPattern(word)}`, 'm');
-  return levels.flat().some((file) => /makefile$/i.test(file) && recipe.test(sourceOf(path.join(root, file))));
+  return levels.flat().some((file) => /makefile$/i.test(file) && recipe.test(readSourceText(path.join(root, file))));
 }

@@ -15,7 +15,7 @@ const MANIFESTS = new Map([
   ['mvn', 'pom.xml'],
 ]);
 
-export const wordsOf = (command: readonly string[]): string[] =>
+export const commandTokens = (command: readonly string[]): string[] =>
   command.flatMap((word) => word.split(/[\s"';&|<>()]+/)).filter(Boolean);
 
 /** What a command such as `sh -c LINE` hands to its shell. */
@@ -31,13 +31,13 @@ export function filesNamedBy(command: readonly string[]): string[] {
   const line = shellLineOf(command);
   // A path with a space is quoted, but so is a whole command for another shell.
   const whole = line === undefined ? command : [...line.matchAll(/(["'])(.*?)\1/g)].map(([, , quoted = '']) => quoted);
-  return [...new Set([...whole, ...wordsOf(command)])]
+  return [...new Set([...whole, ...commandTokens(command)])]
     .filter((word) => /[./][\p{L}\d]/u.test(word) && !/^-|[:=$;\n]/.test(word) && !path.isAbsolute(word))
     .map((word) => path.join(folderEnteredBy(command) ?? '', word));
 }
 
 export const manifestsReadBy = (command: readonly string[]): string[] =>
-  wordsOf(command)
+  commandTokens(command)
     .flatMap((word) => MANIFESTS.get(word) ?? [])
     .map((file) => path.join(folderEnteredBy(command) ?? '', file));
 
@@ -50,7 +50,7 @@ export function withSlashes(word: string): string {
 }
 
 /** The program file that a command names, if neither that nor any other file that it names is there. */
-export function absentProgram(command: readonly string[], cwd: string): string | undefined {
+export function missingProgramFile(command: readonly string[], cwd: string): string | undefined {
   const named = filesNamedBy(command.map(withSlashes));
   const needed = [...filesNamedBy(command), ...manifestsReadBy(command)];
   if (needed.some((file) => existsSync(path.resolve(cwd, file)))) return undefined;

@@ -7,13 +7,13 @@ import { accessSync, constants, existsSync, statfsSync } from 'node:fs';
 import path from 'node:path';
 import { MEGABYTE } from '../../../shared/files/text-file.ts';
 import type { Role } from '../../../shared/learning/lab/role.ts';
-import { headOf } from '../start-advice.ts';
+import { readFileStart } from '../start-advice.ts';
 import { errorMessageIn } from '../stderr.ts';
 import { commandFault } from './command-faults.ts';
-import { filesNamedBy, folderEnteredBy, manifestsReadBy, shellLineOf, wordsOf } from './command-words.ts';
+import { filesNamedBy, folderEnteredBy, manifestsReadBy, shellLineOf, commandTokens } from './command-words.ts';
 import { ARCHIVE, CODE, originalName, wordPattern } from './file-names.ts';
-import { listOf, notFound, type Launch, type Obstacle } from './find-program.ts';
-import { isScript, sourceOf, type WorkingCopy } from './working-copy.ts';
+import { fileListWords, notFound, type LaunchSpec, type Obstacle } from './find-program.ts';
+import { isScript, readSourceText, type WorkingCopy } from './working-copy.ts';
 
 const ABSENCE =
   /not found|no such file|(can[’']?t|cannot|could not|unable to) (open|find|cd|read|access)|not recognized|no (rule to make|targets)|ENOENT|no POM/i;
@@ -30,10 +30,10 @@ const LOADER_ERROR =
   /Exec format error|cannot execute|error while loading shared libraries|version `\w+_[\d.]+' not found/;
 const PROBE_MS = 10_000;
 
-export interface Failure {
+export interface ProgramFailure {
   readonly copy: WorkingCopy;
   readonly role: Role;
-  readonly launch: Launch;
+  readonly launch: LaunchSpec;
   /** The check's own message, which a program can't forge. */
   readonly error: string;
   readonly stderr: string;
@@ -45,7 +45,7 @@ export const isBeforeFirstAnswer = (error: string): boolean =>
   /^(Cannot run|The output begins|(?!The program wrote too many).*\n {2}Input line 1:)/.test(error);
 
 /** Null if the failure is the program's own. */
-export function diagnose(failure: Failure): Obstacle | null {
+export function diagnoseFailure(failure: ProgramFailure): Obstacle | null {
   const { copy, launch, error, stderr, hasPlayed } = failure;
   const fault = !hasPlayed && isBeforeFirstAnswer(error) ? commandFault(copy, launch, error, stderr) : null;
   if (fault !== null) return machineFault(`${fault}, and grade again.`);
@@ -64,7 +64,7 @@ export function diagnose(failure: Failure): Obstacle | null {
 
 const machineFault = (reason: string): Obstacle => ({ status: 'ungraded', reason });
 
-function fullDisk({ copy, stderr }: Failure): Obstacle | null {
+function fullDisk({ copy, stderr }: ProgramFailure): Obstacle | null {
   if (!/No space left|ENOSPC/.test(stderr)) return null;
   const { bavail, bsize } = statfsSync(copy.root);
   // Allow a margin, because a compiler deletes its unfinished output, which frees some space again.
@@ -73,13 +73,13 @@ function fullDisk({ copy, stderr }: Failure): Obstacle | null {
 }
 
 /** Explains a failed import, if the student has submitted the module or declared it as a dependency. */
-function missingModule({ copy, stderr }: Failure): Obstacle | null {
+function missingModule({ copy, stderr }: ProgramFailure): Obstacle | null {
   const name = UNKNOWN_MODULE.exec(stderr)?.[1];
   if (name === undefined) return null;
   const files = copy.levels.flat();
   const declarations = files.filter((file) => /\b(requirements\.txt|pyproject\.toml|package\.json)$/.test(file));
   const word = new RegExp(wordPattern(name), 'i');
-  if (declarations.some((file) => word.test(sourceOf(path.join(copy.root, file))))) {
+  if (declarations.some((file) => word.test(readSourceText(path.join(copy.root, file))))) {
     return machineFault(`The package ${name} is not installed on this machine. Install it, and grade again.`);
   }
   const stemOf = (file: string): string => originalName(path.basename(file)).replace(CODE, '').toLowerCase();
@@ -93,11 +93,11 @@ function missingModule({ copy, stderr }: Failure): Obstacle | null {
 }
 
 /** A Python package may be imported under another name than it is installed by, or be the program's own folder. */
-function pythonPackaging({ copy, role, launch: { command }, stderr }: Failure): Obstacle | null {
+function pythonPackaging({ copy, role, launch: { command }, stderr }: ProgramFailure): Obstacle | null {
   const name = /^ModuleNotFoundError: No module named '(\w+)'/m.exec(stderr)?.[1];
   const files = copy.levels.flat();
   const sourcesOf = (kind: RegExp): string[] =>
-    files.filter((file) => kind.test(file)).map((file) => sourceOf(path.join(copy.root, file)));
+    files.filter((file) => kind.test(file)).map((file) => readSourceText(path.join(copy.root, file)));
   const isInPackage =
     name === undefined
       ? /^ImportError: attempted relative import/m.test(stderr) &&
@@ -123,27 +123,27 @@ function pythonPackaging({ copy, role, launch: { command }, stderr }: Failure): 
     ...listed.flatMap((text) => text.match(/(?<=(^|,)\s*["'])[a-z\d][\w.-]*/gi) ?? []),
   ];
   if (declared.length === 0) return null;
-  const python = wordsOf(command).find((word) => /^python[\d.]*$/.test(word)) ?? 'python3';
+  const python = commandTokens(command).find((word) => /^python[\d.]*$/.test(word)) ?? 'python3';
   const probe = 'import sys, importlib.metadata as m; [m.version(name) for name in sys.argv[1:]]';
   if (succeeds(python, '-c', probe, ...declared)) return null;
   return machineFault(
-    `The program can't import ${name}, and this machine lacks a package that it declares (${listOf(declared)}). Install them, and grade again.`,
+    `The program can't import ${name}, and this machine lacks a package that it declares (${fileListWords(declared)}). Install them, and grade again.`,
   );
 }
 
 /** A file without an extension or a #! line is run by the shell, whatever its language. */
-function unknownLanguage({ launch: { command, cwd } }: Failure): Obstacle | null {
-  const file = wordsOf(command).find((word) => /^\.\/[^.]+$/.test(word));
-  const source = file === undefined ? '' : sourceOf(path.resolve(cwd, file));
+function unknownLanguage({ launch: { command, cwd } }: ProgramFailure): Obstacle | null {
+  const file = commandTokens(command).find((word) => /^\.\/[^.]+$/.test(word));
+  const source = file === undefined ? '' : readSourceText(path.resolve(cwd, file));
   if (file === undefined || source === '' || source.startsWith('#!')) return null;
   if (succeeds('/bin/sh', '-n', path.resolve(cwd, file))) return null;
   const reason = `${path.basename(file)} has no extension and no #! line, and is not a shell script. Add one of them, and grade again.`;
   return { status: 'unclear', reason };
 }
 
-function missingTool({ copy, launch: { command, cwd }, error, stderr }: Failure): Obstacle | null {
+function missingTool({ copy, launch: { command, cwd }, error, stderr }: ProgramFailure): Obstacle | null {
   const scripts = copy.levels.flat().flatMap((file) => {
-    const source = sourceOf(path.join(copy.root, file));
+    const source = readSourceText(path.join(copy.root, file));
     // Make calls its default compilers even if the Makefile doesn't name them.
     if (/\bmakefile$/i.test(file)) return `${source} cc g++`;
     if (/^#!(?!.*sh\b)/.test(source)) return source.split('\n', 1);
@@ -184,7 +184,7 @@ function isArgument(word: string, stderr: string): boolean {
 }
 
 function interpreterOf(script: string): string | undefined {
-  return /^#!\s*(?:\S*\/env\s+(?:-S\s+)?)?(\S+)/.exec(headOf(script)?.toString() ?? '')?.[1];
+  return /^#!\s*(?:\S*\/env\s+(?:-S\s+)?)?(\S+)/.exec(readFileStart(script)?.toString() ?? '')?.[1];
 }
 
 const succeeds = (file: string, ...args: string[]): boolean =>
@@ -196,10 +196,10 @@ function isInstalled(tool: string): boolean {
   return process.platform === 'win32' ? succeeds('where', tool) : succeeds('/bin/sh', '-c', 'command -v "$0"', tool);
 }
 
-function unrunnableFile({ launch: { command, cwd }, stderr }: Failure): Obstacle | null {
-  const own = headOf(process.execPath)?.toString('latin1') ?? '';
+function unrunnableFile({ launch: { command, cwd }, stderr }: ProgramFailure): Obstacle | null {
+  const own = readFileStart(process.execPath)?.toString('latin1') ?? '';
   for (const file of filesNamedBy(command)) {
-    const head = headOf(path.resolve(cwd, file))?.toString('latin1');
+    const head = readFileStart(path.resolve(cwd, file))?.toString('latin1');
     if (head === undefined) continue;
     const isElf = head.startsWith('\x7FELF');
     const isBinary = isElf || (/^(MZ|\xCF\xFA\xED\xFE)/.test(head) && head.includes('\0'));
@@ -211,7 +211,7 @@ function unrunnableFile({ launch: { command, cwd }, stderr }: Failure): Obstacle
   }
   try {
     // Every file of the copy is executable, unless its disk is mounted with `noexec`.
-    const file = filesNamedBy(command).find((one) => headOf(path.resolve(cwd, one)) !== null);
+    const file = filesNamedBy(command).find((one) => readFileStart(path.resolve(cwd, one)) !== null);
     if (file !== undefined && /Permission denied/.test(stderr)) accessSync(path.resolve(cwd, file), constants.X_OK);
     return null;
   } catch {
@@ -221,7 +221,7 @@ function unrunnableFile({ launch: { command, cwd }, stderr }: Failure): Obstacle
 
 /** Finds a missing file that the command needs. If a build failed instead, stderr doesn't complain about the file. */
 function absentFile(
-  { copy, role, launch: { command, cwd }, stderr }: Failure,
+  { copy, role, launch: { command, cwd }, stderr }: ProgramFailure,
   hasNotStarted: boolean,
 ): Obstacle | null {
   const complaints = stderr.split('\n').filter((line) => ABSENCE.test(line));

@@ -3,9 +3,16 @@ import { existsSync, mkdtempSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { Lab } from '../../../shared/learning/lab/role.ts';
 import { ArchiveError, Budget, unpack } from './archives.ts';
-import { ARCHIVE, CLUTTER, decodeName, namesRole } from './file-names.ts';
-import { METADATA, readSubmitters } from './gradescope-metadata.ts';
-import { isPlain, joined, layoutOf, type Layout, type Named, type Submission } from './layouts.ts';
+import { ARCHIVE, CLUTTER, decodeName, mentionsRole } from './file-names.ts';
+import { METADATA_FILE, readSubmitters } from './gradescope-metadata.ts';
+import {
+  isOwnerFromFileName,
+  mergeLayouts,
+  downloadLayoutOf,
+  type Layout,
+  type NamedEntry,
+  type Submission,
+} from './layouts.ts';
 
 /** A folder with this file holds feedback, so it is no submission. */
 export const FEEDBACK_MARK = '.three-armies-feedback';
@@ -14,14 +21,14 @@ const LIMITS = { megabytes: 4000, files: 500_000 };
 /** How many folders and archives may be wrapped around the submissions. */
 const WRAPPERS = 4;
 
-export interface Entry extends Named {
+export interface Entry extends NamedEntry {
   /** In bytes, because a name from a zip file may not be UTF-8. */
   readonly location: Buffer;
 }
 
 type Open = (entry: Omit<Entry, 'name'>) => Promise<Layout<Entry>>;
 
-export const inside = (folder: Buffer, name: Buffer | string): Buffer =>
+export const joinPathBytes = (folder: Buffer, name: Buffer | string): Buffer =>
   Buffer.concat([folder, Buffer.from(path.sep), Buffer.from(name)]);
 
 /** Archives are unpacked into `scratch`. */
@@ -78,19 +85,20 @@ async function withNested(layout: Layout<Entry>, open: Open, lab: Lab, depth = 0
   for (const submission of layout.submissions) {
     // An archive beside an LMS's files may be the one that they came from.
     const mayHold = submission.parts[0]?.entry.isFolder === true || (depth === 0 && layout.system === null);
-    const within = depth < WRAPPERS && mayHold && isPlain(submission) ? await layoutWithin(submission, open) : null;
+    const within =
+      depth < WRAPPERS && mayHold && isOwnerFromFileName(submission) ? await layoutWithin(submission, open) : null;
     const inner = within === null ? null : await withNested(within, open, lab, depth + 1);
     if (inner !== null && isFromLms(inner, lab)) nested.push(inner);
     else own.push(submission);
   }
-  return joined([{ ...layout, submissions: own }, ...nested]);
+  return mergeLayouts([{ ...layout, submissions: own }, ...nested]);
 }
 
 /** A student's own files, such as `case_1_2_input.txt`, can look like those of Canvas. */
 function isFromLms(layout: Layout<Entry>, lab: Lab): boolean {
-  const listed = layout.submissions.filter((submission) => !isPlain(submission));
+  const listed = layout.submissions.filter((submission) => !isOwnerFromFileName(submission));
   if (layout.system !== 'Canvas') return listed.length > (isOneStudents(layout, lab) ? 1 : 0);
-  const isWork = (file: string): boolean => lab.roles.some((role) => namesRole(file, role)) || ARCHIVE.test(file);
+  const isWork = (file: string): boolean => lab.roles.some((role) => mentionsRole(file, role)) || ARCHIVE.test(file);
   return (
     !isOneStudents(layout, lab) && listed.filter(({ parts }) => parts.some((part) => isWork(part.path))).length > 1
   );
@@ -109,15 +117,15 @@ function isOneStudents({ submissions, strays }: Layout<Entry>, lab: Lab): boolea
 function layoutIn(folder: Buffer): Layout<Entry> {
   const entries = readdirSync(folder, { encoding: 'buffer' })
     .map((name): Entry => {
-      const location = inside(folder, name);
+      const location = joinPathBytes(folder, name);
       return { name: decodeName(name), location, isFolder: leadsToFolder(location) };
     })
     .filter(({ name }) => !CLUTTER.test(name.split('\\', 1).join()) && name !== 'venv')
-    .filter(({ location }) => !existsSync(inside(location, FEEDBACK_MARK)))
+    .filter(({ location }) => !existsSync(joinPathBytes(location, FEEDBACK_MARK)))
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const metadata = entries.find(({ name }) => name === METADATA);
+  const metadata = entries.find(({ name }) => name === METADATA_FILE);
   const others = entries.filter((entry) => entry !== metadata);
-  return layoutOf(others, metadata === undefined ? null : readSubmitters(metadata.location));
+  return downloadLayoutOf(others, metadata === undefined ? null : readSubmitters(metadata.location));
 }
 
 function leadsToFolder(location: Buffer): boolean {

@@ -8,18 +8,18 @@ const STUDENT_COLUMNS = ['name', 'id', 'email'];
 /** A change to one of these is never carried over. */
 const FIXED_COLUMNS = ['submission', 'edited', 'computed_total'];
 
-export interface Table {
+export interface GradesTable {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
 }
 
-export interface Merged extends Table {
+export interface Merged extends GradesTable {
   /** The rows with edits that belong to nobody in this run. They come last. */
   readonly unmatched: readonly Row[];
 }
 
 /** Reads the file as any spreadsheet may have saved it. Null if it isn't a table of grades. */
-export function readTable(text: string, lab: Lab): Table | null {
+export function readGradesTable(text: string, lab: Lab): GradesTable | null {
   const ownColumns = columnsFor(lab.roles);
   const isHeader = (cells: readonly string[]): boolean => {
     const headings = cells.map((cell) => cell.trim().toLowerCase());
@@ -95,7 +95,7 @@ function inferOrigin(row: Row, { roles }: Lab): Row {
 }
 
 /** The roles of the lab that have scores among these columns, in words. */
-export const rolesAmong = (columns: readonly string[], { roles }: Lab): string =>
+export const scoredRolesWords = (columns: readonly string[], { roles }: Lab): string =>
   roles.flatMap((role) => (columns.includes(scoreColumnsOf(role)[0] ?? '') ? role.name : [])).join(' and ');
 
 /** A key that stays the same when a student submits again or a download is unpacked. A name from an LMS alone isn't enough. */
@@ -118,9 +118,9 @@ function successorsOf(origin: Row, origins: readonly Row[], fresh: readonly Row[
 }
 
 /** `history` has every row that has been computed for this file, oldest first. Throws if edits can't be carried over. */
-export function withEdits(fresh: Table, earlier: Table, history: readonly Row[], lab: Lab): Merged {
+export function withEdits(fresh: GradesTable, earlier: GradesTable, history: readonly Row[], lab: Lab): Merged {
   const ownColumns = columnsFor(lab.roles);
-  const rolesIn = (row: Row): string => rolesAmong(Object.keys(row), lab);
+  const rolesIn = (row: Row): string => scoredRolesWords(Object.keys(row), lab);
   const rows = [...fresh.rows];
   const taken = new Set<number>();
   const unmatched: Row[] = [];

@@ -5,7 +5,7 @@ import { decodeStrictly } from '../../../shared/files/text-file.ts';
 /** Canvas numbers a second `lab.tar.gz` as `lab.tar-1.gz`. */
 export const ARCHIVE = /(\.tar)?\.(zip|rar|7z|tar|tgz|gz|bz2|xz|zst)$/i;
 export const CLUTTER = /^(\.|(__MACOSX|__pycache__|node_modules|site-packages|Thumbs\.db|desktop\.ini)$)/;
-export const DOCUMENT = /(\.(txt|md|html?|pdf|docx?|odt|rtf|png|jpe?g|log|jsonl)|\b(README|LICENSE))$/i;
+export const DOCUMENT_PATTERN = /(\.(txt|md|html?|pdf|docx?|odt|rtf|png|jpe?g|log|jsonl)|\b(README|LICENSE))$/i;
 export const CODE =
   /\.(py[3cw]?|ipynb|[cm]?[jt]s|(ba)?sh|rb|pl|php|lua|r|jl|java|jar|class|kts?|scala|clj|c|cc|cpp|cxx|cs|fsx?|go|rs|zig|swift|dart|hs|ml|rkt|erl|exs?|exe|bat|cmd|ps1)$/i;
 
@@ -29,7 +29,7 @@ export function decodeName(bytes: Uint8Array): string {
 }
 
 /** Splits at either kind of slash. Like `unzip`, it drops drives and `..`, so the path can't lead out of a folder. */
-export const segmentsOf = (name: string): string[] =>
+export const safePathSegments = (name: string): string[] =>
   name
     .replace(/^[a-z]:(?=[/\\])/i, '')
     .replaceAll(process.platform === 'win32' ? /[\0:*?"<>|]/g : /\0/g, '_')
@@ -59,7 +59,7 @@ export const wordPattern = (word: string): string =>
   String.raw`(?<![\w-])${word.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)}(?![\w-])`;
 
 /** Whether a name such as `MyRaft.java` contains the role's name. The word "draft" doesn't count as "raft". */
-export const namesRole = (text: string, role: { readonly name: string }): boolean =>
+export const mentionsRole = (text: string, role: { readonly name: string }): boolean =>
   text
     .replaceAll(/[Dd]raft|DRAFT/g, '')
     .toLowerCase()

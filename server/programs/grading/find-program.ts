@@ -4,9 +4,9 @@ import path from 'node:path';
 import type { Role } from '../../../shared/learning/lab/role.ts';
 import { labOf } from '../../../shared/protocols/labs.ts';
 import { packageRoot } from '../../system/package-root.ts';
-import { filesNamedBy, manifestsReadBy, wordsOf } from './command-words.ts';
-import { ARCHIVE, CODE, DOCUMENT, namesRole, originalName } from './file-names.ts';
-import { isMentioned, sourceOf, type WorkingCopy } from './working-copy.ts';
+import { filesNamedBy, manifestsReadBy, commandTokens } from './command-words.ts';
+import { ARCHIVE, CODE, DOCUMENT_PATTERN, mentionsRole, originalName } from './file-names.ts';
+import { isMentioned, readSourceText, type WorkingCopy } from './working-copy.ts';
 
 const INTERPRETERS = new Map([
   ['.py', [process.platform === 'win32' ? 'python' : 'python3']],
@@ -27,7 +27,7 @@ const TYPED_TEXT = /^(onlinetext|text|link)\.html$/;
 const SETTINGS = /(makefile|dockerfile|\.(json|toml|ya?ml|lock|xml|mod|sum|cfg|ini|iml|csv|out|h))$/i;
 const MOST_NAMED = 4;
 
-export interface Launch {
+export interface LaunchSpec {
   readonly cwd: string;
   readonly command: readonly string[];
   /** The file that decided where the command runs, from the root of the submission. */
@@ -43,12 +43,12 @@ export interface Obstacle {
 }
 
 /** How to run a role: by the given command, or else by the file that is named after the role. */
-export function findProgram(copy: WorkingCopy, role: Role, command: readonly string[] | null): Launch | Obstacle {
+export function findProgram(copy: WorkingCopy, role: Role, command: readonly string[] | null): LaunchSpec | Obstacle {
   if (copy.levels.flat().length === 0) return notFound(copy, role, 'program');
   return command === null ? byName(copy, role) : byCommand(copy, role, command);
 }
 
-function byName(copy: WorkingCopy, role: Role): Launch | Obstacle {
+function byName(copy: WorkingCopy, role: Role): LaunchSpec | Obstacle {
   const isExact = (file: string): boolean => {
     const { name, ext } = path.parse(file.toLowerCase());
     return name === role.name && INTERPRETERS.has(ext);
@@ -65,14 +65,14 @@ function byName(copy: WorkingCopy, role: Role): Launch | Obstacle {
 }
 
 /** The command runs in the outermost folder from which a file that it names, such as `src/acceptor.rb`, is found. */
-function byCommand(copy: WorkingCopy, role: Role, command: readonly string[]): Launch | Obstacle {
+function byCommand(copy: WorkingCopy, role: Role, command: readonly string[]): LaunchSpec | Obstacle {
   const files = copy.levels.flat();
   const [first] = [...filesNamedBy(command), ...manifestsReadBy(command)]
     .map((wanted) => ({ wanted, at: files.findIndex((file) => isNamed(file, wanted)) }))
     .filter(({ at }) => at !== -1)
     .sort((a, b) => a.at - b.at);
   if (first === undefined) {
-    const hasOnlyPapers = files.every((file) => DOCUMENT.test(file) || ARCHIVE.test(file));
+    const hasOnlyPapers = files.every((file) => DOCUMENT_PATTERN.test(file) || ARCHIVE.test(file));
     const obstacle = hasOnlyPapers ? notFound(copy, role, 'program') : undefined;
     return obstacle !== undefined && obstacle.status !== 'missing' ? obstacle : { cwd: unwrap(copy, command), command };
   }
@@ -145,7 +145,7 @@ function choose(
   return { file, note: isExact(names.uploaded(file)) ? '' : `${used} for the ${role.title ?? role.name}.` };
 }
 
-const isFor = (role: Role, file: string): boolean => namesRole(path.basename(file), role);
+const isFor = (role: Role, file: string): boolean => mentionsRole(path.basename(file), role);
 
 /** Only the whole name of a folder counts, because `lab-starter` may well hold the finished work. */
 const isSetAsideFolder = (file: string): boolean => /(^|[/\\])(old|backups?|旧版?|备份)[/\\]/i.test(file);
@@ -184,8 +184,8 @@ export function notFound(copy: WorkingCopy, role: Role, wanted: string, ignored:
   if (files.length === 0) return { status: 'missing', reason: 'The submission has no files.' };
 
   const isUnexplained = (file: string): boolean =>
-    ![DOCUMENT, SETTINGS].some((kind) => kind.test(originalName(path.basename(file)))) &&
-    (namesRole(path.dirname(file), role) ||
+    ![DOCUMENT_PATTERN, SETTINGS].some((kind) => kind.test(originalName(path.basename(file)))) &&
+    (mentionsRole(path.dirname(file), role) ||
       (!labOf(role).roles.some((one) => isFor(one, file)) && !isMentioned(copy.root, files, file)));
   // Beside a starter, only code counts: the output of its check is no program.
   const isCandidate = (file: string): boolean => isFor(role, file) && (ignored.length === 0 || CODE.test(file));
@@ -196,12 +196,12 @@ export function notFound(copy: WorkingCopy, role: Role, wanted: string, ignored:
     return { status: 'unclear', reason: `Found ${namesOf(copy, candidates)}, but no ${wanted}. ${advice}` };
   }
   const hasLink = (file: string): boolean =>
-    /https?:\/\/|\bgit(hub|lab|ee)\.com\b/.test(sourceOf(path.join(copy.root, file)));
+    /https?:\/\/|\bgit(hub|lab|ee)\.com\b/.test(readSourceText(path.join(copy.root, file)));
   // The starter's own documents have links too.
   const typed = files.find(
     (file) => TYPED_TEXT.test(file) || (ignored.length === 0 && !file.endsWith('.pdf') && hasLink(file)),
   );
-  if (typed !== undefined && files.every((file) => DOCUMENT.test(file))) {
+  if (typed !== undefined && files.every((file) => DOCUMENT_PATTERN.test(file))) {
     return {
       status: 'unclear',
       reason: `Found text or a link instead of a program. Read ${copy.names.downloaded(typed)}.`,
@@ -211,16 +211,16 @@ export function notFound(copy: WorkingCopy, role: Role, wanted: string, ignored:
 }
 
 const namesOf = ({ names }: WorkingCopy, files: readonly string[]): string =>
-  listOf(files.map((file) => names.downloaded(file)));
+  fileListWords(files.map((file) => names.downloaded(file)));
 
-export const listOf = (files: readonly string[]): string =>
+export const fileListWords = (files: readonly string[]): string =>
   files.slice(0, MOST_NAMED).join(', ') + (files.length > MOST_NAMED ? ` and ${files.length - MOST_NAMED} more` : '');
 
 /** Descends through the folders and archives that only wrap a project, perhaps beside a report. */
 function unwrap({ root, levels }: WorkingCopy, command: readonly string[]): string {
-  const named = new Set(wordsOf(command).map((word) => path.normalize(word).split(path.sep)[0]));
+  const named = new Set(commandTokens(command).map((word) => path.normalize(word).split(path.sep)[0]));
   const descend = (paths: readonly (readonly string[])[]): string[] => {
-    const work = paths.filter(([name = '', ...below]) => below.length > 0 || !DOCUMENT.test(name));
+    const work = paths.filter(([name = '', ...below]) => below.length > 0 || !DOCUMENT_PATTERN.test(name));
     const loose = work.filter(([name = '']) => !ARCHIVE.test(name));
     const within = loose.length > 0 ? loose : work.filter((segments) => segments.length > 1);
     const name = within[0]?.[0];

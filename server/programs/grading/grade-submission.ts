@@ -3,20 +3,20 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { cut } from '../../../shared/learning/lab/phrases.ts';
 import { noScores, type Role, type AreaScores } from '../../../shared/learning/lab/role.ts';
-import { errorMessageIn, stderrShownIn } from '../stderr.ts';
+import { errorMessageIn, stderrInExcerpt } from '../stderr.ts';
 import { timeLimitWords } from '../time-limit.ts';
-import { diagnose, isBeforeFirstAnswer } from './diagnose.ts';
+import { diagnoseFailure, isBeforeFirstAnswer } from './diagnose.ts';
 import type { Entry } from './download.ts';
-import { findProgram, type Launch, type Obstacle } from './find-program.ts';
+import { findProgram, type LaunchSpec, type Obstacle } from './find-program.ts';
 import type { Submission } from './layouts.ts';
-import { runCheck, type Ended } from './run-check.ts';
+import { runCheck, type CheckOutput } from './run-check.ts';
 import { makeWorkingCopy, type WorkingCopy } from './working-copy.ts';
 
 /** A check stops itself at its limit. It is killed if it hasn't explained its result this much later. */
 const OVERTIME_SECONDS = 20;
 const LONGEST_REASON = 240;
 
-export interface Plan {
+export interface GradeOptions {
   /** The roles to grade, each with its command, or with null to look for its file. */
   readonly commands: ReadonlyMap<Role, readonly string[] | null>;
   readonly seed: string;
@@ -64,13 +64,13 @@ const obstructed = (role: Role, obstacle: Obstacle): Mark => ({
 });
 
 /** A program can make its files impossible to delete. */
-export const discard = (folder: string): Promise<void> =>
+export const tryRemoveFolder = (folder: string): Promise<void> =>
   rm(folder, { recursive: true, force: true, maxRetries: 2 }).catch(() => undefined);
 
 /** Returns a mark for each role, whatever goes wrong. Those that are returned after `stop` has fired mean nothing. */
 export async function gradeSubmission(
   { parts }: Submission<Entry>,
-  plan: Plan,
+  plan: GradeOptions,
   scratch: string,
   stop: AbortSignal,
 ): Promise<Mark[]> {
@@ -99,12 +99,12 @@ export async function gradeSubmission(
     const reason = `This machine could not run it (${(error as Error).message}). Correct that, and grade again.`;
     marks.push(...roles.slice(marks.length).map((role) => ungraded(role, reason)));
   } finally {
-    if (folder !== undefined) await discard(folder);
+    if (folder !== undefined) await tryRemoveFolder(folder);
   }
   return marks;
 }
 
-function noted(mark: Mark, { note }: Launch): Mark {
+function noted(mark: Mark, { note }: LaunchSpec): Mark {
   if (!note) return mark;
   const reason = `${mark.reason.replace(/[^.?…]$/, '$&.')} ${note}`.trim();
   return { ...mark, note, reason, feedback: `${mark.feedback ?? ''}\n${note}\n` };
@@ -112,8 +112,8 @@ function noted(mark: Mark, { note }: Launch): Mark {
 
 async function gradeRole(
   role: Role,
-  launch: Launch,
-  { copy, plan, seconds, stop }: { copy: WorkingCopy; plan: Plan; seconds: number; stop: AbortSignal },
+  launch: LaunchSpec,
+  { copy, plan, seconds, stop }: { copy: WorkingCopy; plan: GradeOptions; seconds: number; stop: AbortSignal },
 ): Promise<Mark> {
   const limit = Math.ceil(seconds);
   const overdue = AbortSignal.timeout((limit + OVERTIME_SECONDS) * 1000);
@@ -133,9 +133,9 @@ async function gradeRole(
 
   const { passed, rules, scores, error } = summary;
   const record = summary.errorRecord ?? summary.record;
-  const stderr = stderrShownIn(text);
+  const stderr = stderrInExcerpt(text);
   const hasPlayed = summary.games > 0;
-  const obstacle = error === undefined ? null : diagnose({ copy, role, launch, error, stderr, hasPlayed });
+  const obstacle = error === undefined ? null : diagnoseFailure({ copy, role, launch, error, stderr, hasPlayed });
   if (obstacle !== null) {
     const unsaved = text.replace(/^The game is saved in .*\n*/m, '');
     return { ...obstructed(role, obstacle), feedback: `${obstacle.reason}\n\n${unsaved}\n` };
@@ -163,7 +163,7 @@ async function gradeRole(
 const hasVerdict = ({ passed, error, record }: Summary): boolean => passed || error !== undefined || record !== null;
 
 /** Separates the last line from the feedback, and drops what only makes sense at a terminal or in the temporary copy. */
-function read({ stdout, stderr }: Ended, root: string): { summary: Summary | null; text: string } {
+function read({ stdout, stderr }: CheckOutput, root: string): { summary: Summary | null; text: string } {
   const lines = stdout.trimEnd().split('\n');
   let summary: Summary | null = null;
   try {

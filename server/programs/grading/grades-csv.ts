@@ -18,12 +18,12 @@ export type Row = Readonly<Record<string, string>>;
 export const statusOf = ({ marks }: Result): Mark['status'] =>
   STATUSES.find((status) => marks.some((mark) => mark.status === status)) ?? 'ungraded';
 
-export function totalOf({ marks }: Result): number | null {
+export function totalScoreOf({ marks }: Result): number | null {
   if (marks.some(({ scores }) => scores === null)) return null;
   return marks.flatMap(({ role, scores }) => areasOf(role).filter((area) => scores?.[area] === 1)).length;
 }
 
-export const maximumOf = ({ marks }: Result): number => marks.flatMap(({ role }) => areasOf(role)).length;
+export const maxScoreOf = ({ marks }: Result): number => marks.flatMap(({ role }) => areasOf(role)).length;
 
 const GROUP_NOTE = 'This looks like a group, and the download lists no members. Make sure that each has a row.';
 
@@ -53,11 +53,11 @@ export function columnsFor(roles: readonly Role[]): string[] {
 }
 
 /** One row for each student of the submission. `pathOf` gives the path of a file in the submission's feedback. */
-export function rowsOf(result: Result, seed: string, pathOf: (file: string) => string): Row[] {
+export function gradeRowsOf(result: Result, seed: string, pathOf: (file: string) => string): Row[] {
   const { submission, marks } = result;
-  const total = totalOf(result) ?? '';
+  const total = totalScoreOf(result) ?? '';
   const shared = {
-    ...{ submission: submission.name, total, max: maximumOf(result), status: statusOf(result), seed },
+    ...{ submission: submission.name, total, max: maxScoreOf(result), status: statusOf(result), seed },
     ...{ reason: reasonOf(result), late: submission.isLate ? 'late' : '', edited: '', computed_total: total },
     rules: marks.flatMap(({ rules = [] }) => rules).join(' '),
     remarks: marks.flatMap(({ remarks = [] }) => remarks).join(' '),

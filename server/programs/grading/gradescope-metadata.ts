@@ -5,10 +5,10 @@
 import { readFileSync, statSync } from 'node:fs';
 import { parseAllDocuments } from 'yaml';
 import { MEGABYTE } from '../../../shared/files/text-file.ts';
-import { segmentsOf } from './file-names.ts';
-import type { Student } from './layouts.ts';
+import { safePathSegments } from './file-names.ts';
+import type { Submitter } from './layouts.ts';
 
-export const METADATA = 'submission_metadata.yml';
+export const METADATA_FILE = 'submission_metadata.yml';
 
 /** In megabytes: the whole file, and what is left to parse. */
 const LIMITS = { file: 500, parsed: 4 };
@@ -23,9 +23,9 @@ interface Piece {
 }
 
 /** The students of each submission's folder. It throws, with advice, if the file is too large or invalid. */
-export function readSubmitters(file: Buffer): Map<string, Student[]> {
+export function readSubmitters(file: Buffer): Map<string, Submitter[]> {
   const refusal = (problem: string, remedy: string): Error =>
-    new Error(`${METADATA} ${problem}. ${remedy}, or remove it to grade without names.`);
+    new Error(`${METADATA_FILE} ${problem}. ${remedy}, or remove it to grade without names.`);
   const shorten = 'Keep only the ":submitters:" of each submission';
   if (statSync(file).size > LIMITS.file * MEGABYTE) throw refusal(`is larger than ${LIMITS.file} MB`, shorten);
   const text = neededText(piecesOf(readFileSync(file)));
@@ -76,14 +76,14 @@ function neededText(pieces: readonly Piece[]): string | null {
 }
 
 /** The keys are Ruby's symbols. */
-function submittersIn(metadata: string): Map<string, Student[]> {
+function submittersIn(metadata: string): Map<string, Submitter[]> {
   const fieldOf = (record: unknown, key: string): unknown =>
     record instanceof Map ? (record.get(`:${key}`) ?? record.get(key)) : undefined;
   const textOf = (record: unknown, key: string): string => {
     const value = fieldOf(record, key);
     return typeof value === 'string' && value !== '~' && value !== 'null' ? value : '';
   };
-  const submitters = new Map<string, Student[]>();
+  const submitters = new Map<string, Submitter[]>();
   // This schema has only strings, so an ID keeps its leading zeros. Some exports have several documents.
   for (const document of parseAllDocuments(metadata, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false })) {
     if (document.errors[0] !== undefined) throw document.errors[0];
@@ -92,7 +92,7 @@ function submittersIn(metadata: string): Map<string, Student[]> {
       const listed = fieldOf(record, 'submitters');
       if (!Array.isArray(listed) || listed.length === 0) continue;
       submitters.set(
-        segmentsOf(String(folder)).join('_'),
+        safePathSegments(String(folder)).join('_'),
         listed.map((one) => ({ name: textOf(one, 'name'), id: textOf(one, 'sid'), email: textOf(one, 'email') })),
       );
     }

@@ -1,12 +1,12 @@
 /** Works out from the names in a download which files belong to which student. docs/reference/lab-submissions.md lists the layouts. */
-import { ARCHIVE, segmentsOf } from './file-names.ts';
+import { ARCHIVE, safePathSegments } from './file-names.ts';
 
-export interface Named {
+export interface NamedEntry {
   readonly name: string;
   readonly isFolder: boolean;
 }
 
-export interface Student {
+export interface Submitter {
   readonly name: string;
   readonly id: string;
   readonly email: string;
@@ -16,7 +16,7 @@ export interface Submission<Entry> {
   /** Unique in its download. */
   readonly name: string;
   /** At least one. */
-  readonly students: readonly Student[];
+  readonly students: readonly Submitter[];
   readonly isLate: boolean;
   /** Canvas and Moodle put a group's name where a student's would be, and don't list its members. */
   readonly seemsGroup?: boolean;
@@ -35,7 +35,7 @@ export interface Layout<Entry> {
 interface Claim {
   readonly owner: string;
   readonly submission: string;
-  readonly student: Student;
+  readonly student: Submitter;
   readonly path: string;
   readonly isLate?: boolean;
 }
@@ -72,7 +72,7 @@ const GROUP_WORD = '(team|group[es]?|gruppe|grupo|groep|[eé]quip[eo]|pair|proje
 const GROUP = new RegExp(String.raw`^${GROUP_WORD}|${GROUP_WORD}([\s_\d]*|[\s_].*)$`, 'i');
 
 /** The stems of numbered groups: those that end in a word for a group, start at 1, or are too many to be namesakes. */
-function groupStems(entries: readonly Named[]): ReadonlySet<string> {
+function groupStems(entries: readonly NamedEntry[]): ReadonlySet<string> {
   const numbers = new Map<string, Set<number>>();
   for (const { name } of entries) {
     const { stem, number } = CANVAS_NUMBERED.exec(name)?.groups ?? {};
@@ -84,7 +84,7 @@ function groupStems(entries: readonly Named[]): ReadonlySet<string> {
   return new Set([...numbers].flatMap(([stem, used]) => (word.test(stem) || isSeries(used) ? stem : [])));
 }
 
-function moodleClaim({ name: entry, isFolder }: Named): Claim | null {
+function moodleClaim({ name: entry, isFolder }: NamedEntry): Claim | null {
   const match = MOODLE.exec(entry)?.groups;
   if (match === undefined) return null;
   const { owner = '', name = '', id = '', plugin = '', file = '' } = match;
@@ -92,7 +92,7 @@ function moodleClaim({ name: entry, isFolder }: Named): Claim | null {
   return { owner, submission, student: { name, id, email: '' }, path: file };
 }
 
-function canvasClaim({ name: entry }: Named, stems: ReadonlySet<string>): Claim | null {
+function canvasClaim({ name: entry }: NamedEntry, stems: ReadonlySet<string>): Claim | null {
   const numbered = CANVAS_NUMBERED.exec(entry);
   const named = stems.has(numbered?.groups?.['stem'] ?? '') ? numbered : CANVAS.exec(entry);
   const match = (CANVAS_ANONYMOUS.exec(entry) ?? CANVAS_NAMELESS.exec(entry) ?? named)?.groups;
@@ -103,7 +103,7 @@ function canvasClaim({ name: entry }: Named, stems: ReadonlySet<string>): Claim 
 }
 
 /** A folder is a submission, and so is an archive. One that has been unpacked beside itself joins that folder. */
-function plainClaim({ name: entry, isFolder }: Named, folders: ReadonlySet<string>): Claim | null {
+function plainClaim({ name: entry, isFolder }: NamedEntry, folders: ReadonlySet<string>): Claim | null {
   if (!isFolder && !ARCHIVE.test(entry)) return null;
   const name = isFolder ? entry : entry.replace(ARCHIVE, '');
   const owner = folders.has(name) ? name : entry;
@@ -111,7 +111,7 @@ function plainClaim({ name: entry, isFolder }: Named, folders: ReadonlySet<strin
 }
 
 /** Canvas's pattern also fits names that people choose, such as `lab_3_2024_ann.zip`, which must not be merged. */
-function isCanvas(entries: readonly Named[], stems: ReadonlySet<string>): boolean {
+function isCanvas(entries: readonly NamedEntry[], stems: ReadonlySet<string>): boolean {
   const claimed = entries.filter((entry) => {
     const claim = canvasClaim(entry, stems);
     return claim !== null && (claim.student.name !== '' || !ARCHIVE.test(entry.name));
@@ -124,13 +124,13 @@ function isCanvas(entries: readonly Named[], stems: ReadonlySet<string>): boolea
 }
 
 /** `submitters` comes from Gradescope's metadata, if the download has any. */
-export function layoutOf<Entry extends Named>(
+export function downloadLayoutOf<Entry extends NamedEntry>(
   entries: readonly Entry[],
-  submitters: ReadonlyMap<string, readonly Student[]> | null,
+  submitters: ReadonlyMap<string, readonly Submitter[]> | null,
 ): Layout<Entry> {
   // Some tools unpack a zip file from Windows into files with names such as `ann\acceptor.py`.
   const tops = entries.map((entry) => {
-    const [name = '', ...below] = entry.name.includes('\\') ? segmentsOf(entry.name) : [entry.name];
+    const [name = '', ...below] = entry.name.includes('\\') ? safePathSegments(entry.name) : [entry.name];
     return { entry, name, below, isFolder: entry.isFolder || below.length > 0 };
   });
   const stems = groupStems(tops);
@@ -168,11 +168,11 @@ export function layoutOf<Entry extends Named>(
 }
 
 /** Whether a submission's owner is known only from the name of its folder or archive. */
-export const isPlain = ({ name, students: [student] }: Submission<unknown>): boolean =>
+export const isOwnerFromFileName = ({ name, students: [student] }: Submission<unknown>): boolean =>
   student?.id === '' && [name, name.replace(ARCHIVE, '')].includes(student.name);
 
 /** Joins the parts of a download. A student whom an LMS lists in several of them gets one submission. */
-export function joined<Entry>(layouts: readonly Layout<Entry>[]): Layout<Entry> {
+export function mergeLayouts<Entry>(layouts: readonly Layout<Entry>[]): Layout<Entry> {
   const byOwner = new Map<unknown, Submission<Entry>>();
   for (const layout of layouts) {
     const before = new Map(byOwner);

@@ -3,20 +3,20 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Role } from '../../../shared/learning/lab/role.ts';
-import { absentProgram, withSlashes } from './command-words.ts';
-import { findProgram, listOf, notFound, plainPath, type Launch } from './find-program.ts';
-import { levelsOf, makeWorkingCopy } from './working-copy.ts';
+import { missingProgramFile, withSlashes } from './command-words.ts';
+import { findProgram, fileListWords, notFound, plainPath, type LaunchSpec } from './find-program.ts';
+import { filesByDepth, makeWorkingCopy } from './working-copy.ts';
 
 /** The folder may be a student's home, so the search for advice stays shallow. */
 const DEPTH = 3;
 
 /** Looks for the program as `grade` does, in a copy that lasts as long as this process. The note is for the student. */
-export async function relocate(
+export async function relocateProgram(
   role: Role,
   command: readonly string[],
   cwd: string,
-): Promise<{ launch?: Launch; note: string }> {
-  const wanted = absentProgram(command, cwd) ?? role.name;
+): Promise<{ launch?: LaunchSpec; note: string }> {
+  const wanted = missingProgramFile(command, cwd) ?? role.name;
   const absence = `There is no ${wanted} at the top of the submission`;
   try {
     const scratch = mkdtempSync(path.join(tmpdir(), 'three-armies-check-'));
@@ -39,13 +39,13 @@ export async function relocate(
 }
 
 /** Names the files nearby that the command may have meant. */
-export function adviceOn(command: readonly string[], cwd: string): string | undefined {
-  const wanted = absentProgram(command, cwd) ?? '';
+export function nearbyFilesAdvice(command: readonly string[], cwd: string): string | undefined {
+  const wanted = missingProgramFile(command, cwd) ?? '';
   const nameOf = (file: string): string => path.basename(plainPath(file.replaceAll('\\', path.sep)));
   try {
-    const files = levelsOf(cwd, DEPTH).flat();
+    const files = filesByDepth(cwd, DEPTH).flat();
     const near = files.filter((file) => nameOf(file) === nameOf(wanted));
-    return near.length === 0 ? undefined : `There is no ${wanted} in this folder. Did you mean ${listOf(near)}?`;
+    return near.length === 0 ? undefined : `There is no ${wanted} in this folder. Did you mean ${fileListWords(near)}?`;
   } catch {
     // A folder can't be read.
     return undefined;

@@ -18,9 +18,9 @@ import { decodeFile } from '../../../shared/files/text-file.ts';
 import type { Lab, Role } from '../../../shared/learning/lab/role.ts';
 import { LABS } from '../../../shared/protocols/labs.ts';
 import { FEEDBACK_MARK } from './download.ts';
-import { readTable, rolesAmong, withEdits, type Merged, type Table } from './edits.ts';
+import { readGradesTable, scoredRolesWords, withEdits, type Merged, type GradesTable } from './edits.ts';
 import { unusedName } from './file-names.ts';
-import { columnsFor, rowsOf, type Result, type Row } from './grades-csv.ts';
+import { columnsFor, gradeRowsOf, type Result, type Row } from './grades-csv.ts';
 
 /** What earlier runs have written, which shows what people have changed. It is stored in the `FEEDBACK_MARK` file. */
 interface Memory {
@@ -32,17 +32,17 @@ interface Memory {
 const hashOf = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex');
 
 /** An LMS expects commas, whatever the language of the machine. */
-const csvOf = ({ columns, rows }: Table): string =>
+const csvOf = ({ columns, rows }: GradesTable): string =>
   BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data: [...rows] });
 
-function losesTotals(earlier: Table, later: Table): boolean {
-  const markedIn = ({ rows }: Table): string[] =>
+function losesTotals(earlier: GradesTable, later: GradesTable): boolean {
+  const markedIn = ({ rows }: GradesTable): string[] =>
     rows.filter(({ total }) => total).map(({ submission, name, id }) => JSON.stringify([submission, name, id]));
   const kept = new Set(markedIn(later));
   return markedIn(earlier).some((student) => !kept.has(student));
 }
 
-export class Output {
+export class GradesWriter {
   readonly file: string;
   readonly feedback: string;
   /** The copies that this run has made of edited files, and of totals that it has replaced with blanks. */
@@ -52,7 +52,7 @@ export class Output {
   readonly #seed: string;
   readonly #memory: Memory;
   /** A copy that was made only because totals were blanked. It is removed once they all have a value again. */
-  #spare: { readonly copy: string; readonly table: Table } | null = null;
+  #spare: { readonly copy: string; readonly table: GradesTable } | null = null;
 
   /** Throws if the file or the folder exists and isn't from grading this lab. */
   constructor(file: string, lab: Lab, roles: readonly Role[], seed: string) {
@@ -115,20 +115,20 @@ export class Output {
     }
   }
 
-  #tableOf(results: readonly Result[]): Table {
+  #tableOf(results: readonly Result[]): GradesTable {
     const pathIn = (name: string) => (file: string) => this.#relative(path.join(this.feedback, name, file));
-    const rows = results.flatMap((result) => rowsOf(result, this.#seed, pathIn(result.submission.name)));
+    const rows = results.flatMap((result) => gradeRowsOf(result, this.#seed, pathIn(result.submission.name)));
     return { columns: columnsFor(this.#roles), rows };
   }
 
-  #read(): Table {
+  #read(): GradesTable {
     const bytes = existsSync(this.file) ? readFileSync(this.file) : Buffer.alloc(0);
     if (bytes.length === 0) return { columns: [], rows: [] };
     const decoded = decodeFile(bytes);
-    const table = readTable(decoded.ok ? decoded.text : bytes.toString('latin1'), this.#lab);
+    const table = readGradesTable(decoded.ok ? decoded.text : bytes.toString('latin1'), this.#lab);
     if (table === null) throw new Error("it already exists, and can't be read as a table from this command");
     if (!decoded.ok) throw new Error('its edits can be kept only if you save it as "CSV UTF-8"');
-    const labs = LABS.filter((lab) => rolesAmong(table.columns, lab) !== '');
+    const labs = LABS.filter((lab) => scoredRolesWords(table.columns, lab) !== '');
     if (labs.length > 0 && !labs.includes(this.#lab)) throw new Error('it has the grades of another lab');
     return table;
   }

@@ -13,7 +13,7 @@ const MARK = 'THREE_ARMIES_CHECK';
 const WATCHDOG_MS = 250;
 const MOST_SWEEPS = 100;
 
-export interface Ended {
+export interface CheckOutput {
   readonly stdout: string;
   readonly stderr: string;
 }
@@ -25,7 +25,7 @@ function executable(): readonly string[] {
 }
 
 /** `kill` ends the check at once. */
-export async function runCheck(args: readonly string[], cwd: string, kill: AbortSignal): Promise<Ended> {
+export async function runCheck(args: readonly string[], cwd: string, kill: AbortSignal): Promise<CheckOutput> {
   kill.throwIfAborted();
   const id = randomUUID();
   // Detached, or Ctrl+C would reach the check first, and its death would be held against the student.

@@ -4,15 +4,15 @@ import { chmod, copyFile, mkdir, readlink, rename, rm, stat, symlink } from 'nod
 import path from 'node:path';
 import { decodeStrictly, MEGABYTE, unicodeOf } from '../../../shared/files/text-file.ts';
 import { ArchiveError, Budget, unpack } from './archives.ts';
-import { inside, type Entry } from './download.ts';
+import { joinPathBytes, type Entry } from './download.ts';
 import {
   ARCHIVE,
   CLUTTER,
   CODE,
   decodeName,
-  DOCUMENT,
+  DOCUMENT_PATTERN,
   originalName,
-  segmentsOf,
+  safePathSegments,
   unusedName,
   wordPattern,
 } from './file-names.ts';
@@ -45,12 +45,12 @@ export async function makeWorkingCopy(
   const links: { destination: string; file: string }[] = [];
   const copy = async (source: Buffer, name: string, isFolder: boolean, listed?: string): Promise<void> => {
     stop.throwIfAborted();
-    const target = path.join(root, ...segmentsOf(name));
+    const target = path.join(root, ...safePathSegments(name));
     if (!isFolder && !name.endsWith('\\')) return names.add(await copyExecutable(source, target), target, listed);
     if (name !== '') names.add(target, target, listed);
     await mkdir(target, { recursive: true });
     for (const entry of isFolder ? readdirSync(source, { withFileTypes: true, encoding: 'buffer' }) : []) {
-      const [from, own] = [inside(source, entry.name), decodeName(entry.name)];
+      const [from, own] = [joinPathBytes(source, entry.name), decodeName(entry.name)];
       if (entry.isDirectory() || entry.isFile()) await copy(from, `${name}/${own}`, entry.isDirectory());
       else if (entry.isSymbolicLink()) links.push({ destination: await readlink(from), file: path.join(target, own) });
     }
@@ -60,10 +60,10 @@ export async function makeWorkingCopy(
   for (const { destination, file } of links) await symlink(destination, file);
 
   const unopened = await unpackArchives(root, names, stop);
-  const files = levelsOf(root).flat();
+  const files = filesByDepth(root).flat();
   for (const file of files) repairEncoding(path.join(root, file));
   restoreNames(root, names, files, commands);
-  const levels = levelsOf(root);
+  const levels = filesByDepth(root);
   if (process.platform !== 'win32') for (const file of levels.flat()) repairScript(path.join(root, file));
   return { root, levels, unopened, names };
 }
@@ -84,7 +84,7 @@ async function unpackArchives(root: string, names: FormerNames, stop: AbortSigna
   const isWaiting = (file: string): boolean =>
     ARCHIVE.test(file) && !tried.has(file) && lstatSync(path.join(root, file)).isFile();
   for (let depth = 0; depth <= DEEPEST_NESTING; depth += 1) {
-    const archives = levelsOf(root).flat().filter(isWaiting);
+    const archives = filesByDepth(root).flat().filter(isWaiting);
     if (archives.length === 0) break;
     for (const name of archives) {
       tried.add(name);
@@ -112,7 +112,7 @@ async function unpackArchives(root: string, names: FormerNames, stop: AbortSigna
 }
 
 /** Lists the files as `WorkingCopy.levels` does. Links to folders aren't followed, because they can form a cycle. */
-export function levelsOf(root: string, depth = Infinity): string[][] {
+export function filesByDepth(root: string, depth = Infinity): string[][] {
   const levels: string[][] = [];
   let postponed: string[] = [];
   for (let folders = ['']; folders.length > 0 && levels.length < depth;) {
@@ -137,7 +137,7 @@ export function levelsOf(root: string, depth = Infinity): string[][] {
 }
 
 /** The bytes of a file as Latin-1, or nothing if it is a link, large or binary. */
-export function sourceOf(file: string): string {
+export function readSourceText(file: string): string {
   const stats = lstatSync(file, { throwIfNoEntry: false });
   const text = stats?.isFile() === true && stats.size < MEGABYTE ? readFileSync(file, 'latin1') : '';
   return text.includes('\0') ? '' : text;
@@ -146,14 +146,16 @@ export function sourceOf(file: string): string {
 /** Whether another of the files refers to this one by its name, as an import does. */
 export function isMentioned(root: string, files: readonly string[], file: string): boolean {
   const word = new RegExp(wordPattern(path.parse(file).name));
-  return files.some((other) => other !== file && !DOCUMENT.test(other) && word.test(sourceOf(path.join(root, other))));
+  return files.some(
+    (other) => other !== file && !DOCUMENT_PATTERN.test(other) && word.test(readSourceText(path.join(root, other))),
+  );
 }
 
 /** Renames `helper-1.py` to `helper.py`, so that it can be imported, unless the student has chosen that name. */
 function restoreNames(root: string, names: FormerNames, files: readonly string[], commands: string): void {
   const originalOf = (file: string): string => path.join(path.dirname(file), originalName(path.basename(file)));
   const originals = files.map(originalOf);
-  const sources = files.filter((file) => !DOCUMENT.test(originalOf(file)) && !ARCHIVE.test(file));
+  const sources = files.filter((file) => !DOCUMENT_PATTERN.test(originalOf(file)) && !ARCHIVE.test(file));
   for (const file of sources) {
     const original = originalOf(file);
     if (original === file || originals.indexOf(original) !== originals.lastIndexOf(original)) continue;
@@ -183,7 +185,7 @@ function repairEncoding(file: string): void {
 
 /** Neither the system nor a shell can read a script with a byte order mark or CRLF. */
 function repairScript(file: string): void {
-  const source = sourceOf(file);
+  const source = readSourceText(file);
   const repaired = source.replace(/^\xEF\xBB\xBF/, '').replaceAll('\r\n', '\n');
   if (repaired !== source && isScript(file, source)) writeFileSync(file, repaired, 'latin1');
 }

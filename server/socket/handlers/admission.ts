@@ -11,7 +11,7 @@ import type { Room } from '../../../shared/host/room/room.ts';
 import { tidyName } from '../../../shared/engine/room/names.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
-import { hashOf } from '../../system/random-ids.ts';
+import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { findRoom } from './join.ts';
 import { asInstructor, introduce } from './preconditions.ts';
@@ -22,13 +22,13 @@ interface Claim extends SelfIdentification {
   readonly again: boolean;
 }
 
-export const ADMISSION = {
+export const ADMISSION_HANDLERS = {
   claim: async (session, { code, token, ...rest }) => {
     const { deps, throttle } = session;
     const find = async () => (await deps.classes.find(code)) ?? findRoom(code, deps);
     const found = await throttle.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));
     if ('ok' in found) return found;
-    const claim = { ...rest, token: hashOf(token) };
+    const claim = { ...rest, token: hashToken(token) };
     if (!(found instanceof Classroom)) return claimInRoom(found, claim);
     if (found.state.rehearsal === 'ended') return refused('rehearsal-ended');
     const introduced = await introduce(found, claim, session);

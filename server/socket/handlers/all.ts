@@ -1,29 +1,29 @@
 import type { Api, Handlers } from '../session.ts';
-import { ASSIGNMENT } from './assignment.ts';
-import { ADMISSION } from './admission.ts';
-import { CLASS } from './class.ts';
-import { DEBRIEF } from './debrief.ts';
-import { INSTRUCTOR_ONLY } from './instructor.ts';
-import { JOIN } from './join.ts';
-import { MARKS } from './marks.ts';
+import { ASSIGNMENT_HANDLERS } from './assignment.ts';
+import { ADMISSION_HANDLERS } from './admission.ts';
+import { CLASS_HANDLERS } from './class.ts';
+import { DEBRIEF_HANDLERS } from './debrief.ts';
+import { INSTRUCTOR_HANDLERS } from './instructor.ts';
+import { JOIN_HANDLERS } from './join.ts';
+import { MARKS_HANDLERS } from './marks.ts';
 import { RECORDS } from './records.ts';
-import { SIGN_IN } from './sign-in.ts';
+import { SIGN_IN_HANDLERS } from './sign-in.ts';
 import { ROOM_HANDLERS } from '../../../shared/host/requests/room-requests.ts';
 import type { BaseProtocols } from '../../../shared/full-protocol.ts';
 import { requestSchemas } from '../../../shared/wire/schemas.ts';
 import { checkAccess } from '../access.ts';
 
 export const HANDLERS: Handlers = {
-  ...JOIN,
+  ...JOIN_HANDLERS,
   ...ROOM_HANDLERS,
-  ...ADMISSION,
-  ...CLASS,
-  ...INSTRUCTOR_ONLY,
-  ...ASSIGNMENT,
-  ...MARKS,
+  ...ADMISSION_HANDLERS,
+  ...CLASS_HANDLERS,
+  ...INSTRUCTOR_HANDLERS,
+  ...ASSIGNMENT_HANDLERS,
+  ...MARKS_HANDLERS,
   ...RECORDS,
-  ...SIGN_IN,
-  ...DEBRIEF,
+  ...SIGN_IN_HANDLERS,
+  ...DEBRIEF_HANDLERS,
 };
 
 export function createApi(protocols: BaseProtocols): Api {

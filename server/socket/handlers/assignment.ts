@@ -14,14 +14,14 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView } from '../../../shared/class/questions/worksheets.ts';
 import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/host/class/assignment-views.ts';
-import { hashOf } from '../../system/random-ids.ts';
+import { hashToken } from '../../system/random-ids.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
-import type { Handlers, Session } from '../session.ts';
-import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
+import type { Handlers, SocketSession } from '../session.ts';
+import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
 
-export const ASSIGNMENT = {
+export const ASSIGNMENT_HANDLERS = {
   assignment: withClassCode((classroom, { assignment: number, as }) => {
     const { state, names } = classroom;
     const assignment = assignmentIn(state, number);
@@ -37,7 +37,7 @@ export const ASSIGNMENT = {
       extensionOf(holder?.record ?? null, number),
       names.sectionOf(holder?.record?.id ?? ''),
     );
-    const onSheet = holder === null && as !== undefined ? classroom.attempts.holderOf(number, hashOf(as)) : null;
+    const onSheet = holder === null && as !== undefined ? classroom.attempts.holderOf(number, hashToken(as)) : null;
     const reader = onSheet === null || 'ok' in onSheet ? holder : onSheet;
     const isExtended = (one: StudentRecord): boolean =>
       isAcceptingWork(assignment, now, extensionOf(one, number), names.sectionOf(one.id));
@@ -57,10 +57,10 @@ export const ASSIGNMENT = {
 
   attempt: withClassCode(async (classroom, { assignment, role, token, worksheet, ...said }, session) => {
     const caller = worksheet
-      ? { holder: () => classroom.attempts.holderOf(assignment, hashOf(worksheet.token)) }
+      ? { holder: () => classroom.attempts.holderOf(assignment, hashToken(worksheet.token)) }
       : await callerOf(classroom, said, session);
     if ('ok' in caller) return caller;
-    const tokenHash = hashOf(token);
+    const tokenHash = hashToken(token);
     const begin = async (): Promise<Answer<'attempt'>> => {
       const begun = await classroom.attempts.begin({
         assignment,
@@ -71,7 +71,7 @@ export const ASSIGNMENT = {
         version: session.version,
       });
       if ('ok' in begun) return begun;
-      const label = numberedAs(classroom.names.of(begun.person), 'name' in caller ? caller.name : '');
+      const label = numberedNameOnly(classroom.names.of(begun.person), 'name' in caller ? caller.name : '');
       return { ok: true, code: begun.room, token, number: begun.number, ...label };
     };
     // A retry after a lost response does not count as a new attempt.
@@ -81,7 +81,7 @@ export const ASSIGNMENT = {
   beginWorksheet: withClassCode(async (classroom, { code, assignment, token, ...said }, session) => {
     const caller = await callerOf(classroom, said, session);
     if ('ok' in caller) return caller;
-    const tokenHash = hashOf(token);
+    const tokenHash = hashToken(token);
     const begin = async (): Promise<Answer<'beginWorksheet'>> => {
       const sheet = await classroom.attempts.beginWorksheet({ assignment, caller, tokenHash });
       if ('ok' in sheet) return sheet;
@@ -89,7 +89,7 @@ export const ASSIGNMENT = {
         ok: true,
         code,
         token,
-        ...numberedAs(classroom.names.of(sheet.person), 'name' in caller ? caller.name : ''),
+        ...numberedNameOnly(classroom.names.of(sheet.person), 'name' in caller ? caller.name : ''),
       };
     };
     return worksheetByToken(classroom.state, assignment, tokenHash) ? begin() : session.throttle.open('attempt', begin);
@@ -98,7 +98,7 @@ export const ASSIGNMENT = {
   worksheet: withClassCode(async (classroom, { assignment: number, token, command }, { deps }) => {
     const assignment = assignmentIn(classroom.state, number);
     if (assignment === null || !('task' in assignment)) return refused('unknown-assignment');
-    const holder = classroom.attempts.holderOf(number, hashOf(token));
+    const holder = classroom.attempts.holderOf(number, hashToken(token));
     if ('ok' in holder) return holder;
     const { person } = holder.sheet;
     if (command !== undefined) {
@@ -111,7 +111,7 @@ export const ASSIGNMENT = {
       if (refusal !== null) return refusal;
     }
     const state = await classroom.archive.recall({ assignment: number }, person);
-    const sheet = worksheetByToken(classroom.state, number, hashOf(token)) ?? holder.sheet;
+    const sheet = worksheetByToken(classroom.state, number, hashToken(token)) ?? holder.sheet;
     const now = classroom.now();
     const sealed = isSealed(state, classroom.names.register, number, now);
     return { ok: true, worksheet: worksheetView(classroom.protocols, state, assignment.task, sheet, sealed, now) };
@@ -132,7 +132,7 @@ export const ASSIGNMENT = {
 async function callerOf(
   classroom: Classroom,
   { as, name, ...said }: Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>,
-  session: Session,
+  session: SocketSession,
 ): Promise<AttemptCaller | Refused> {
   if (as !== undefined) {
     const holder = () => classroom.enrolment.holderOf(as);

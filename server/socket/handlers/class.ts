@@ -3,21 +3,21 @@ import { timingSafeEqual } from 'node:crypto';
 import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../shared/class/model/people.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { respondTo } from '../../../shared/host/requests/result.ts';
-import { hashOf } from '../../system/random-ids.ts';
+import { hashToken } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { ADDED_LINKS_SINCE, IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import { LastViews } from '../../../shared/wire/view-patches.ts';
-import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
+import { hashPassphrase, matchesPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
-import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
-import { founderOf, tieOwner } from './sign-in.ts';
+import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
+import { classCreatorOf, linkOwnerAccount } from './sign-in.ts';
 import { teacherByToken } from '../../../shared/class/state/students.ts';
 import { sittingOf } from '../../../shared/class/state/sittings.ts';
 
-export const CLASS = {
+export const CLASS_HANDLERS = {
   openClass: async ({ deps, throttle }, { token, settings, plan, passphrase, password, proof, mustTie, rehearsal }) => {
     const { classes, classPassword } = deps;
-    const founder = await founderOf(proof, mustTie === true && rehearsal !== true, deps);
+    const founder = await classCreatorOf(proof, mustTie === true && rehearsal !== true, deps);
     if (founder !== null && 'ok' in founder) return founder;
     if (classPassword !== null) {
       const isRight = () => Promise.resolve(isSame(password ?? '', classPassword));
@@ -29,11 +29,11 @@ export const CLASS = {
     if (deps.disk.isNearlyFull) return refused('storage-full');
     return throttle.open('class', async () => {
       const hashed = () => hashPassphrase(passphrase ?? null);
-      const opened = await classes.open(hashOf(token), hashed, settings, plan, rehearsal);
+      const opened = await classes.open(hashToken(token), hashed, settings, plan, rehearsal);
       if ('ok' in opened) return opened;
       const answer = { ok: true, code: opened.code, token } as const;
       if (founder === null || rehearsal === true) return answer;
-      return (await tieOwner(opened, founder, hashOf(token))) ?? { ...answer, tied: true };
+      return (await linkOwnerAccount(opened, founder, hashToken(token))) ?? { ...answer, tied: true };
     });
   },
 
@@ -43,7 +43,7 @@ export const CLASS = {
     if ('ok' in introduction) return introduction;
     const { name } = introduction;
     const { enrolment } = classroom;
-    const hash = hashOf(token);
+    const hash = hashToken(token);
     const { arrivals } = deps.rateLimits;
     const wait = await arrivals.waitFor(code, throttle.address);
     if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
@@ -58,12 +58,12 @@ export const CLASS = {
     // Only admitted students count, so refused requests cannot lock others out.
     if (isNew) await arrivals.count(code, throttle.address);
     classroom.claims.withdraw(hash);
-    return { ok: true, code, token, ...numberedAs(classroom.names.of(student), name) };
+    return { ok: true, code, token, ...numberedNameOnly(classroom.names.of(student), name) };
   }),
 
   enterClass: async (session, { code, token, patches = false, attended, sitIn }) => {
     const classroom = await session.deps.classes.find(code);
-    const who = classroom?.whoHas(hashOf(token)) ?? null;
+    const who = classroom?.whoHas(hashToken(token)) ?? null;
     if (classroom === null || who === null) return refused('bad-token');
     return async (respond) => {
       // A client that has disconnected meanwhile must not stay marked as present forever.
@@ -71,7 +71,7 @@ export const CLASS = {
         respond(refused('moved'));
         return;
       }
-      const subscriber = session.enterClass(classroom, who, teacherByToken(classroom.state, hashOf(token))?.id);
+      const subscriber = session.enterClass(classroom, who, teacherByToken(classroom.state, hashToken(token))?.id);
       if (attended === undefined || attended === sittingOf(classroom.decided).meeting)
         classroom.term.welcome(who, sitIn);
       const view = classroom.viewFor(subscriber);
@@ -97,11 +97,14 @@ export const CLASS = {
   }),
 
   recover: withClassCode(async (classroom, { code, passphrase, token }, { throttle, version }) => {
-    const isRight = () => isPassphrase(passphrase, classroom.state.passphrase);
+    const isRight = () => matchesPassphrase(passphrase, classroom.state.passphrase);
     const refusal = await throttle.unlock(code, isRight, refused('wrong-passphrase'));
     if (refusal !== null) return refusal;
     return respondTo((answer) => {
-      classroom.runInternal({ type: version < ADDED_LINKS_SINCE ? 'relink' : 'add-link', link: hashOf(token) }, answer);
+      classroom.runInternal(
+        { type: version < ADDED_LINKS_SINCE ? 'relink' : 'add-link', link: hashToken(token) },
+        answer,
+      );
     });
   }),
 
@@ -133,5 +136,5 @@ export const CLASS = {
 
 /** Compares in constant time. */
 function isSame(given: string, secret: string): boolean {
-  return timingSafeEqual(Buffer.from(hashOf(given)), Buffer.from(hashOf(secret)));
+  return timingSafeEqual(Buffer.from(hashToken(given)), Buffer.from(hashToken(secret)));
 }

@@ -7,7 +7,7 @@ import type { EnteredRoom } from '../../../shared/host/requests/entered-rooms.ts
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { SocketDeps } from '../deps.ts';
-import type { Handlers, Session, ClassPlace } from '../session.ts';
+import type { Handlers, SocketSession, EnteredClass } from '../session.ts';
 import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 
 /** One audience member's access to the debrief. */
@@ -23,7 +23,7 @@ export interface DebriefAccess {
   readonly readRecord: (session: string) => Promise<string>;
 }
 
-export const DEBRIEF = {
+export const DEBRIEF_HANDLERS = {
   lead: inAudience(async (audience, { cursor }) => {
     const refusal = await moveCursor(audience, cursor);
     return refusal ?? { ok: true, ...audience.presenter.followers };
@@ -47,7 +47,7 @@ export const DEBRIEF = {
 function inAudience<Payload extends { readonly room?: string }, Given>(
   serve: (audience: DebriefAccess, payload: Payload) => Given,
 ) {
-  return (session: Session, payload: Payload): Given | Refused => {
+  return (session: SocketSession, payload: Payload): Given | Refused => {
     const { deps, places, class: inClass } = session;
     if (payload.room === undefined && inClass !== null) return serve(accessInClass(inClass, deps), payload);
     const place = places.in(payload.room);
@@ -92,7 +92,7 @@ function accessInRoom({ room, subscriber }: EnteredRoom, { verdicts }: SocketDep
 }
 
 /** In a class, the instructor can present any finished game. */
-function accessInClass({ classroom, subscriber }: ClassPlace, { verdicts }: SocketDeps): DebriefAccess {
+function accessInClass({ classroom, subscriber }: EnteredClass, { verdicts }: SocketDeps): DebriefAccess {
   const { who } = subscriber;
   const teaches = who === INSTRUCTOR;
   return {

@@ -11,10 +11,10 @@ import { draftIn } from '../../../shared/class/state/assignments.ts';
 import { findClassGame } from '../../../shared/class/state/games.ts';
 import type { RuleBreak } from '../../../shared/class/marks/activity-by-person.ts';
 import { respondTo } from '../../../shared/host/requests/result.ts';
-import { hashOf } from '../../system/random-ids.ts';
+import { hashToken } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Handlers, Session } from '../session.ts';
+import type { Handlers, SocketSession } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
 import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 import type { ClassState } from '../../../shared/class/model/class.ts';
@@ -26,7 +26,7 @@ import { attendanceAt } from '../../../shared/class/marks/attendance.ts';
 /** In characters. This many can arrive over a slow link before the request times out. */
 const PART_SIZE = 250_000;
 
-export const INSTRUCTOR_ONLY = {
+export const INSTRUCTOR_HANDLERS = {
   teach: asInstructor((classroom, { id, command, step }, { author, version }) => {
     const chosen = command.type === 'assign' ? (command.records ?? []) : [];
     if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
@@ -36,7 +36,7 @@ export const INSTRUCTOR_ONLY = {
 
   relink: asInstructor((classroom, { token }) =>
     respondTo((answer) => {
-      classroom.runInternal({ type: 'relink', link: hashOf(token) }, answer);
+      classroom.runInternal({ type: 'relink', link: hashToken(token) }, answer);
     }),
   ),
 
@@ -158,17 +158,17 @@ export function materialHandler(adapt = (whole: Material): Material => whole) {
   return asInstructor((classroom, { part }: Requests['material']) => {
     const { parts, digest } = known([classroom.state], () => {
       const whole = adapt(materialOf(classroom.protocols, classroom.state, classroom.meetings));
-      return { parts: splitMaterial(whole, PART_SIZE), digest: hashOf(JSON.stringify(whole)) };
+      return { parts: splitMaterial(whole, PART_SIZE), digest: hashToken(JSON.stringify(whole)) };
     });
     return { ok: true, material: parts[part] ?? NO_MATERIAL, parts: parts.length, digest } as const;
   });
 }
 
-function playersIn({ members }: ClassState, room: string, sees: Session['sees']): ReadonlyMap<string, string> {
+function playersIn({ members }: ClassState, room: string, sees: SocketSession['sees']): ReadonlyMap<string, string> {
   return new Map([...(members.get(room) ?? [])].filter(([, student]) => sees(student)));
 }
 
-function narrowed<One extends Subject>(subject: One, sees: Session['sees']): One {
+function narrowed<One extends Subject>(subject: One, sees: SocketSession['sees']): One {
   const { origin } = subject;
   return { ...subject, origin: origin && { ...origin, students: origin.students.filter(sees) } };
 }

@@ -10,9 +10,9 @@ import { nameTakenRefusal, refused } from '../../../shared/wire/refusal.ts';
 import type { RoomCard } from '../../../shared/wire/room-view.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers } from '../session.ts';
-import { numberedAs } from './preconditions.ts';
+import { numberedNameOnly } from './preconditions.ts';
 
-export const JOIN = {
+export const JOIN_HANDLERS = {
   open: async ({ deps, throttle }, { name, settings }) => {
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');
@@ -45,11 +45,11 @@ export const JOIN = {
     const isNew = members.find(deps.tokenHash(own)) === null;
     const label = namesake ? uniqueName(tidy, members.namesInUse) : tidy;
     if (isNew && members.isTaken(label)) return nameTakenRefusal(label, members.namesInUse);
-    if (isNew && !members.isOpen) return refused('ask-host', numberedAs(label, tidy));
+    if (isNew && !members.isOpen) return refused('ask-host', numberedNameOnly(label, tidy));
     if (isNew && wait > 0) return refused('too-many', { seconds: wait });
     const joined = await members.join(label, own);
     if (isNew && joined.ok) await joins.count(code, throttle.address);
-    return joined.ok && isNew ? { ...joined, ...numberedAs(label, tidy) } : joined;
+    return joined.ok && isNew ? { ...joined, ...numberedNameOnly(label, tidy) } : joined;
   },
 } satisfies Partial<Handlers>;
 

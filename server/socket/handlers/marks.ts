@@ -15,13 +15,13 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { UPLOADS_SINCE } from '../../../shared/wire/wire.ts';
-import { hashOf } from '../../system/random-ids.ts';
+import { hashToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 import { storedScopes } from '../../../shared/class/state/sittings.ts';
 import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';
 
-export const MARKS = {
+export const MARKS_HANDLERS = {
   marks: asInstructor(async (classroom, { scope }, { sees }) => {
     const { protocols } = classroom;
     const visible = <Mark>(all: Readonly<Record<string, Mark>>) =>
@@ -99,7 +99,7 @@ export const MARKS = {
   },
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {
-    const attempt = attemptByToken(classroom.state, hashOf(token));
+    const attempt = attemptByToken(classroom.state, hashToken(token));
     if (attempt === null) return refused('bad-token');
     if (attempt.lesson !== undefined) return refused('not-offered');
     const { assignment, person, session } = attempt;

@@ -5,13 +5,13 @@ import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { isNamesake, sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
-import type { Session } from '../session.ts';
+import type { SocketSession } from '../session.ts';
 
-type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, session: Session) => Given;
+type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, session: SocketSession) => Given;
 
 /** Wraps a handler that requires the socket to have entered a class as its instructor. */
 export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Given>) {
-  return (session: Session, payload: Payload): Given | Refused => {
+  return (session: SocketSession, payload: Payload): Given | Refused => {
     const place = session.class;
     if (place === null) return refused('not-entered');
     return place.subscriber.who === INSTRUCTOR ? serve(place.classroom, payload, session) : refused('not-instructor');
@@ -22,7 +22,7 @@ export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Gi
 export function withClassCode<Payload extends { readonly code: string }, Given>(
   serve: Serve<Classroom, Payload, Given | Promise<Given>>,
 ) {
-  return async (session: Session, payload: Payload): Promise<Given | Refused> => {
+  return async (session: SocketSession, payload: Payload): Promise<Given | Refused> => {
     const { code } = payload;
     const find = () => session.deps.classes.find(code);
     const classroom = await session.throttle.lookUp(code, find, refused('unknown-class', { code }));
@@ -35,7 +35,7 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
 export async function introduce<Said extends SelfIdentification>(
   { code, names }: Classroom,
   said: Said,
-  { throttle, version }: Session,
+  { throttle, version }: SocketSession,
 ): Promise<Said | Refused> {
   const name = tidyName(said.name);
   if (name === null) return refused('bad-name');
@@ -47,6 +47,6 @@ export async function introduce<Said extends SelfIdentification>(
 }
 
 /** Returns the label only if it is the sender's name with a number. Any other label stays private, because it may be an id. */
-export function numberedAs(label: string | null, name: string): { readonly name?: string } {
+export function numberedNameOnly(label: string | null, name: string): { readonly name?: string } {
   return label !== null && isNamesake(label, name) && !sameName(label, name) ? { name: label } : {};
 }

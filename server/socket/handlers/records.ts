@@ -9,7 +9,7 @@ import { respondTo } from '../../../shared/host/requests/result.ts';
 import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { MARK_DETAILS_SINCE } from '../../../shared/wire/wire.ts';
-import { hashOf, newToken } from '../../system/random-ids.ts';
+import { hashToken, newToken } from '../../system/random-ids.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 import { withSection } from '../../../shared/class/students/sections.ts';
@@ -70,7 +70,7 @@ export const RECORDS = {
     const record = recordWithLink(names.register, link);
     if (record === null) return refused('bad-personal-link');
     const name = nameIn(record, names.of) ?? record.id;
-    return { ok: true, code, token: link, name, in: classroom.expects(hashOf(link)) };
+    return { ok: true, code, token: link, name, in: classroom.expects(hashToken(link)) };
   }),
 
   nameStudent: asInstructor(async (classroom, { student: who, name, key }) => {

@@ -5,13 +5,13 @@ import { waitingAccountViews } from '../../../shared/class/students/accounts.ts'
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { AccountClass } from '../../../shared/wire/wire.ts';
-import { tokenOf, type SignedIn } from '../../sign-in/sign-in.ts';
-import { hashOf, newToken } from '../../system/random-ids.ts';
+import { deriveToken, type SignedInUser } from '../../sign-in/sign-in.ts';
+import { hashToken, newToken } from '../../system/random-ids.ts';
 import type { SocketDeps } from '../deps.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 
-export const SIGN_IN = {
+export const SIGN_IN_HANDLERS = {
   beginSignIn: ({ deps: { signIn } }, { to, fresh = false }) => ('ok' in signIn ? signIn : signIn.begin(to, fresh)),
 
   finishSignIn: ({ deps: { signIn } }, { flow, response }) => ('ok' in signIn ? signIn : signIn.finish(flow, response)),
@@ -45,31 +45,31 @@ export const SIGN_IN = {
       const ties = (await classroom.teamAccounts.ties()).filter(({ person }) => person === who.account.person);
       const best = ties.find(({ teacher }) => ties.every((other) => hasRole(teacher, other.teacher.role)));
       const { code, name } = classroom.state;
-      if (best !== undefined) classes.push({ code, token: tokenOf(who, best.salt), ...(name && { name }) });
+      if (best !== undefined) classes.push({ code, token: deriveToken(who, best.salt), ...(name && { name }) });
     }
     return { ok: true, classes };
   },
 } satisfies Partial<Handlers>;
 
-function read(proof: string, { signIn }: SocketDeps): Promise<SignedIn | Refused> {
+function read(proof: string, { signIn }: SocketDeps): Promise<SignedInUser | Refused> {
   return 'ok' in signIn ? Promise.resolve(signIn) : signIn.read(proof);
 }
 
-function tie(classroom: Classroom, id: TeacherId, who: SignedIn, seen: ClassState): Promise<Refused | null> {
+function tie(classroom: Classroom, id: TeacherId, who: SignedInUser, seen: ClassState): Promise<Refused | null> {
   const salt = newToken();
   const { person, label } = who.account;
-  return classroom.teamAccounts.tie(id, { person, label, salt, link: hashOf(tokenOf(who, salt)) }, seen);
+  return classroom.teamAccounts.tie(id, { person, label, salt, link: hashToken(deriveToken(who, salt)) }, seen);
 }
 
 /**
  * The signed-in account that starts a class, null if there is none, or a refusal. A valid proof is needed only if the
  * server limits who may start classes, or with `mustTie`.
  */
-export async function founderOf(
+export async function classCreatorOf(
   proof: string | undefined,
   mustTie: boolean,
   deps: SocketDeps,
-): Promise<SignedIn | Refused | null> {
+): Promise<SignedInUser | Refused | null> {
   const who = proof === undefined ? null : await read(proof, deps);
   const signedIn = who === null || 'ok' in who ? null : who;
   if (signedIn === null && deps.limitsClasses) return refused('sign-in-required');
@@ -82,7 +82,7 @@ export async function founderOf(
   return refused('not-a-teacher', { label: signedIn.account.label });
 }
 
-export function tieOwner(classroom: Classroom, who: SignedIn, link: string): Promise<Refused | null> {
+export function linkOwnerAccount(classroom: Classroom, who: SignedInUser, link: string): Promise<Refused | null> {
   // A repeated `openClass` finds the class, whose link may have been replaced since.
   return tie(classroom, OWNER.id, who, { ...classroom.state, link });
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { chmodSync, copyFileSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { restore } from '../../../server/store/backup.ts';
+import { restoreBackup } from '../../../server/store/backup.ts';
 import { secondTab } from '../../support/live-return.ts';
 import { seatTable } from '../../support/live-table.ts';
 import { CLI, startProcess } from '../../support/server-process.ts';
@@ -67,7 +67,7 @@ test('an invalid backup or restore command prints a clear error, and writes noth
 test('restores in quick succession each keep the database that they replace', () => {
   const data = temporaryFolder();
   const backup = path.join(ROOT, 'test/compat/releases/50e81d61/backup.db');
-  for (let i = 0; i < 5; i += 1) restore(data, backup);
+  for (let i = 0; i < 5; i += 1) restoreBackup(data, backup);
   expect(readdirSync(data).filter((name) => name.includes('-before-'))).toHaveLength(4);
 });
 
@@ -75,7 +75,7 @@ test('a read-only backup is restored as a database that the server can write to'
   const [data, backup] = [temporaryFolder(), path.join(temporaryFolder(), 'backup.db')];
   copyFileSync(path.join(ROOT, 'test/compat/releases/50e81d61/backup.db'), backup);
   chmodSync(backup, 0o400);
-  restore(data, backup);
+  restoreBackup(data, backup);
   const databases = readdirSync(data).filter((name) => name.endsWith('.db'));
   expect(databases.map((name) => statSync(path.join(data, name)).mode & 0o600)).toEqual([0o600]);
 });

@@ -2,9 +2,9 @@ import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { runCommand } from '../../../server/commands/command.ts';
-import { recover } from '../../../server/commands/recover.ts';
-import { openFolder } from '../../../server/store/open-data-folder.ts';
-import { openDatabase } from '../../../server/store/open-postgres.ts';
+import { recoverCommand } from '../../../server/commands/recover.ts';
+import { openDataFolder } from '../../../server/store/open-data-folder.ts';
+import { openPostgres } from '../../../server/store/open-postgres.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { isInstalled } from '../../../tools/programs.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -26,7 +26,13 @@ async function run(env, ...args: readonly string[]): Promise<string> {
   for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
   const lines: string[] = [];
   const spies = ['log', 'error'].map((to) => vi.spyOn(console, to).mockImplementation((line) => lines.push(line)));
-  await runCommand(recover, { name: 'three-armies recover', args, cwd: '/', defaultData: '/nowhere', defaultSite: '' });
+  await runCommand(recoverCommand, {
+    name: 'three-armies recover',
+    args,
+    cwd: '/',
+    defaultData: '/nowhere',
+    defaultSite: '',
+  });
   const status = process.exitCode ?? 0;
   process.exitCode = undefined;
   for (const spy of spies) spy.mockRestore();
@@ -35,7 +41,7 @@ async function run(env, ...args: readonly string[]): Promise<string> {
 
 const tokenIn = (said: string): string => /^0 [^]*\/desk\/\w+#(\S+)/.exec(said)?.[1] ?? expect.fail(said);
 const storeAt = ({ DATA, DATABASE_URL }) =>
-  DATABASE_URL ? openDatabase(DATABASE_URL, console, { databaseMs: PATIENCE_MS }) : openFolder(DATA, console);
+  DATABASE_URL ? openPostgres(DATABASE_URL, console, { databaseMs: PATIENCE_MS }) : openDataFolder(DATA, console);
 
 async function serve(env) {
   const server = await startServer({ store: await storeAt(env), shared: 'DATABASE_URL' in env });

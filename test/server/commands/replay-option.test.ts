@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { loadGame } from '../../../server/commands/saved-games.ts';
+import { readSavedGame } from '../../../server/commands/saved-games.ts';
 import { LAB_ROLES } from '../../../shared/protocols/labs.ts';
 import { checkIn, PATIENT } from '../../support/programs/cli.ts';
 import { checkVariant } from '../../support/programs/raft-variants.ts';
@@ -56,7 +56,7 @@ describe.each([
     const failed = await failureOf(bug);
     const text = roleNamed(name).save(failed, 'game', null);
     const load = (content, role = name) =>
-      loadGame(path.join(folderWith({ game: content }), 'game'), roleNamed(role), LAB_ROLES);
+      readSavedGame(path.join(folderWith({ game: content }), 'game'), roleNamed(role), LAB_ROLES);
     const windows = `\uFEFF${text.replaceAll('\n', '\r\n')}`;
     for (const content of [text, windows, Buffer.from(windows, 'utf16le')])
       expect(load(content).steps).toEqual(failed.steps);
@@ -64,8 +64,8 @@ describe.each([
     for (const content of [...damaged, readFileSync('package.json')])
       expect(() => load(content)).toThrow('it is damaged');
     expect(() => load(text, 'proposer')).toThrow(`saved by "check ${name}"`);
-    expect(() => loadGame('absent', roleNamed(name), LAB_ROLES)).toThrow('no such file');
-    expect(() => loadGame('.', roleNamed(name), LAB_ROLES)).toThrow('not a file');
+    expect(() => readSavedGame('absent', roleNamed(name), LAB_ROLES)).toThrow('no such file');
+    expect(() => readSavedGame('.', roleNamed(name), LAB_ROLES)).toThrow('not a file');
   });
 });
 

@@ -4,7 +4,7 @@ import { sharedGuessCounter, type SharedGuessCounter } from '../../../server/lim
 import { LIMITS } from '../../../server/limits/limits.ts';
 import { newRateLimits } from '../../../server/limits/rate-limiters.ts';
 import type { Clock } from '../../../shared/host/base/clock.ts';
-import { openDatabase } from '../../../server/store/open-postgres.ts';
+import { openPostgres } from '../../../server/store/open-postgres.ts';
 import { isInstalled } from '../../../tools/programs.ts';
 import { fakeClock } from '../../../bench/support/fake-clock.ts';
 import { TEST_LIMITS } from '../../support/patience.ts';
@@ -50,7 +50,7 @@ test.runIf(isInstalled('PostgreSQL'))(
   'an address that has guessed too often at one server is throttled at the others too',
   async () => {
     const address = await newDatabase();
-    const store = await openDatabase(address, { warn: () => undefined }, TEST_LIMITS);
+    const store = await openPostgres(address, { warn: () => undefined }, TEST_LIMITS);
     if (typeof store === 'string') throw new Error(store);
     const [one, other] = [serverAt(address), serverAt(address)];
     for (let i = 0; i < MOST; i += 1) expect(await one()).toBe(true);

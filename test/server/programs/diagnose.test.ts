@@ -1,9 +1,9 @@
 /** Whose fault it is when a program doesn't answer, and which line of its stderr says why. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { diagnose } from '../../../server/programs/grading/diagnose.ts';
+import { diagnoseFailure } from '../../../server/programs/grading/diagnose.ts';
 import { findProgram } from '../../../server/programs/grading/find-program.ts';
 import { Program } from '../../../server/programs/program.ts';
-import { errorMessageIn, showStderr, stderrShownIn } from '../../../server/programs/stderr.ts';
+import { errorMessageIn, stderrExcerpt, stderrInExcerpt } from '../../../server/programs/stderr.ts';
 import { initFor, readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { folderWith, uploaded } from '../../support/programs/uploads.ts';
@@ -26,7 +26,7 @@ async function obstacleOf(files, line) {
   });
   const { message: error } = await program.ask(initFor('A1', 3, null)).catch((thrown) => thrown);
   program.stop();
-  return diagnose({ copy, role: roleNamed('acceptor'), launch, error, stderr });
+  return diagnoseFailure({ copy, role: roleNamed('acceptor'), launch, error, stderr });
 }
 
 test.each([
@@ -112,7 +112,13 @@ test.each([
   [['java Acceptor.java'], 'Cannot run', '', 'in quotes'],
 ])('the command %j is blamed, and not the student', async (command, error, stderr, words) => {
   const copy = await uploaded({ 'Acceptor.java': '' }, command);
-  const obstacle = diagnose({ copy, role: roleNamed('acceptor'), launch: { cwd: copy.root, command }, error, stderr });
+  const obstacle = diagnoseFailure({
+    copy,
+    role: roleNamed('acceptor'),
+    launch: { cwd: copy.root, command },
+    error,
+    stderr,
+  });
   expect(obstacle).toEqual({ status: 'ungraded', reason: expect.stringContaining(words) });
 });
 
@@ -135,5 +141,5 @@ test.each([
   ['a compiler', '', "a.c:1:1: error: unknown type name 'x'", '    1 | x\nmake: *** [Makefile:2: a] Error 1'],
   ['anything else', 'starting\n', 'Oops', ''],
 ])('the message of an error is found in the output of %s', (_, before, message, after) => {
-  expect(errorMessageIn(stderrShownIn(showStderr(`${before}${message}\n${after}\n`)))).toBe(message);
+  expect(errorMessageIn(stderrInExcerpt(stderrExcerpt(`${before}${message}\n${after}\n`)))).toBe(message);
 });

@@ -4,7 +4,7 @@ import path from 'node:path';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
 import { ungraded } from '../../../server/programs/grading/grade-submission.ts';
-import { Output } from '../../../server/programs/grading/output.ts';
+import { GradesWriter } from '../../../server/programs/grading/output.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { paxosLab } from '../../../shared/protocols/paxos/programs/lab.ts';
 import { PAXOS_AREAS, roleNamed } from '../../support/programs/roles.ts';
@@ -20,7 +20,7 @@ const totalsIn = (file) => rowsIn(file).map(({ name, total }) => `${name} ${tota
 /** Writes what a run with these totals would write. */
 function grade(file, totals = { '007': 0, team: 1 }, roleName = 'acceptor') {
   const role = roleNamed(roleName);
-  const output = new Output(file, paxosLab, [role], '1');
+  const output = new GradesWriter(file, paxosLab, [role], '1');
   const results = Object.entries(totals).map(([name, total]) => {
     const scores = Object.fromEntries(PAXOS_AREAS.map((area, i) => [area, i < total ? 1 : 0]));
     const students = name === 'team' ? GROUP : [{ name: '=Bo', id: '', email: '' }];
@@ -54,7 +54,7 @@ test('files that nobody has touched are replaced without copies', () => {
 test('totals that a run leaves blank are kept in a copy', () => {
   const file = graded();
   const before = read(file);
-  const output = new Output(file, paxosLab, [roleNamed('acceptor')], '1');
+  const output = new GradesWriter(file, paxosLab, [roleNamed('acceptor')], '1');
   const marks = [ungraded(roleNamed('acceptor'), 'Waiting.')];
   const bo = [{ name: '=Bo', id: '', email: '' }];
   output.save(
@@ -90,9 +90,9 @@ test.each([
     submission: { name: submission, students: [{ name, id, email: '' }] },
     marks: [ungraded(roleNamed('acceptor'), 'Waiting.')],
   });
-  new Output(file, paxosLab, [roleNamed('acceptor')], '1').save([resultOf(earlier)]);
+  new GradesWriter(file, paxosLab, [roleNamed('acceptor')], '1').save([resultOf(earlier)]);
   edit(file, (rows) => void (rows[0].total = '4'));
-  new Output(file, paxosLab, [roleNamed('acceptor')], '1').save(later.map(resultOf));
+  new GradesWriter(file, paxosLab, [roleNamed('acceptor')], '1').save(later.map(resultOf));
   expect(rowsIn(file).map(({ total }) => total)).toEqual(totals);
 });
 

@@ -3,12 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { check } from '../../../server/commands/check.ts';
+import { checkCommand } from '../../../server/commands/check.ts';
 import { runCommand } from '../../../server/commands/command.ts';
-import { patienceOf } from '../../../server/commands/patience.ts';
+import { timeoutsFrom } from '../../../server/commands/patience.ts';
 import { play } from '../../../server/commands/play.ts';
 import { Program } from '../../../server/programs/program.ts';
-import { bannerAdvice, cannotRun } from '../../../server/programs/start-advice.ts';
+import { bannerAdvice, spawnErrorWords } from '../../../server/programs/start-advice.ts';
 import { initFor, readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -55,7 +55,7 @@ test.each([
 
 test('a kind of file that the system refuses is named as the cause', () => {
   const error = Object.assign(new Error('spawn EINVAL'), { code: 'EINVAL' });
-  expect(cannotRun(['a.ps1'], ROOT, error)).toContain("can't start that kind of file");
+  expect(spawnErrorWords(['a.ps1'], ROOT, error)).toContain("can't start that kind of file");
 });
 
 test('a byte-order mark, the colour reset of a quiet Maven, and CRLF in the output are accepted', async () => {
@@ -105,13 +105,13 @@ describe('the commands', () => {
   }
 
   test('check ends with its JSON and exit code 2 when spawn throws', async () => {
-    const { code, last } = await run(check, 'acceptor', '--json', '--', './a/x');
+    const { code, last } = await run(checkCommand, 'acceptor', '--json', '--', './a/x');
     expect(code).toBe(2);
     expect(JSON.parse(last)).toMatchObject({ passed: false, error: expect.stringContaining('Cannot run "./a/x"') });
   });
 
   test('a slow start is not called a loop, and the message names --startup', async () => {
-    const { code, error } = await run(check, 'acceptor', '--startup', '0.05', '--', 'sleep', '600');
+    const { code, error } = await run(checkCommand, 'acceptor', '--startup', '0.05', '--', 'sleep', '600');
     expect(code).toBe(2);
     expect(error).toMatch(/within 0.05 s[^]*compiling or starting[^]*--startup SECONDS[^]*build it first/);
     expect(error).not.toContain('loop');
@@ -119,19 +119,19 @@ describe('the commands', () => {
 
   test('a slow answer names --per-line', async () => {
     const times = ['--startup', '600', '--per-line', '0.05'];
-    const { error } = await run(check, 'acceptor', ...times, '--', 'sh', '-c', 'read a; echo {}; sleep 600');
+    const { error } = await run(checkCommand, 'acceptor', ...times, '--', 'sh', '-c', 'read a; echo {}; sleep 600');
     expect(error).toMatch(/within 0.05 s[^]*--per-line SECONDS/);
   });
 
   test('the timeouts are 10 s at startup and 2 s per line, unless an option raises them', () => {
-    expect(patienceOf({})).toMatchObject({ first: 10_000, later: 2000 });
-    expect(patienceOf({ startup: '30', 'per-line': '5' })).toMatchObject({ first: 30_000, later: 5000 });
+    expect(timeoutsFrom({})).toMatchObject({ first: 10_000, later: 2000 });
+    expect(timeoutsFrom({ startup: '30', 'per-line': '5' })).toMatchObject({ first: 30_000, later: 5000 });
   });
 
   test.each(['0', 'soon', '1e9'])('--startup %s is refused by check and play', async (seconds) => {
     const refusal = { code: 2, error: expect.stringContaining('--startup needs a number above 0') };
     const rest = ['--startup', seconds, '--', 'true'];
-    expect(await run(check, 'acceptor', ...rest)).toMatchObject(refusal);
+    expect(await run(checkCommand, 'acceptor', ...rest)).toMatchObject(refusal);
     expect(await run(play, '127.0.0.1:1', 'K7Q4MX', 'A1', ...rest)).toMatchObject(refusal);
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { accountIn, combined, isIncomplete, mayStartClass } from '../../../server/sign-in/claims.ts';
-import { signInFrom, signInReport } from '../../../server/sign-in/settings.ts';
+import { accountIn, mergeClaims, needsUserInfo, mayStartClass } from '../../../server/sign-in/claims.ts';
+import { signInSettingsFrom, signInReport } from '../../../server/sign-in/settings.ts';
 
 const ENV = {
   OIDC_ISSUER: 'https://login.example.edu',
@@ -8,7 +8,7 @@ const ENV = {
   OIDC_CLIENT_SECRET: 'secret',
   OIDC_REDIRECT_URI: 'https://example.edu/paxos/sign-in',
 };
-const settings = (env = {}) => signInFrom({ ...ENV, ...env }, { base: '/paxos', publicUrl: null }).provider;
+const settings = (env = {}) => signInSettingsFrom({ ...ENV, ...env }, { base: '/paxos', publicUrl: null }).provider;
 const vouched = (claims, env = {}) => accountIn(claims, 'p', settings(env)).identifiers.map(({ value }) => value);
 
 test.each([
@@ -37,9 +37,9 @@ test('an email counts only if its own source has verified it', () => {
   for (const email_verified of [false, 'false', undefined, null])
     expect(vouched({ email, email_verified })).toEqual([]);
   expect(vouched({ email: '0012', email_verified: true })).toEqual([]);
-  expect(vouched(combined({ email }, { email_verified: true }))).toEqual([]);
-  expect(vouched(combined({ email_verified: true }, { email }))).toEqual([]);
-  expect(vouched(combined({ email: 'bob@example.edu' }, { email, email_verified: true }))).toEqual([email]);
+  expect(vouched(mergeClaims({ email }, { email_verified: true }))).toEqual([]);
+  expect(vouched(mergeClaims({ email_verified: true }, { email }))).toEqual([]);
+  expect(vouched(mergeClaims({ email: 'bob@example.edu' }, { email, email_verified: true }))).toEqual([email]);
 });
 
 test('Entra’s claims match only once the operator vouches for one', () => {
@@ -52,7 +52,7 @@ test('Entra’s claims match only once the operator vouches for one', () => {
     identifiers: [],
   });
   expect(vouched(claims, env)).toEqual(['ada@example.edu']);
-  expect([settings(), settings(env)].map((rules) => isIncomplete(claims, rules))).toEqual([true, false]);
+  expect([settings(), settings(env)].map((rules) => needsUserInfo(claims, rules))).toEqual([true, false]);
   expect(vouched({ number: [12, '', {}] }, { OIDC_MATCH_CLAIM: 'number' })).toEqual(['12']);
 });
 
@@ -72,7 +72,7 @@ test.each([
 });
 
 test('the server says who may start a class, and warns of settings that would silently let anybody', () => {
-  const report = (env) => signInReport(env, signInFrom(env, { base: '', publicUrl: null })).join('\n');
+  const report = (env) => signInReport(env, signInSettingsFrom(env, { base: '', publicUrl: null })).join('\n');
   const client = {
     OIDC_CLIENT_ID: 'id',
     OIDC_CLIENT_SECRET: 's3cret',

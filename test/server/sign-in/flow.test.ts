@@ -1,7 +1,7 @@
 /** The way to a real provider and back, with everything that can be wrong with it. */
 import { generateKeyPairSync } from 'node:crypto';
 import { expect, onTestFinished, test } from 'vitest';
-import { signInFrom } from '../../../server/sign-in/settings.ts';
+import { signInSettingsFrom } from '../../../server/sign-in/settings.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { campusClass, HOME } from '../../support/campus-class.ts';
 import { logIn } from '../../support/campus.ts';
@@ -247,7 +247,7 @@ test('faulty settings leave the server running, and still limit who may start a 
 
 test('without OIDC_ISSUER, the other variables change nothing', async () => {
   const server = await startServer({
-    signIn: signInFrom({ OIDC_ISSUER: ' ', OIDC_INSTRUCTORS: 'prof' }, { base: '', publicUrl: null }),
+    signIn: signInSettingsFrom({ OIDC_ISSUER: ' ', OIDC_INSTRUCTORS: 'prof' }, { base: '', publicUrl: null }),
   });
   const instructor = instructorAt(server);
   onTestFinished(() => (instructor.close(), server.close()));

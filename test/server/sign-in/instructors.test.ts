@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { hashOf, newToken } from '../../../server/system/random-ids.ts';
+import { hashToken, newToken } from '../../../server/system/random-ids.ts';
 import { personStream, teamAccountsStream } from '../../../shared/host/base/stream-names.ts';
 import { campusClass } from '../../support/campus-class.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -16,7 +16,7 @@ async function scene(env = {}) {
   }
   const classesOf = async (proof: string) => accepted(await ask('accountClasses', { proof })).classes;
   const rowsAbout = async (sub: string) => {
-    const person = hashOf(hashOf(JSON.stringify([campus.issuer, sub])));
+    const person = hashToken(hashToken(JSON.stringify([campus.issuer, sub])));
     return (
       (await term.store.names(personStream(person))).size + (await term.store.names(teamAccountsStream(term.code))).size
     );
@@ -59,7 +59,7 @@ test('a relink that is written to the log while the server is stopped unties the
   await term.restart(async () => {
     const after = (await term.store.lengths([stream])).get(stream);
     await term.store.commit([
-      { stream, after, lines: [JSON.stringify({ type: 'relinked', link: hashOf(token) })], commands: [] },
+      { stream, after, lines: [JSON.stringify({ type: 'relinked', link: hashToken(token) })], commands: [] },
     ]);
     return term.store;
   });

@@ -1,7 +1,7 @@
 /** Somebody has signed out, but the provider still has their session in this browser. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Provider } from '../../../server/sign-in/provider.ts';
-import { signInFrom } from '../../../server/sign-in/settings.ts';
+import { OidcProvider } from '../../../server/sign-in/provider.ts';
+import { signInSettingsFrom } from '../../../server/sign-in/settings.ts';
 import { campusClass, HOME } from '../../support/campus-class.ts';
 import { logIn, type CampusOptions } from '../../support/campus.ts';
 import { accepted } from '../../support/term-class.ts';
@@ -91,11 +91,12 @@ test('Google is asked to show its list of accounts', async () => {
     .mockImplementation(() => Promise.resolve(Response.json({ issuer, authorization_endpoint: `${issuer}/auth` })));
   onTestFinished(() => fetched.mockRestore());
   const env = { OIDC_ISSUER: issuer, OIDC_TENANT: 'hd=example.edu', OIDC_REDIRECT_URI: `${HOME}/sign-in` };
-  const settings = signInFrom(
+  const settings = signInSettingsFrom(
     { ...env, OIDC_CLIENT_ID: 'id', OIDC_CLIENT_SECRET: 'secret' },
     { base: '/paxos', publicUrl: null },
   );
-  const promptFor = async (fresh: boolean) => promptIn((await new Provider(settings.provider, 1000).begin(fresh)).url);
+  const promptFor = async (fresh: boolean) =>
+    promptIn((await new OidcProvider(settings.provider, 1000).begin(fresh)).url);
   expect([await promptFor(true), await promptFor(false)]).toEqual([
     ['select_account', null],
     [null, null],

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { DamagedStream } from '../../../shared/host/base/store.ts';
 import { repairFile } from '../../../server/store/sqlite-repair.ts';
-import { openFolder } from '../../../server/store/open-data-folder.ts';
+import { openDataFolder } from '../../../server/store/open-data-folder.ts';
 import { openWithConnection } from '../../support/sqlite-connection.ts';
 import { append, linesOf } from '../../support/store-contract.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -34,7 +34,7 @@ test.each([
     writeFileSync(file, bytes);
 
     const warned: object[] = [];
-    const opened = await openFolder(folder, { warn: (facts) => void warned.push(facts) });
+    const opened = await openDataFolder(folder, { warn: (facts) => void warned.push(facts) });
     if (typeof opened === 'string') expect.fail(opened);
     expect(warned).toMatchObject([{ broken: expect.stringContaining('.damaged-') as string }]);
     for (const stream of streams) expect(await linesOf(opened, stream)).toEqual(append(stream, 0, 6).lines);
@@ -78,7 +78,7 @@ describe('a file that is truncated or has a damaged header', () => {
   async function lossesIn(folder: string): Promise<readonly string[]> {
     const damaged = readFileSync(path.join(folder, 'three-armies.db'));
     const warnings: { broken?: string; incomplete?: string[] }[] = [];
-    const store = await openFolder(folder, { warn: (facts) => void warnings.push(facts) });
+    const store = await openDataFolder(folder, { warn: (facts) => void warnings.push(facts) });
     if (typeof store === 'string') expect.fail(store);
     const lost: string[] = [];
     for (const stream of STREAMS) {
@@ -146,7 +146,7 @@ describe('a file that is truncated or has a damaged header', () => {
 
   test.each([0, 50, PAGE])('with %i bytes left, it stays as it is and the error says how to restore', async (size) => {
     const folder = folderWith(intact.subarray(0, size));
-    expect(await openFolder(folder, console)).toContain(`three-armies restore BACKUP_FILE --data "${folder}"`);
+    expect(await openDataFolder(folder, console)).toContain(`three-armies restore BACKUP_FILE --data "${folder}"`);
     expect(readFileSync(path.join(folder, 'three-armies.db'))).toEqual(intact.subarray(0, size));
   });
 });

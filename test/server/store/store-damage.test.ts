@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { VERSION } from '../../../server/store/sqlite-file.ts';
+import { SCHEMA_VERSION } from '../../../server/store/sqlite-file.ts';
 import { sqliteStore } from '../../../server/store/sqlite-store.ts';
 import { openWithConnection } from '../../support/sqlite-connection.ts';
 import { append, lineAt, linesOf } from '../../support/store-contract.ts';
@@ -23,10 +23,10 @@ function tamper(sql: string): void {
 describe('a file that cannot be a store', () => {
   test('of a newer version is refused, with both versions, and stays as it is', async () => {
     await sqliteStore(file).close();
-    tamper(`PRAGMA user_version = ${VERSION + 1}`);
+    tamper(`PRAGMA user_version = ${SCHEMA_VERSION + 1}`);
     const bytes = readFileSync(file);
     expect(() => sqliteStore(file)).toThrow(
-      new RegExp(`games\\.db cannot be opened: .*newer.*version ${VERSION + 1}.* up to ${VERSION}`),
+      new RegExp(`games\\.db cannot be opened: .*newer.*version ${SCHEMA_VERSION + 1}.* up to ${SCHEMA_VERSION}`),
     );
     expect(readFileSync(file)).toEqual(bytes);
   });

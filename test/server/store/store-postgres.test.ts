@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Store } from '../../../shared/host/base/store.ts';
-import { openDatabase } from '../../../server/store/open-postgres.ts';
+import { openPostgres } from '../../../server/store/open-postgres.ts';
 import { isInstalled } from '../../../tools/programs.ts';
 import { badLineTo } from '../../support/bad-line.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
@@ -16,7 +16,7 @@ const EMPTY = 'DELETE FROM three_armies.heads; DELETE FROM three_armies.log; DEL
 const TO_VERSION_4 = `ALTER TABLE three_armies.names DROP COLUMN sum CASCADE; DROP FUNCTION three_armies.replace_name;
   UPDATE three_armies.version SET number = 4`;
 
-const tryToOpen = (address: string) => openDatabase(address, { warn: () => undefined }, { databaseMs: PATIENCE_MS });
+const tryToOpen = (address: string) => openPostgres(address, { warn: () => undefined }, { databaseMs: PATIENCE_MS });
 
 async function opened(address: string): Promise<Store> {
   const store = await tryToOpen(address);

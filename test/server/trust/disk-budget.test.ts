@@ -1,7 +1,7 @@
 /** What stops and what goes on as the database approaches its disk budget. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { openFolder } from '../../../server/store/open-data-folder.ts';
-import { openDatabase } from '../../../server/store/open-postgres.ts';
+import { openDataFolder } from '../../../server/store/open-data-folder.ts';
+import { openPostgres } from '../../../server/store/open-postgres.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { DiskBudget } from '../../../server/limits/disk-budget.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
@@ -62,8 +62,8 @@ test('without a budget, the disk is the limit, and the log warns once', async ()
 });
 
 const STORES = {
-  SQLite: () => openFolder(temporaryFolder(), quiet),
-  PostgreSQL: async () => openDatabase(await newDatabase(), quiet, TEST_LIMITS),
+  SQLite: () => openDataFolder(temporaryFolder(), quiet),
+  PostgreSQL: async () => openPostgres(await newDatabase(), quiet, TEST_LIMITS),
 };
 
 test.for(Object.keys(STORES))('%s reports what it has written', async (kind, { skip }) => {

@@ -1,8 +1,8 @@
 /** However long logs are, and however many are read at once, others have their turn after each short step. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { NO_METRICS } from '../../../shared/host/base/deps.ts';
-import { openLink } from '../../../server/http/replay-links.ts';
-import { linkFor, linkKeyIn } from '../../../server/http/signed-link.ts';
+import { openSignedLink } from '../../../server/http/replay-links.ts';
+import { signLink, linkKeyLoader } from '../../../server/http/signed-link.ts';
 import { randomIds } from '../../../server/system/random-ids.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
@@ -84,11 +84,11 @@ test.each([null, 'A1'] as const)(
       limits: { linkDays: 1 },
       wallTime: () => 0,
       clock: systemClock,
-      linkKey: linkKeyIn(store),
+      linkKey: linkKeyLoader(store),
     };
-    const link = linkFor({ session, seat, until: 60_000 }, await sharing.linkKey());
+    const link = signLink({ session, seat, until: 60_000 }, await sharing.linkKey());
     const longest = await longestStep(async () => {
-      expect(await openLink(link, sharing)).toHaveProperty('until');
+      expect(await openSignedLink(link, sharing)).toHaveProperty('until');
     });
     expect(longest).toBeLessThan(MOST);
   },

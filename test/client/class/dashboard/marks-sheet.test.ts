@@ -2,8 +2,8 @@ import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
 import { matchMarks } from '../../../../client/class/dashboard/uploaded-marks/match-marks.ts';
-import { columnsFor, rowsOf } from '../../../../server/programs/grading/grades-csv.ts';
-import { layoutOf } from '../../../../server/programs/grading/layouts.ts';
+import { columnsFor, gradeRowsOf } from '../../../../server/programs/grading/grades-csv.ts';
+import { downloadLayoutOf } from '../../../../server/programs/grading/layouts.ts';
 import { roleNamed } from '../../../support/programs/roles.ts';
 
 const STUDENTS = [
@@ -34,10 +34,10 @@ describe.each([[['acceptor']], [['acceptor', 'proposer']], [['raft']]])(
     /** Each submission earns a fifth less than the one before. */
     function graded(names, submitters = null) {
       const entries = names.map((name) => ({ name, isFolder: !name.endsWith('.py') }));
-      const data = layoutOf(entries, submitters).submissions.flatMap((submission, i) => {
+      const data = downloadLayoutOf(entries, submitters).submissions.flatMap((submission, i) => {
         const scores = Object.fromEntries(Object.keys(roles[0].areas).map((area, at) => [area, Number(at >= i)]));
         const marks = roles.map((role) => ({ role, status: 'failed', reason: 'No, "never"; sorry', scores }));
-        return rowsOf({ submission, marks }, '1', String);
+        return gradeRowsOf({ submission, marks }, '1', String);
       });
       return Papa.unparse({ fields: columnsFor(roles), data });
     }

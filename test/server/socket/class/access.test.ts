@@ -1,6 +1,6 @@
 /** Every request and command against every kind of sender. The expectations follow docs/instructors/team.md, not the server's table. */
 import { expect, test } from 'vitest';
-import { hashOf, newToken } from '../../../../server/system/random-ids.ts';
+import { hashToken, newToken } from '../../../../server/system/random-ids.ts';
 import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { QUICK } from '../../../support/live-class.ts';
@@ -12,7 +12,7 @@ const DENIALS = ['not-entered', 'not-instructor', 'not-permitted', 'other-sectio
 /** By what they need. A command is named `request type`. Student `n` is their target, and those that destroy come last. */
 function requests({ code = '', room = '', session = '', claim = 1, n = 1 }) {
   const [student, record, column, on] = [`s${n}`, `r${n}`, 'meeting_1', false];
-  const person = hashOf('somebody');
+  const person = hashToken('somebody');
   const steps = [{ kind: 'arrive', minutes: 3 }];
   const stranger = { code: 'BBBBBB', token: newToken() };
   return {
@@ -246,6 +246,6 @@ test.each([
   const heard = JSON.stringify(sender.received);
   if (sections) expect(heard.match(/.{0,80}([Zz]ebulon|"[spr]2")/)?.[0]).toBeUndefined();
   else if (may.includes('read')) expect(heard).toContain('Zebulon');
-  for (const secret of [scene.owner.token, hashOf(scene.owner.token), hashOf(sender.token)])
+  for (const secret of [scene.owner.token, hashToken(scene.owner.token), hashToken(sender.token)])
     expect(heard).not.toContain(secret);
 });

@@ -3,11 +3,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { backUp, restore } from '../../../../server/store/backup.ts';
-import { fileIn } from '../../../../server/store/open-data-folder.ts';
+import { backUp, restoreBackup } from '../../../../server/store/backup.ts';
+import { databaseFileIn } from '../../../../server/store/open-data-folder.ts';
 import { repairFile } from '../../../../server/store/sqlite-repair.ts';
 import { sqliteStore } from '../../../../server/store/sqlite-store.ts';
-import { hashOf } from '../../../../server/system/random-ids.ts';
+import { hashToken } from '../../../../server/system/random-ids.ts';
 import { MOST_ASSIGNMENTS } from '../../../../shared/class/model/homework.ts';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
@@ -23,7 +23,7 @@ const tokenOf = (whose: string): string => whose.replace(' ', '-').padEnd(32, '_
 /** As an earlier release stored it: without snapshots, and without the fields of today's marking rule. */
 const LINES = syntheticTerm('full', {
   ...{ code, students: 6, weeks: 8, games: 2, questions: 3, lessons: { every: 4, attempts: 2 }, isUntidy: false },
-  hash: (whose) => hashOf(tokenOf(whose)),
+  hash: (whose) => hashToken(tokenOf(whose)),
 })
   .flat()
   .map((event) => JSON.stringify(event, (key, value: unknown) => (/^(uniform|ticket)$/.test(key) ? undefined : value)));
@@ -78,7 +78,7 @@ test('a class that an earlier release filled carries on with the same past, also
   const replayed = await visit({ store: { ...plain, setNames } }, past);
 
   folder = mkdtempSync(path.join(tmpdir(), 'long-term-'));
-  const [file, backup] = [fileIn(folder), path.join(folder, 'backup.db')];
+  const [file, backup] = [databaseFileIn(folder), path.join(folder, 'backup.db')];
   const limits = { classLog: LINES.join('').length };
   await visit({ store: await filled(sqliteStore(file)), limits }, async (instructor) => {
     expect(instructor.desk.warnings).toEqual([]);
@@ -87,7 +87,7 @@ test('a class that an earlier release filled carries on with the same past, also
   });
 
   expect(await backUp(folder, backup)).toBeNull();
-  expect(restore(folder, backup)).toHaveProperty('before');
+  expect(restoreBackup(folder, backup)).toHaveProperty('before');
   writeFileSync(file, readFileSync(file).fill(0, 0, 100));
   expect(repairFile(file)?.incomplete).toEqual([]);
   const store = sqliteStore(file);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { hashOf, newToken } from '../../../../server/system/random-ids.ts';
+import { hashToken, newToken } from '../../../../server/system/random-ids.ts';
 import { writeClassFile } from '../../../../shared/class/material/class-file.ts';
 import { NO_MATERIAL } from '../../../../shared/class/model/material.ts';
 import { classStream } from '../../../../shared/host/base/stream-names.ts';
@@ -107,7 +107,7 @@ test.each(seedsFrom(1, 100))(
     expect(await saveClass(term.origin, owner)).toBe(saved);
     const log = (await term.store.read(classStream(term.code))).flatMap(({ lines }) => lines).join('');
     const [, roads] = /"roads":"([^"]+)"/.exec(log);
-    const secrets = [...tokens, owner.token, colleague.token, link].flatMap((one) => [one, hashOf(one)]);
+    const secrets = [...tokens, owner.token, colleague.token, link].flatMap((one) => [one, hashToken(one)]);
     for (const secret of [...secrets, roads, term.code, room, session]) expect(saved).not.toContain(secret);
     expect(saved).not.toMatch(/\b(Ada|[Zz]ebulon|Tamsin|Mon|Tue)\b|"[sprt]\d"/);
 

@@ -2,8 +2,8 @@ import path from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { LIMITS } from '../../../../server/limits/limits.ts';
 import { backUp } from '../../../../server/store/backup.ts';
-import { fileIn } from '../../../../server/store/open-data-folder.ts';
-import { openDatabase } from '../../../../server/store/open-postgres.ts';
+import { databaseFileIn } from '../../../../server/store/open-data-folder.ts';
+import { openPostgres } from '../../../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../../../server/store/sqlite-store.ts';
 import { systemClock } from '../../../../server/system/system-clock.ts';
 import { inspectPicture } from '../../../../shared/files/picture.ts';
@@ -146,7 +146,7 @@ test('pictures expire with their class, and not before', async () => {
 describe('in a database', () => {
   test('a backup of SQLite has the pictures', async () => {
     const folder = temporaryFolder();
-    const { upload } = await serve({ store: sqliteStore(fileIn(folder)) });
+    const { upload } = await serve({ store: sqliteStore(databaseFileIn(folder)) });
     await upload(png(1));
     const file = path.join(folder, 'backup.sqlite');
     expect(await backUp(folder, file)).toBeNull();
@@ -157,7 +157,7 @@ describe('in a database', () => {
     'every server on PostgreSQL shows a picture until its class is deleted',
     async () => {
       const address = await newDatabase();
-      const start = async () => serve({ store: await openDatabase(address, console, { databaseMs: PATIENCE_MS }) });
+      const start = async () => serve({ store: await openPostgres(address, console, { databaseMs: PATIENCE_MS }) });
       const [one, other] = [await start(), await start()];
       await one.upload(png(1));
       expect(await other.has(1)).toEqual([true]);
