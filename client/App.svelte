@@ -1,8 +1,8 @@
 <script lang="ts">
   import { Router } from 'sv-router';
-  import { BASE } from './platform/browser/base.ts';
+  import { BASE_PATH } from './platform/browser/base.ts';
   import { focusContent } from './platform/browser/keep-focus.ts';
-  import { latePage } from './platform/browser/late-page.svelte.ts';
+  import { pendingPage } from './platform/browser/late-page.svelte.ts';
   import { m } from './platform/i18n/generated/messages.js';
   import { language } from './platform/i18n/language.svelte.ts';
   import PageNotices from './PageNotices.svelte';
@@ -21,8 +21,8 @@
 
 <a class="skip" href="#content" onclick={skip}>{m.skip()}</a>
 <PageNotices />
-<Router base={BASE} />
-{#if latePage.missed}<p class="late pad-4 bold" role="alert">{m.page_late()}</p>{/if}
+<Router base={BASE_PATH} />
+{#if pendingPage.missed}<p class="late pad-4 bold" role="alert">{m.page_late()}</p>{/if}
 
 <style>
   .skip {

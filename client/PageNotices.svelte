@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { followsSeat } from './platform/browser/notice-place.svelte.ts';
-  import { unsaved, type RescueKind } from './platform/browser/unsaved.svelte.ts';
-  import { update } from './platform/browser/update.svelte.ts';
+  import { moveNoticesToSlot } from './platform/browser/notice-place.svelte.ts';
+  import { failedSaves, type RescueKind } from './platform/browser/unsaved.svelte.ts';
+  import { appUpdate } from './platform/browser/update.svelte.ts';
   import { m } from './platform/i18n/generated/messages.js';
 
   /** The notices that any page can show: data that this browser could not store, and a new version. */
@@ -14,32 +14,32 @@
 
   /** A sandboxed frame passes its limits on to the tabs that it opens. */
   const isSandboxed = window.origin === 'null';
-  if (isSandboxed) unsaved.isShown = true;
+  if (isSandboxed) failedSaves.isShown = true;
 
   function confirmLeaving(event: BeforeUnloadEvent): void {
     event.preventDefault();
   }
 </script>
 
-<svelte:window onbeforeunload={unsaved.isShown && unsaved.kinds.length > 0 ? confirmLeaving : null} />
+<svelte:window onbeforeunload={failedSaves.isShown && failedSaves.kinds.length > 0 ? confirmLeaving : null} />
 
-{#if unsaved.isShown || update.isAvailable}
+{#if failedSaves.isShown || appUpdate.isAvailable}
   <div class="page-notices">
-    <div {@attach followsSeat}>
-      {#if unsaved.isShown}
+    <div {@attach moveNoticesToSlot}>
+      {#if failedSaves.isShown}
         <div class="wrap-2" role="alert">
           <p data-notice="bad">{isSandboxed ? m.unsaved_sandbox() : m.unsaved_words()}</p>
-          {#each unsaved.kinds as kind (kind)}
-            <button class="button" onclick={() => void unsaved.download(kind)}>{DOWNLOADS[kind]()}</button>
+          {#each failedSaves.kinds as kind (kind)}
+            <button class="button" onclick={() => void failedSaves.download(kind)}>{DOWNLOADS[kind]()}</button>
           {/each}
-          <button class="button plain" onclick={() => (unsaved.isShown = false)}>{m.room_refusal_close()}</button>
+          <button class="button plain" onclick={() => (failedSaves.isShown = false)}>{m.room_refusal_close()}</button>
         </div>
       {/if}
-      {#if update.isAvailable}
+      {#if appUpdate.isAvailable}
         <div class="wrap-2" role="alert">
-          <p data-notice>{unsaved.any ? m.update_unsaved() : m.update_available()}</p>
+          <p data-notice>{failedSaves.any ? m.update_unsaved() : m.update_available()}</p>
           <button class="button" onclick={() => location.reload()}>{m.update_reload()}</button>
-          <button class="button plain" onclick={() => (update.isAvailable = false)}>{m.update_later()}</button>
+          <button class="button plain" onclick={() => (appUpdate.isAvailable = false)}>{m.update_later()}</button>
         </div>
       {/if}
     </div>

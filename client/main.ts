@@ -19,7 +19,7 @@ import { terms } from './platform/i18n/terms.svelte.ts';
 import { notedDetour } from './platform/net/detour-note.ts';
 import { followOtherTabs } from './platform/net/other-tabs.ts';
 import { fetchAhead } from './pages/ahead.ts';
-import { SYMBOLS } from './ui/parts/symbols.ts';
+import { SVG_SYMBOLS } from './ui/parts/symbols.ts';
 import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
 import { rootContext } from './protocol.ts';
 import { OFFERED } from './protocols/registry.ts';
@@ -54,7 +54,7 @@ function allowFontsWhenReady(app: HTMLElement): void {
 
 async function begin(): Promise<void> {
   await firstPaint();
-  document.body.insertAdjacentHTML('beforeend', SYMBOLS);
+  document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
   await Promise.all([loadCatalogue(language.locale), terms.load()]);
   if (IS_EMBEDDED) document.getElementById('first')?.remove();
   else followEarlyTap();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Component } from 'svelte';
   import { findItem, type PageId } from '../../shared/learning/course/course.ts';
-  import { askedTrack } from '../platform/browser/asked-track.ts';
+  import { trackInQuery } from '../platform/browser/asked-track.ts';
   import { route } from '../platform/browser/navigation.ts';
   import CourseBar from '../learning/course/CourseBar.svelte';
   import Opening from '../learning/course/Opening.svelte';
@@ -29,7 +29,7 @@
   };
 
   const protocols = offeredProtocols();
-  const item = $derived(findItem(route.params.id ?? '', askedTrack()));
+  const item = $derived(findItem(route.params.id ?? '', trackInQuery()));
 </script>
 
 {#if item?.kind === 'workshop'}

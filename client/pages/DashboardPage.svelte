@@ -3,8 +3,8 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { findJoinCode } from '../../shared/wire/altered-links.ts';
   import type { Credential } from '../platform/net/credentials.ts';
-  import { goToDesk, route } from '../platform/browser/navigation.ts';
-  import { preferTiedToken, recallOwnClass, takeNext } from '../platform/net/instructor-credentials.ts';
+  import { goToDashboard, route } from '../platform/browser/navigation.ts';
+  import { preferTiedToken, recallOwnClass, useReplacementToken } from '../platform/net/instructor-credentials.ts';
   import InstructorLink from '../class/dashboard/InstructorLink.svelte';
   import NoLink from '../class/dashboard/NoLink.svelte';
   import InDashboard from './InDashboard.svelte';
@@ -32,13 +32,13 @@
   /** If the recovered class has a different code, the URL must change too. */
   async function recovered(next: Credential): Promise<void> {
     if (next.code === code) lead(next);
-    else await goToDesk(next.code);
+    else await goToDashboard(next.code);
   }
 
   /** The token is invalid. Either the server replaced it and the response was lost, or another tab replaced it. */
   function lost(): void {
     if (place !== null) preferTiedToken(place);
-    if (code !== null) lead(takeNext(code) ?? recallOwnClass(code));
+    if (code !== null) lead(useReplacementToken(code) ?? recallOwnClass(code));
   }
 </script>
 

@@ -3,7 +3,7 @@
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Notice from '../game/room/notices/Notice.svelte';
-  import type { DebriefFollow } from '../platform/net/debrief-follow.svelte.ts';
+  import type { DebriefFollower } from '../platform/net/debrief-follow.svelte.ts';
   import Later from '../ui/parts/Later.svelte';
 
   /**
@@ -11,7 +11,7 @@
    * During a game it is only offered. The hidden page keeps its state, including unfinished input.
    */
   interface Props {
-    debrief: DebriefFollow;
+    debrief: DebriefFollower;
     name: string;
     /** True if the user's room is playing a game. Null while that is unknown. */
     playing: boolean | null;

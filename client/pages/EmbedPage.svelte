@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { BASE, withBase } from '../platform/browser/base.ts';
+  import { BASE_PATH, withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { playableProtocols } from '../protocol.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
@@ -11,7 +11,7 @@
 
   /** Shows the game of a permanent link, read-only. Inside a frame, a server shows only this page, whatever the address. */
   const protocols = playableProtocols();
-  const path = location.pathname.slice(BASE.length);
+  const path = location.pathname.slice(BASE_PATH.length);
 
   let opening = $state.raw(openSelected(protocols, location));
   let fort = $state<number | null>(null);

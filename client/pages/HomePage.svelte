@@ -17,8 +17,8 @@
   import { HAS_SERVER, HAS_SIGN_IN, withBase } from '../platform/browser/base.ts';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';
-  import { readyAlone } from '../platform/net/alone-worker-socket.ts';
-  import { goToRoom, readyRoom } from '../platform/browser/navigation.ts';
+  import { startSoloWorker } from '../platform/net/alone-worker-socket.ts';
+  import { goToRoom, preloadRoomPage } from '../platform/browser/navigation.ts';
   import BackLinks from './home/BackLinks.svelte';
   import JoinForm from './home/JoinForm.svelte';
   import { recallAccount } from '../platform/net/campus-account.ts';
@@ -70,7 +70,7 @@
     if (opening) return;
     opening = true;
     failure = null;
-    readyRoom();
+    preloadRoomPage();
     const reply = await open();
     opening = false;
     if (reply.ok) await goToRoom(reply.code);
@@ -78,7 +78,7 @@
   }
 
   const play = (): Promise<void> =>
-    go(() => readyAlone().then(() => openRoom(name.trim() || m.home_player(), settings(), 'browser')));
+    go(() => startSoloWorker().then(() => openRoom(name.trim() || m.home_player(), settings(), 'browser')));
 
   async function open(event: SubmitEvent): Promise<void> {
     event.preventDefault();

@@ -23,16 +23,16 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import Later from '../ui/parts/Later.svelte';
   import { Connection } from '../platform/net/connection.svelte.ts';
-  import { openDeskSocket } from '../platform/net/patched-socket.ts';
+  import { openDashboardSocket } from '../platform/net/patched-socket.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
   import Notice from '../game/room/notices/Notice.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
   import { refusalWords } from '../ui/words/refusals.ts';
-  import { startOf } from '../platform/net/debrief-follow.svelte.ts';
+  import { firstDebriefCursor } from '../platform/net/debrief-follow.svelte.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import { forgetOwnClass } from '../platform/net/instructor-credentials.ts';
-  import { keptUntil, noteClass } from '../platform/net/class-notes.ts';
+  import { earliestExpiry, noteClass } from '../platform/net/class-notes.ts';
   import NoLink from '../class/dashboard/NoLink.svelte';
   import OpenAtPublicUrl from '../class/dashboard/OpenAtPublicUrl.svelte';
   import WayBackIn from '../class/dashboard/WayBackIn.svelte';
@@ -66,7 +66,9 @@
 
   // A different credential creates a new component.
   provideUpload(() => place);
-  const model = untrack(() => new ClassModel(playableProtocols(), new Connection(openDeskSocket(place.code)), place));
+  const model = untrack(
+    () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(place.code)), place),
+  );
   const address = new DashboardAddress(untrack(() => place.code));
   provideClassReplays(model);
   onDestroy(() => model.closeWhenAnswered());
@@ -100,7 +102,7 @@
   }
 
   function lead(session: string, room: string | null, from?: DebriefPosition): void {
-    debriefOf(room)?.begin(startOf(session, from));
+    debriefOf(room)?.begin(firstDebriefCursor(session, from));
     address.lead(session);
   }
 
@@ -193,7 +195,7 @@
       {/if}
       <DamagedRecords {model} damaged={view.damaged ?? []} />
       {#if view.keeping.endsBeforeStart && keptDays !== undefined}
-        <Notice icon="warn">{m.material_too_early({ day: fullDayWords(keptUntil(keptDays)) })}</Notice>
+        <Notice icon="warn">{m.material_too_early({ day: fullDayWords(earliestExpiry(keptDays)) })}</Notice>
       {/if}
       <DashboardNotices {model} {view} />
       <RecordNotices {model} {view} onreview={review} />

@@ -4,7 +4,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import CodeAndStatus from '../ui/parts/CodeAndStatus.svelte';
   import Later from '../ui/parts/Later.svelte';
-  import { isAlone } from '../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../platform/net/alone-room-code.ts';
   import { connectTo } from '../platform/net/kept-connections.ts';
   import { formatCode, roomCredentials, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';
@@ -15,7 +15,7 @@
   import { refusalWords } from '../ui/words/refusals.ts';
   import Page from '../ui/parts/Page.svelte';
   import DebriefPages from './DebriefPages.svelte';
-  import { goToAssignment, searchOf, showInRoom } from '../platform/browser/navigation.ts';
+  import { goToAssignment, queryParam, setRoomQuery } from '../platform/browser/navigation.ts';
   import SeatBar, { hasSeatBar } from '../game/seat/SeatBar.svelte';
   import ResumedNotice from '../game/room/notices/ResumedNotice.svelte';
   import { RoomModel, type Trouble } from '../game/model/room-model.svelte.ts';
@@ -30,19 +30,19 @@
   // A different credential creates a new component.
   const model = untrack(() => modelOfPage(place, () => new RoomModel(protocols, connectTo(place.code), place)));
 
-  const title = $derived(isAlone(place.code) ? m.library_solo() : m.room_title({ code: formatCode(place.code) }));
+  const title = $derived(isSoloCode(place.code) ? m.library_solo() : m.room_title({ code: formatCode(place.code) }));
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
   const item = $derived(view === null ? null : courseItemIn(view));
   const acts = $derived(model.pending.some(({ kind }) => kind === 'act'));
   /** The game whose debrief the host presents from this page. */
-  const presented = $derived(view?.you.host === true ? searchOf('debrief') : null);
+  const presented = $derived(view?.you.host === true ? queryParam('debrief') : null);
 
   function troubleWords(why: Trouble): readonly [heading: string, words: string] {
     if (model.elsewhere) return [m.class_elsewhere(), m.room_elsewhere_words()];
     if (why === 'removed') return [m.room_removed(), m.room_removed_words()];
     return [
-      isAlone(place.code) ? m.alone_elsewhere() : m.room_not_here({ code: formatCode(place.code) }),
+      isSoloCode(place.code) ? m.alone_elsewhere() : m.room_not_here({ code: formatCode(place.code) }),
       refusalWords(why),
     ];
   }
@@ -55,7 +55,7 @@
 </script>
 
 {#snippet resumed()}
-  {#if view !== null && !isAlone(place.code)}
+  {#if view !== null && !isSoloCode(place.code)}
     <ResumedNotice
       credentials={roomCredentials}
       code={place.code}
@@ -75,7 +75,7 @@
 >
   {#snippet bar()}
     {#if item !== null}<CourseBar item={hasSeatBar(model) ? null : item} />
-    {:else if isAlone(place.code)}<span class="small quiet">{m.alone_here()}</span>
+    {:else if isSoloCode(place.code)}<span class="small quiet">{m.alone_here()}</span>
     {:else}<CodeAndStatus code={place.code} {model} />{/if}
     <!-- During play the header bar is a menu, which has room for these controls. -->
     {#if view !== null && hasSeatBar(model)}
@@ -98,11 +98,11 @@
           debrief={model.debrief}
           session={presented}
           name={title}
-          onleave={() => void showInRoom(place.code, {}, true)}
+          onleave={() => void setRoomQuery(place.code, {}, true)}
         />
       {/snippet}
     </Later>
-  {:else if view?.you.host ?? isAlone(place.code)}
+  {:else if view?.you.host ?? isSoloCode(place.code)}
     <RoomPages {model} notices={resumed} />
   {:else}
     <DebriefPages

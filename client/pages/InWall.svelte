@@ -12,9 +12,9 @@
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { Connection } from '../platform/net/connection.svelte.ts';
-  import { openDeskSocket } from '../platform/net/patched-socket.ts';
+  import { openDashboardSocket } from '../platform/net/patched-socket.ts';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
-  import { Ticking } from '../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../ui/parts/ticking.svelte.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import { Pace } from '../class/dashboard/plan/pace.svelte.ts';
@@ -34,10 +34,12 @@
 
   const protocols = classProtocols();
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(playableProtocols(), new Connection(openDeskSocket(place.code)), place));
+  const model = untrack(
+    () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(place.code)), place),
+  );
   onDestroy(() => model.closeWhenAnswered());
 
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
   provideCast(() => view?.settings.room ?? {});

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { BASE } from '../platform/browser/base.ts';
+  import { BASE_PATH } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { terms } from '../platform/i18n/terms.svelte.ts';
   import { playableProtocols } from '../protocol.ts';
@@ -10,7 +10,7 @@
 
   /** Only `three-armies check --open` serves this record (server/programs/show-replay.ts). */
   async function open() {
-    const response = await fetch(`${BASE}/lab/record.jsonl`);
+    const response = await fetch(`${BASE_PATH}/lab/record.jsonl`);
     const text = await response.text();
     const { recordedGame } = await import('../../shared/protocols/raft/programs/saved-game.ts');
     const trial = await recordedGame(text);

@@ -3,7 +3,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { refusalWords } from '../ui/words/refusals.ts';
   import DebriefBar from '../replay/debrief/DebriefBar.svelte';
-  import { startOf, type DebriefFollow } from '../platform/net/debrief-follow.svelte.ts';
+  import { firstDebriefCursor, type DebriefFollower } from '../platform/net/debrief-follow.svelte.ts';
   import LeadReplay from '../replay/debrief/LeadReplay.svelte';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
   import { instanceId, splitInstanceId } from '../../shared/engine/judge/instances.ts';
@@ -11,7 +11,7 @@
 
   /** The presenter's page of a debrief. Leaving the page ends the debrief. Reloading it does not. */
   interface Props {
-    debrief: DebriefFollow;
+    debrief: DebriefFollower;
     session: string;
     name: string;
     isNameless?: boolean;
@@ -37,7 +37,7 @@
 
   function show(fort: number | null): void {
     wanted = instanceId(game, fort);
-    debrief.begin(startOf(wanted));
+    debrief.begin(firstDebriefCursor(wanted));
   }
 
   function end(): void {
@@ -79,7 +79,9 @@
     <h1 class="heading-5">{m.replay_page({ name })}</h1>
     <p>{debrief.refusal === null ? m.debrief_not_leading() : refusalWords(debrief.refusal)}</p>
     <p>
-      <button class="button primary" onclick={() => debrief.begin(startOf(session))}>{m.debrief_lead()}</button>
+      <button class="button primary" onclick={() => debrief.begin(firstDebriefCursor(session))}>
+        {m.debrief_lead()}
+      </button>
       <button class="button" onclick={onleave}>{m.debrief_back()}</button>
     </p>
   </div>

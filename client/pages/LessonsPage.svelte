@@ -9,7 +9,7 @@
     type Track,
   } from '../../shared/learning/course/course.ts';
   import { withBase } from '../platform/browser/base.ts';
-  import { askedTrack } from '../platform/browser/asked-track.ts';
+  import { trackInQuery } from '../platform/browser/asked-track.ts';
   import { showFragment, showTrack } from '../platform/browser/navigation.ts';
   import CourseItem from '../learning/course/CourseItem.svelte';
   import CourseStart from '../learning/course/CourseStart.svelte';
@@ -26,8 +26,8 @@
   import Said from '../ui/parts/Said.svelte';
   import { ruleWords } from '../ui/words/by-id.ts';
 
-  const linked = findItem(location.hash.slice(1), askedTrack());
-  let track = $state.raw(linked === null ? (askedTrack() ?? progress.track) : trackOf(linked));
+  const linked = findItem(location.hash.slice(1), trackInQuery());
+  let track = $state.raw(linked === null ? (trackInQuery() ?? progress.track) : trackOf(linked));
 
   const { next, done, count } = $derived(trackProgressOf(track, (id) => progress.isDone(id)));
   const { best, goals } = $derived(progress.finished('exam') ?? {});

@@ -18,8 +18,8 @@
   import Fold from '../ui/parts/Fold.svelte';
   import TextField from '../ui/parts/TextField.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { addressOf } from '../platform/net/recent-places.ts';
-  import { backWords } from '../ui/words/places.ts';
+  import { recentPlacePath } from '../platform/net/recent-places.ts';
+  import { backLinkWords } from '../ui/words/places.ts';
   import ImportGames from './ImportGames.svelte';
   import { hidden } from '../class/model/hidden.svelte.ts';
   import FileButton from '../class/material/FileButton.svelte';
@@ -114,7 +114,9 @@
     <header class="spread wrap-2">
       <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
       <p class="wrap-2">
-        {#if back !== null}<a class="button primary" href={withBase(addressOf(back))}>{backWords(back)}</a>{/if}
+        {#if back !== null}<a class="button primary" href={withBase(recentPlacePath(back))}>
+            {backLinkWords(back)}
+          </a>{/if}
         {#if mistaken}<a class="button" href={withBase('/retry')}>{m.retry_title()}</a>{/if}
         <FileButton multiple label={m.library_add()} onfile={(...files) => importer?.take(files)} />
         <a class="button" href={withBase('/board')}>{m.empty_board_link()}</a>

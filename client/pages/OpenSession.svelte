@@ -5,9 +5,9 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
   import type { WayBack } from '../replay/library/way-back.ts';
-  import { addressOf as addressOfPlace } from '../platform/net/recent-places.ts';
+  import { recentPlacePath } from '../platform/net/recent-places.ts';
   import type { Names } from '../ui/words/named-cast.ts';
-  import { backWords } from '../ui/words/places.ts';
+  import { backLinkWords } from '../ui/words/places.ts';
   import Soon from '../ui/parts/Soon.svelte';
   import { placeIn, searchWith, withoutPlace } from '../replay/viewer/address.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
@@ -89,10 +89,10 @@
     {#if back !== null && !isTour}
       <a
         class="button plain back"
-        href={withBase(addressOfPlace(back) + (back.search ?? ''))}
-        aria-label={backWords(back)}
+        href={withBase(recentPlacePath(back) + (back.search ?? ''))}
+        aria-label={backLinkWords(back)}
       >
-        ←<span>{backWords(back)}</span>
+        ←<span>{backLinkWords(back)}</span>
       </a>
     {/if}
     <p class="name" class:quiet={name === ''}>

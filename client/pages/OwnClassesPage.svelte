@@ -2,7 +2,7 @@
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { formatCode, type Credential } from '../platform/net/credentials.ts';
-  import { goToDesk } from '../platform/browser/navigation.ts';
+  import { goToDashboard } from '../platform/browser/navigation.ts';
   import DashboardNote from '../class/dashboard/DashboardNote.svelte';
   import OpenClass from '../class/dashboard/OpenClass.svelte';
   import { ownClasses } from '../platform/net/instructor-credentials.ts';
@@ -19,7 +19,7 @@
   title={m.desk_mine()}
   heading={m.desk_mine()}
   code=""
-  onrecovered={({ code }: Credential) => void goToDesk(code)}
+  onrecovered={({ code }: Credential) => void goToDashboard(code)}
 >
   {#if codes.length > 0}
     <ul class="stack-2">

@@ -6,7 +6,7 @@
   import { isAlone } from '../game/model/room-view.ts';
   import { tableProtocol } from '../protocol.ts';
   import RedTable from '../game/red-army/RedTable.svelte';
-  import { namesAt } from '../ui/words/named-cast.ts';
+  import { seatNamesOf } from '../ui/words/named-cast.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import type { RoomProps } from '../game/model/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';
@@ -25,7 +25,7 @@
   const ends = $derived(isAlone(view) && view.you.role === 'player' && view.mission === null && !view.battle);
   provideCast(
     () => view.game?.header ?? view,
-    () => namesAt(view),
+    () => seatNamesOf(view),
   );
   providePresence(() => view.seats);
 

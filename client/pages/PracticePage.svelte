@@ -4,7 +4,7 @@
   import { protocolOfTopic, allConcepts, type Concept } from '../../shared/learning/questions/concepts.ts';
   import { newQuestion, type Question } from '../../shared/learning/questions/question.ts';
   import { withBase } from '../platform/browser/base.ts';
-  import { searchOf } from '../platform/browser/navigation.ts';
+  import { queryParam } from '../platform/browser/navigation.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import Icon from '../ui/parts/Icon.svelte';
@@ -22,7 +22,7 @@
   };
 
   const taught = offeredProtocols().filter(({ outline }) => outline.syllabus !== undefined);
-  const first = taught.find(({ outline }) => outline.id === searchOf('track')) ?? protocolIn(taught, {});
+  const first = taught.find(({ outline }) => outline.id === queryParam('track')) ?? protocolIn(taught, {});
   const protocols = [first, ...taught.filter((protocol) => protocol !== first)];
 
   /** The protocol of the latest set. A set never mixes protocols. */
@@ -56,7 +56,7 @@
     scrollTo(0, 0);
   }
 
-  const linked = allConcepts(protocols).find((concept) => concept === searchOf('concept'));
+  const linked = allConcepts(protocols).find((concept) => concept === queryParam('concept'));
   if (linked !== undefined) void start(protocolOfTopic(protocols, linked), linked);
 </script>
 

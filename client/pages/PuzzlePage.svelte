@@ -1,7 +1,7 @@
 <script lang="ts">
   import { protocolOfPuzzle, allPuzzles } from '../../shared/learning/puzzles/puzzles.ts';
-  import { lighterOf } from '../platform/browser/lazy.svelte.ts';
-  import { route, searchOf } from '../platform/browser/navigation.ts';
+  import { bestLoadedBundle } from '../platform/browser/lazy.svelte.ts';
+  import { route, queryParam } from '../platform/browser/navigation.ts';
   import Later from '../ui/parts/Later.svelte';
   import { offeredProtocols, type PuzzleParts } from '../protocol.ts';
   import PuzzlePlay from '../learning/puzzles/PuzzlePlay.svelte';
@@ -9,13 +9,13 @@
 
   const protocols = offeredProtocols();
   const id = $derived(route.params.id);
-  const atSummary = $derived(searchOf('at') === 'summary');
+  const atSummary = $derived(queryParam('at') === 'summary');
 </script>
 
 {#key `${id} ${atSummary}`}
   {#if id !== undefined && allPuzzles(protocols).includes(id)}
     {@const { full, puzzleParts } = protocolOfPuzzle(protocols, id)}
-    {@const bundle = lighterOf<PuzzleParts>(full, puzzleParts)}
+    {@const bundle = bestLoadedBundle<PuzzleParts>(full, puzzleParts)}
     {#if bundle.value?.puzzleKit}<PuzzlePlay kit={bundle.value.puzzleKit} {id} {atSummary} />
     {:else}<Later part={async () => ({ default: await bundle.load() })} />{/if}
   {:else}

@@ -7,7 +7,7 @@
   import { withLesson } from '../replay/library/lesson-title.ts';
   import { library } from '../replay/library/library.ts';
   import { titleOf } from '../replay/library/words.ts';
-  import { openCopy } from '../platform/browser/game-copy.ts';
+  import { openGameCopy } from '../platform/browser/game-copy.ts';
   import { route } from '../platform/browser/navigation.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import { openSession, type Session } from '../replay/viewer/open-session.ts';
@@ -35,7 +35,7 @@
 
   async function open(wanted: string) {
     const kept = await findWhole(protocols, wanted);
-    if (kept === null) return openCopy() ? new Promise<never>(() => undefined) : null;
+    if (kept === null) return openGameCopy() ? new Promise<never>(() => undefined) : null;
     const desk = deskOf(kept.card);
     const [card, opened, team] = await Promise.all([
       withLesson(protocols, library, kept.card),

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import { withBase } from '../platform/browser/base.ts';
-  import { isAlone } from '../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../platform/net/alone-room-code.ts';
   import StallNotice from '../game/room/notices/StallNotice.svelte';
   import ForkNotice from '../game/room/notices/ForkNotice.svelte';
   import AdmissionNotice from '../game/room/notices/AdmissionNotice.svelte';
@@ -10,7 +10,7 @@
   import Notice from '../game/room/notices/Notice.svelte';
   import NoticeBoard from '../game/room/notices/NoticeBoard.svelte';
   import type { RoomModel } from '../game/model/room-model.svelte.ts';
-  import { Ticking } from '../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../ui/parts/ticking.svelte.ts';
   import RoomSound from '../game/seat/RoomSound.svelte';
   import { hasSeatBar } from '../game/seat/SeatBar.svelte';
   import { refusalWords } from '../ui/words/refusals.ts';
@@ -25,7 +25,7 @@
 
   const view = $derived(model.view);
   const playing = $derived(view?.phase === 'playing');
-  const game = new Ticking(() => model.now());
+  const game = new PolledValue(() => model.now());
 
   /** The user's own seat, if a bot is acting for it. */
   const keptSeat = $derived(
@@ -96,7 +96,7 @@
   {#if view && view.you.tabs > 1}
     <Notice icon="tabs">
       {m.room_tabs({ count: view.you.tabs })}
-      {#snippet action()}{#if !isAlone(view.code)}<a
+      {#snippet action()}{#if !isSoloCode(view.code)}<a
             class="button"
             href={withBase(view.class === null ? `/room/${view.code}?player=new` : '/')}
           >

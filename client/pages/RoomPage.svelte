@@ -9,9 +9,9 @@
     roomCredentials,
     type Credential,
   } from '../platform/net/credentials.ts';
-  import { route, searchOf, showInRoom } from '../platform/browser/navigation.ts';
+  import { route, queryParam, setRoomQuery } from '../platform/browser/navigation.ts';
   import { HAS_SERVER } from '../platform/browser/base.ts';
-  import { isAlone } from '../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../platform/net/alone-room-code.ts';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { inRoom, prefetchAfterJoining } from './after-joining.ts';
@@ -27,10 +27,10 @@
 
   // With `?player=new`, this tab joins as somebody else. The query is then removed, so that a reload keeps the new player.
   $effect.pre(() => {
-    if (code === null || isAlone(code) || searchOf('player') !== 'new') return;
+    if (code === null || isSoloCode(code) || queryParam('player') !== 'new') return;
     untrack(() => {
       switchMember();
-      void showInRoom(code, {}, true);
+      void setRoomQuery(code, {}, true);
     });
   });
 
@@ -47,7 +47,7 @@
 
 {#if code === null}
   <NotFoundPage title={m.room_none_title()} heading={m.room_none()} words={m.room_none_words()} />
-{:else if !HAS_SERVER && !isAlone(code)}
+{:else if !HAS_SERVER && !isSoloCode(code)}
   <NeedsServerPage />
 {:else if place === null}
   {#key code}
@@ -55,7 +55,7 @@
   {/key}
 {:else}
   <Joined
-    title={isAlone(code) ? m.library_solo() : m.room_title({ code: formatCode(code) })}
+    title={isSoloCode(code) ? m.library_solo() : m.room_title({ code: formatCode(code) })}
     screen={inRoom}
     {prefetch}
   >

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import { whenAtRest } from '../platform/browser/at-rest.ts';
+  import { whenUserIdle } from '../platform/browser/at-rest.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Later from '../ui/parts/Later.svelte';
@@ -62,7 +62,7 @@
     if (current === undefined || current === 'lobby') return undefined;
     const { full } = protocolIn(protocols, named);
     // Loading it holds up a slow phone for a second, so it waits for a pause between moves.
-    return whenAtRest(current === 'over' ? 0 : SETTLED_MS, () => {
+    return whenUserIdle(current === 'over' ? 0 : SETTLED_MS, () => {
       full.prefetch();
       import('./VerdictPage.svelte').catch(() => undefined);
     });

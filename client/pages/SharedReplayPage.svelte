@@ -2,7 +2,7 @@
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { refusalWords } from '../ui/words/refusals.ts';
-  import { openLink } from '../platform/net/replay-links.ts';
+  import { openReplayLink } from '../platform/net/replay-links.ts';
   import { hashWith } from '../replay/viewer/address.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import { openSession } from '../replay/viewer/open-session.ts';
@@ -22,7 +22,7 @@
   let found = $state.raw(open());
 
   async function open() {
-    const reply = await openLink(hashWith(location.hash, '').slice(1));
+    const reply = await openReplayLink(hashWith(location.hash, '').slice(1));
     if (!reply.ok) return { reply };
     const own = 'log' in reply;
     const opened = await openSession(

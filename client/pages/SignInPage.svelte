@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { m } from '../platform/i18n/generated/messages.js';
-  import { expectSomebodyElse } from '../platform/net/campus-account.ts';
+  import { requireFreshSignIn } from '../platform/net/campus-account.ts';
   import type { Refusal } from '../platform/net/retry-when-busy.ts';
-  import { continueSignIn, endVisit, recallVisit, takeResponse } from '../platform/net/sign-in.ts';
+  import { continueSignIn, endVisit, recallVisit, takeSignInResponse } from '../platform/net/sign-in.ts';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import SignInButton from '../ui/parts/SignInButton.svelte';
@@ -13,7 +13,7 @@
   const ASK_AGAIN_MS = 4000;
   const WRONG_ACCOUNT: ReadonlySet<string> = new Set(['other-tenant', 'account-declined']);
 
-  takeResponse();
+  takeSignInResponse();
   let visit = $state.raw(recallVisit());
   let outcome = $state.raw<'waits' | Refusal | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -26,7 +26,7 @@
   }
 
   function giveUp(): void {
-    if (visit?.signedIn !== undefined) expectSomebodyElse();
+    if (visit?.signedIn !== undefined) requireFreshSignIn();
     leave();
   }
 

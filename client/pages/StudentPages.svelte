@@ -3,13 +3,13 @@
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
   import type { ScreenReport, StuckReport, StudentView } from '../../shared/wire/class-view.ts';
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
-  import { tabMemory } from '../platform/browser/storage.ts';
+  import { tabStorage } from '../platform/browser/storage.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import { hasTable, offeredProtocols } from '../protocol.ts';
   import Phone from '../class/steps/Phone.svelte';
   import { formatCode } from '../platform/net/credentials.ts';
   import { provideSentHint } from '../ui/parts/sent-hint.ts';
-  import { stepName } from '../ui/words/by-id.ts';
+  import { agendaStepName } from '../ui/words/by-id.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import DebriefPages from './DebriefPages.svelte';
   import Notice from '../game/room/notices/Notice.svelte';
@@ -67,12 +67,12 @@
 
   const hintKey = untrack(() => `hint/${view.code}`);
   /** The last hint after which this student has moved. It survives a reload. */
-  let heeded = $state(Number(tabMemory.recall(hintKey)));
+  let heeded = $state(Number(tabStorage.recall(hintKey)));
   const hint = $derived(view.hint === heeded ? null : (view.hint ?? null));
   function heed(): void {
     if (hint === null) return;
     heeded = hint;
-    tabMemory.remember(hintKey, String(heeded));
+    tabStorage.remember(hintKey, String(heeded));
   }
   provideSentHint({
     get id() {
@@ -108,10 +108,10 @@
   const seatIn = $derived(`${room?.play?.header.id} ${room?.play?.seat}`);
   const storageKey = untrack(() => `new-seat/${view.code}`);
   /** The game and seat that this student has just taken or already knows. It survives a reload. */
-  let seatNotice = $state(tabMemory.recall(storageKey));
+  let seatNotice = $state(tabStorage.recall(storageKey));
   function rememberSeat(what: 'taken' | 'known'): void {
     seatNotice = `${what} ${seatIn}`;
-    tabMemory.remember(storageKey, seatNotice);
+    tabStorage.remember(storageKey, seatNotice);
   }
 
   /**
@@ -200,7 +200,7 @@
       {:else if isPaused}
         {@render notices()}
         <div class="waiting-note stack-4">
-          <h1 class="heading-5">{stepName(view.activity.kind)}</h1>
+          <h1 class="heading-5">{agendaStepName(view.activity.kind)}</h1>
           <p class="muted large">{m.class_waiting_brief()}</p>
         </div>
       {:else if room.trouble !== null}

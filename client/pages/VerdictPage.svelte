@@ -8,7 +8,7 @@
   import AttemptOver from '../class/student/AttemptOver.svelte';
   import RoomDawn from '../game/dawn/RoomDawn.svelte';
   import { lessonPlayed, seatsMoveOn } from '../game/model/room-view.ts';
-  import { isAlone } from '../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../platform/net/alone-room-code.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import Dialog from '../ui/parts/Dialog.svelte';
   import Fold from '../ui/parts/Fold.svelte';
@@ -57,7 +57,7 @@
   const lesson = $derived(lessonPlayed(protocol.lessons, view));
   const seat = $derived(model.play?.seat ?? null);
   /** The room runs in this browser, so no one else can take a seat. */
-  const solo = $derived(isAlone(view.code));
+  const solo = $derived(isSoloCode(view.code));
 
   const isBattle = $derived(view.game?.header.battle === true);
   /** The header of the battle that friends have just played. Null once they choose a campaign. */

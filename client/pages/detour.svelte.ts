@@ -7,9 +7,9 @@ import { mount, onDestroy, unmount, untrack } from 'svelte';
 import type { ClassModel } from '../class/model/class-model.svelte.ts';
 import type { RoomModel } from '../game/model/room-model.svelte.ts';
 import StartNotice from '../game/room/notices/StartNotice.svelte';
-import { BASE } from '../platform/browser/base.ts';
+import { BASE_PATH } from '../platform/browser/base.ts';
 import { goToClass, goToRoom, route } from '../platform/browser/navigation.ts';
-import { isAlone } from '../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../platform/net/alone-room-code.ts';
 import type { Credential } from '../platform/net/credentials.ts';
 import { noteDetour } from '../platform/net/detour-note.ts';
 
@@ -22,7 +22,7 @@ let current: { readonly place: Credential; readonly model: Model; readonly stop:
 
 function isDetour(path: string): boolean {
   const [, page = '', code = ''] = path.split('/');
-  return page === 'room' ? isAlone(code) : ['replay', 'retry', 'judge', 'board'].includes(page);
+  return page === 'room' ? isSoloCode(code) : ['replay', 'retry', 'judge', 'board'].includes(page);
 }
 
 function isPlaying(model: Model): boolean {
@@ -80,14 +80,14 @@ export function beginDetour(place: Credential, model: Model): void {
 /** The model for a room's or a class's page: the one on a detour from there, or a new one. Call it during component initialisation. */
 export function modelOfPage<Own extends Model>(place: Credential, create: () => Own): Own {
   const isBack = current?.place.code === place.code && current.place.token === place.token;
-  if (!isBack && !isAlone(place.code)) endDetour()?.close();
+  if (!isBack && !isSoloCode(place.code)) endDetour()?.close();
   const model = isBack ? (endDetour() as Own) : create();
   const isWaiting = $derived(model.view !== null && !isPlaying(model));
   let waitedUntil = -Infinity;
   $effect(() => (isWaiting ? () => void (waitedUntil = performance.now()) : undefined));
 
   function leave(): void {
-    const leadsAway = isAlone(place.code) || !isDetour(location.pathname.slice(BASE.length));
+    const leadsAway = isSoloCode(place.code) || !isDetour(location.pathname.slice(BASE_PATH.length));
     // Leaving a running game is deliberate, so disconnect and let a bot take the seat.
     if (leadsAway || performance.now() - waitedUntil > OPENING_MS) model.close();
     else beginDetour(place, model);

@@ -5,7 +5,7 @@ import { OFFERED } from '../protocols/registry.ts';
 
 export { render } from 'svelte/server';
 export { default as HomePage } from './HomePage.svelte';
-export { SYMBOLS } from '../ui/parts/symbols.ts';
+export { SVG_SYMBOLS } from '../ui/parts/symbols.ts';
 export { language } from '../platform/i18n/language.svelte.ts';
 
 export const context = rootContext(OFFERED);

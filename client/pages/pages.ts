@@ -1,5 +1,5 @@
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-import { BASE, HAS_SIGN_IN } from '../platform/browser/base.ts';
+import { BASE_PATH, HAS_SIGN_IN } from '../platform/browser/base.ts';
 import { loadWithRetry } from '../platform/browser/late-page.svelte.ts';
 import type { Lazy } from '../platform/browser/lazy.svelte.ts';
 import type { Pages } from '../platform/browser/navigation.ts';
@@ -27,7 +27,7 @@ function pageExpecting(bundle: 'table' | 'viewer' | 'puzzleParts' | 'full', code
  * join form.
  */
 function pageToJoin(of: 'room' | 'class', joined: Lazy<unknown>, code: Code): ReturnType<Code> {
-  if (location.pathname.startsWith(`${BASE}/${of}/`)) return page(code);
+  if (location.pathname.startsWith(`${BASE_PATH}/${of}/`)) return page(code);
   prefetchAfterJoining(of, PLAYABLE);
   return page(code, joined);
 }

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import type { noteStarted, rememberAccount } from '../../client/platform/net/campus-account.ts';
+import type { noteClassStarted, rememberAccount } from '../../client/platform/net/campus-account.ts';
 import type { saveLines } from '../../client/replay/library/saved-lines.ts';
 import type { anonymise } from '../../client/replay/library/share/anonymise.ts';
 import type { linkTo } from '../../client/replay/library/share/lasting-link.ts';
@@ -111,7 +111,7 @@ export interface ReleaseCode extends ExportCode {
   readonly recordOfLine: typeof recordOfLine;
   readonly saveLines: typeof saveLines;
   readonly rememberAccount: typeof rememberAccount;
-  readonly noteStarted: typeof noteStarted;
+  readonly noteStarted: typeof noteClassStarted;
   readonly backUp?: typeof backUp;
   readonly openDatabase?: typeof openPostgres;
   readonly progress: Record<'note' | 'showed' | 'practised', Method> &

@@ -25,7 +25,7 @@ import { CHAPTERS, COURSE_ITEMS } from '../../shared/learning/course/course.ts';
 import { COMMIT_DEFINITIONS, DEFINITIONS } from '../../shared/learning/lessons/lesson.ts';
 import { FEATS } from '../../shared/protocols/paxos/account/feats.ts';
 import { DEEDS } from '../../shared/protocols/paxos/march/deeds.ts';
-import type { OwnRefusal } from '../../client/platform/net/response.ts';
+import type { ClientRefusalCode } from '../../client/platform/net/response.ts';
 import { parametersOf } from '../../tools/messages.ts';
 import { unionMembers } from '../support/union-members.ts';
 
@@ -132,7 +132,7 @@ const WANTS = [...unionMembers(RECORD_ERRORS, 'Want'), ...unionMembers(LESSON_ER
 const REFUSALS = [...unionMembers('client/platform/net/response.ts', 'OwnRefusal'), 'seat-down', 'unknown-fort'];
 
 /** What the server fills in, of which a sentence may use some. Other refusals have no parameters. */
-const REFUSAL_PARAMS: Partial<Record<OwnRefusal, readonly string[]>> = {
+const REFUSAL_PARAMS: Partial<Record<ClientRefusalCode, readonly string[]>> = {
   'bad-request': ['at', 'request'],
   'unknown-request': ['request'],
   'no-answer': ['request'],

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { Copying } from '../../platform/browser/clipboard.svelte.ts';
+  import { CopyToClipboard } from '../../platform/browser/clipboard.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
@@ -16,7 +16,7 @@
   }
   let { link, label, copied, isSecret = false, children }: Props = $props();
 
-  const copying = new Copying();
+  const copying = new CopyToClipboard();
   let field = $state<HTMLInputElement>();
 </script>
 

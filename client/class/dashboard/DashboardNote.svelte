@@ -9,7 +9,12 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import Page from '../../ui/parts/Page.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
-  import { adoptLink, ownClasses, recallOwnClass, recoverDesk } from '../../platform/net/instructor-credentials.ts';
+  import {
+    adoptLink,
+    ownClasses,
+    recallOwnClass,
+    recoverDashboard,
+  } from '../../platform/net/instructor-credentials.ts';
   import SignedIn from './SignedIn.svelte';
 
   /** Stands in for a dashboard that can't be opened. It says why, and recovers a class with its passphrase. */
@@ -39,7 +44,7 @@
     else if (passphrase === '' && secret === null) error = { at: 'passphrase', words: m.desk_passphrase_missing };
     else {
       recovering = true;
-      const reply = await (secret === null ? recoverDesk(wanted, passphrase) : adoptLink(wanted, secret));
+      const reply = await (secret === null ? recoverDashboard(wanted, passphrase) : adoptLink(wanted, secret));
       recovering = false;
       const place = reply.ok ? recallOwnClass(wanted) : null;
       if (place !== null) return onrecovered(place);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { TABS, type Tab } from './dashboard-address.ts';
 
@@ -17,7 +17,7 @@
   /** Only one tab is in the tab order. Arrow keys move between the tabs and wrap around. */
   function move(event: KeyboardEvent): void {
     const at = TABS.indexOf(tab);
-    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: TABS.length - 1 }[keyOf(event)];
+    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: TABS.length - 1 }[pressedKey(event)];
     if (to === undefined) return;
     event.preventDefault();
     tab = TABS[(to + TABS.length) % TABS.length] ?? tab;

@@ -3,7 +3,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { adoptLink, recallOwnClass } from '../../platform/net/instructor-credentials.ts';
-  import { forgetLink, takeLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
+  import { forgetOpenedLink, takeOpenedLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
   import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
   import Page from '../../ui/parts/Page.svelte';
   import RoomNote from '../../ui/parts/RoomNote.svelte';
@@ -22,12 +22,12 @@
   let isBusy = $state(false);
 
   function close(): void {
-    forgetLink('desk', code);
+    forgetOpenedLink('desk', code);
     link = null;
   }
 
   function look(): void {
-    link = takeLink('desk', code);
+    link = takeOpenedLink('desk', code);
     const secret = link?.secret ?? null;
     if (secret !== null && recallOwnClass(code)?.token.startsWith(secret) === true) close();
   }

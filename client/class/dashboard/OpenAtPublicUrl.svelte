@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isAtPublicUrl, site } from '../../platform/browser/public-url.svelte.ts';
+  import { isAtPublicUrl, siteConfig } from '../../platform/browser/public-url.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../platform/net/credentials.ts';
   import { linkOf } from '../../platform/net/instructor-credentials.ts';
@@ -8,7 +8,7 @@
   let { place }: { place: Credential } = $props();
 </script>
 
-{#if site.publicUrl !== null && !isAtPublicUrl()}
+{#if siteConfig.publicUrl !== null && !isAtPublicUrl()}
   <!-- A link would show its secret in the status bar, and the class may see this screen. -->
   <p class="small muted">
     <button class="bare-button text-button tap-line" onclick={() => open(linkOf(place), '_blank', 'noopener')}>

@@ -6,7 +6,7 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { Reply } from '../../platform/net/response.ts';
   import TextField from '../../ui/parts/TextField.svelte';
-  import { goToDesk } from '../../platform/browser/navigation.ts';
+  import { goToDashboard } from '../../platform/browser/navigation.ts';
   import SignInToTeach from '../material/SignInToTeach.svelte';
 
   interface Props {
@@ -36,7 +36,7 @@
     const reply = await (demo ? openDemo : openClass)(password);
     if (reply.ok) await onopened?.();
     opening = false;
-    if (reply.ok) return void goToDesk(reply.code);
+    if (reply.ok) return void goToDashboard(reply.code);
     refusal = reply;
     if (reply.code === 'wrong-password') asked = true;
     await tick();

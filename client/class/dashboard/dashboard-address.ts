@@ -1,5 +1,5 @@
 /** Stores the current tab and the open room, meeting or column in the URL, so they survive a reload and Back. */
-import { goBack, searchOf, showAtDesk } from '../../platform/browser/navigation.ts';
+import { goBack, queryParam, setTabQuery } from '../../platform/browser/navigation.ts';
 import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 
 export const TABS = ['teach', 'meetings', 'students', 'marks', 'settings'] as const;
@@ -32,7 +32,7 @@ export class DashboardAddress {
   }
 
   get tab(): Tab {
-    const named = searchOf('tab');
+    const named = queryParam('tab');
     return TABS.find((tab) => tab === named) ?? FORMER_TABS.get(named) ?? TABS[0];
   }
 
@@ -43,7 +43,7 @@ export class DashboardAddress {
 
   /** The code of the room that is shown in full. */
   get room(): string | null {
-    return searchOf('room');
+    return queryParam('room');
   }
 
   /** Back returns to the board, even after the user has stepped from room to room. */
@@ -60,23 +60,23 @@ export class DashboardAddress {
 
   /** The meeting that is open on its tab. */
   get meeting(): MeetingKey | null {
-    const key = searchOf('meeting');
+    const key = queryParam('meeting');
     return key !== null && /^\d{1,9}$/.test(key) ? Number(key) : key;
   }
 
   /** Null shows the list. */
   openMeeting(key: MeetingKey | null): Promise<unknown> {
-    return showAtDesk(this.#code, { tab: 'meetings', ...meetingField(key) }, false);
+    return setTabQuery(this.#code, { tab: 'meetings', ...meetingField(key) }, false);
   }
 
   /** The id of the gradebook's column that is open on the Marks tab. */
   get column(): string | null {
-    return searchOf('column');
+    return queryParam('column');
   }
 
   /** Goes to the Marks tab from any other. Null shows the whole gradebook. */
   set column(column: string | null) {
-    void showAtDesk(this.#code, { tab: 'marks', ...(column !== null && { column }) }, false);
+    void setTabQuery(this.#code, { tab: 'marks', ...(column !== null && { column }) }, false);
   }
 
   /** Shows the class's current step, closing any room or debrief that covers it. */
@@ -86,7 +86,7 @@ export class DashboardAddress {
 
   /** The debrief presented from this page. Its audience is the open room, or else the whole class. */
   get debrief(): Debrief | null {
-    const session = searchOf('debrief');
+    const session = queryParam('debrief');
     return session === null ? null : { session, room: this.tab === 'teach' ? this.room : null };
   }
 
@@ -109,6 +109,6 @@ export class DashboardAddress {
     replace = true,
     more: { readonly debrief?: string; readonly meeting?: string } = {},
   ): void {
-    void showAtDesk(this.#code, { ...(tab !== TABS[0] && { tab }), ...(room !== null && { room }), ...more }, replace);
+    void setTabQuery(this.#code, { ...(tab !== TABS[0] && { tab }), ...(room !== null && { room }), ...more }, replace);
   }
 }

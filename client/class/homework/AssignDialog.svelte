@@ -22,8 +22,8 @@
   import TextField from '../../ui/parts/TextField.svelte';
   import QuestionList from '../../learning/questions/QuestionList.svelte';
   import { BLANK_QUESTION, homeworkDraft } from '../../learning/questions/question-draft.ts';
-  import { taskWords } from '../../ui/words/homework.ts';
-  import { recordLabel } from '../../ui/words/identities.ts';
+  import { homeworkTaskWords } from '../../ui/words/homework.ts';
+  import { studentRecordLabel } from '../../ui/words/identities.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { byName } from '../model/by-name.ts';
   import DeadlineField from '../meetings/DeadlineField.svelte';
@@ -268,7 +268,7 @@
           legend={m.assign_tries()}
           options={[
             [false, m.assign_mastery(), m.assign_mastery_words({ inARow: task.inARow ?? 0 })],
-            [true, m.assign_once(), `${taskWords(task)} · ${m.assign_questions_words()}`],
+            [true, m.assign_once(), `${homeworkTaskWords(task)} · ${m.assign_questions_words()}`],
           ]}
           value={isOnce}
           onchange={(value: boolean) => (isOnce = value)}
@@ -296,7 +296,7 @@
             checked={chosen.includes(student.record)}
             onchange={(on) => (selected = on ? [...others, student.record] : others)}
           >
-            <bdi>{recordLabel(student)}</bdi>
+            <bdi>{studentRecordLabel(student)}</bdi>
           </TickBox>
         {:else}
           <p class="quiet full-row">{records.all === null ? m.keep_coming() : m.grades_nobody()}</p>

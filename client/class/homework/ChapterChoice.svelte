@@ -3,7 +3,7 @@
   import { CHAPTERS, type Item } from '../../../shared/learning/course/course.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { chapterTitle, itemKind, itemTitle } from '../../ui/words/course.ts';
+  import { chapterTitle, itemKindWords, itemTitle } from '../../ui/words/course.ts';
   import TickBox from '../../ui/parts/TickBox.svelte';
 
   /** Checkboxes for the course's chapters. A chosen chapter unfolds its items, with those of the core path ticked. */
@@ -46,7 +46,7 @@
       <div class="items" role="group" aria-label={chapterTitle(chapter)}>
         {#each chapter.items as item (item)}
           <TickBox checked={isChosen(item)} onchange={(on) => choose([item], on)}>
-            <span>{itemTitle(item)} <span class="small muted">{itemKind(item)}</span></span>
+            <span>{itemTitle(item)} <span class="small muted">{itemKindWords(item)}</span></span>
           </TickBox>
         {/each}
       </div>

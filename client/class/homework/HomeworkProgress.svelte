@@ -4,7 +4,7 @@
   import type { AssignmentView } from '../../../shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
   import { progressOf } from '../meetings/term.ts';
@@ -13,7 +13,7 @@
   /** How far the class has got with these assignments. Each title leads to its results. */
   let { model, view, assigned }: DeskProps & { assigned: readonly AssignmentView[] } = $props();
 
-  const fetched = new Fetched(
+  const fetched = new LiveQuery(
     () => model.request('gradebook', {}),
     () => JSON.stringify([view.assignments, view.marking, view.records.changes, model.status.state]),
     { pause: () => 5000 },

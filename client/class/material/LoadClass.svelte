@@ -2,7 +2,7 @@
   import { readClassFile, type ClassFile } from '../../../shared/class/material/class-file.ts';
   import { sizeFault } from '../../../shared/files/text-file.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { planFaultWords } from '../../ui/words/plan-faults.ts';
+  import { agendaFaultWords } from '../../ui/words/plan-faults.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import NewClassDialog from './NewClassDialog.svelte';
 
@@ -13,10 +13,10 @@
 
   async function read(chosen: File): Promise<ClassFile | (() => string)> {
     const tooLarge = sizeFault('class', chosen.size);
-    if (tooLarge !== null) return () => planFaultWords(tooLarge);
+    if (tooLarge !== null) return () => agendaFaultWords(tooLarge);
     const found = readClassFile(protocols, new Uint8Array(await chosen.arrayBuffer()));
     if (found.ok) return found;
-    return found.fault.code === 'not-plan' ? m.material_not_class : () => planFaultWords(found.fault);
+    return found.fault.code === 'not-plan' ? m.material_not_class : () => agendaFaultWords(found.fault);
   }
 </script>
 

@@ -6,7 +6,7 @@
   import { tidyText } from '../../../shared/engine/room/names.ts';
   import { picturesIn } from '../../../shared/files/picture.ts';
   import { localTime } from '../../platform/browser/local-time.ts';
-  import { goToDesk } from '../../platform/browser/navigation.ts';
+  import { goToDashboard } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { recallClassNote } from '../../platform/net/class-notes.ts';
   import { ownClasses } from '../../platform/net/instructor-credentials.ts';
@@ -108,7 +108,7 @@
       { password: password ?? '', passphrase },
       (share) => (progress = share),
     );
-    if (reply.ok) return void goToDesk(reply.code);
+    if (reply.ok) return void goToDashboard(reply.code);
     [progress, refusal] = [null, reply];
     if (reply.code !== 'wrong-password') return;
     password ??= '';

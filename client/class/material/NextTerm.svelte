@@ -4,7 +4,7 @@
   import { FILE_LIMITS, sizeFault } from '../../../shared/files/text-file.ts';
   import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { keptUntil } from '../../platform/net/class-notes.ts';
+  import { earliestExpiry } from '../../platform/net/class-notes.ts';
   import { downloadPictures } from '../../platform/net/pictures.ts';
   import { fullDayWords } from '../../ui/words/dates.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -20,7 +20,7 @@
 
   const uid = $props.id();
   const { whole: days, scheduled } = $derived(view.keeping);
-  const day = $derived(fullDayWords(keptUntil(scheduled ?? days)));
+  const day = $derived(fullDayWords(earliestExpiry(scheduled ?? days)));
   const personal = $derived(view.assignments.filter(({ records }) => records !== undefined).length);
   let copied = $state.raw<ClassFile | null>(null);
   let stage = $state<'idle' | 'busy' | 'saved'>('idle');

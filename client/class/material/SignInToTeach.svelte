@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { allowUntied } from '../../platform/net/campus-account.ts';
+  import { allowUntiedClass } from '../../platform/net/campus-account.ts';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
 
@@ -13,6 +13,6 @@
 {:else if refusal?.code === 'cannot-tie'}
   <div class="wrap-2">
     <SignInButton purpose={{ kind: 'teach' }} label={m.sign_in_again()} />
-    <button class="button" onclick={allowUntied}>{m.sign_in_untied()}</button>
+    <button class="button" onclick={allowUntiedClass}>{m.sign_in_untied()}</button>
   </div>
 {/if}

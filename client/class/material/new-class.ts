@@ -1,12 +1,12 @@
 import type { Material } from '../../../shared/class/model/material.ts';
 import type { Pictures } from '../../../shared/class/plan-file.ts';
 import { askToPersist } from '../../platform/browser/storage.ts';
-import { noteStarted, proofFields } from '../../platform/net/campus-account.ts';
+import { noteClassStarted, accountProofFields } from '../../platform/net/campus-account.ts';
 import { rememberOwnClass } from '../../platform/net/instructor-credentials.ts';
-import { once } from '../../platform/net/join-requests.ts';
+import { askOnce } from '../../platform/net/join-requests.ts';
 import { newToken } from '../../platform/net/new-token.ts';
 import { openSocket } from '../../platform/net/open-socket.ts';
-import { uploadTo } from '../../platform/net/pictures.ts';
+import { pictureUploaderFor } from '../../platform/net/pictures.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { fillClass } from './transfer.ts';
 
@@ -21,15 +21,15 @@ export async function openClassWith(
   onprogress: (share: number) => void,
 ): Promise<Reply<'openClass'>> {
   const token = newToken();
-  const opened = await once((line) =>
-    line.request('openClass', { token, ...proofFields(), ...(password !== '' && { password }) }),
+  const opened = await askOnce((line) =>
+    line.request('openClass', { token, ...accountProofFields(), ...(password !== '' && { password }) }),
   );
   if (!opened.ok) return opened;
   const place = { code: opened.code, token };
-  const refusal = await once(
+  const refusal = await askOnce(
     (line) =>
       fillClass(
-        { place, request: line.request.bind(line), upload: uploadTo(place), passphrase },
+        { place, request: line.request.bind(line), upload: pictureUploaderFor(place), passphrase },
         material,
         pictures,
         onprogress,
@@ -39,6 +39,6 @@ export async function openClassWith(
   if (refusal !== null) return refusal;
   askToPersist();
   rememberOwnClass(place);
-  noteStarted(opened);
+  noteClassStarted(opened);
   return opened;
 }

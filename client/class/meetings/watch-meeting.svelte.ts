@@ -5,7 +5,7 @@ import { protocolIn, protocolIdOf } from '../../../shared/engine/game/protocol-i
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { MeetingWithSteps } from '../../../shared/wire/meeting-view.ts';
-import { Fetched } from '../../platform/net/fetched.svelte.ts';
+import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import { classProtocols } from '../model/class-protocols.ts';
 
@@ -32,7 +32,7 @@ export function watchMeeting(
     const progress = isCurrent && [view.discussion?.stage, view.agenda.at, view.warmUp.solved, view.students.length];
     return [view.planEdits, view.meeting, view.sittings?.length, progress].join();
   }
-  const fetched = new Fetched(() => model.request('meeting', { meeting: key }), changes);
+  const fetched = new LiveQuery(() => model.request('meeting', { meeting: key }), changes);
 
   let last = known ?? null;
   const meeting = $derived.by(() => {

@@ -12,14 +12,14 @@ import { CLOSED_CODES, refused, type Refused } from '../../../shared/wire/refusa
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { wasOpenedByUser } from '../../platform/browser/opened-by-user.ts';
 import type { RoomProtocols } from '../../replay/library/room-games.ts';
-import type { Connection, Requester, Status } from '../../platform/net/connection.svelte.ts';
+import type { Connection, Requester, ConnectionStatus } from '../../platform/net/connection.svelte.ts';
 import { Rejoin } from '../../platform/net/rejoin.ts';
 import { Outbox } from '../../platform/net/outbox.svelte.ts';
 import type { QueuedCommand } from '../../platform/net/queued-command.ts';
 import type { Credential } from '../../platform/net/credentials.ts';
 import type { Offline, Reply } from '../../platform/net/response.ts';
 import { outboxStorage } from '../../platform/net/outbox-storage.ts';
-import { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+import { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
 import { RoomModel, type Trouble } from '../../game/model/room-model.svelte.ts';
 import { hasRole, OWNER, type TeamRole } from '../../../shared/class/model/team.ts';
 
@@ -68,7 +68,7 @@ export class ClassModel {
   /** Set while a command waits for the instructor to say which section is meeting. Call it to send or drop that command. */
   resume = $state.raw<((sends: boolean) => void) | null>(null);
   /** The debrief of the whole class. */
-  readonly debrief: DebriefFollow;
+  readonly debrief: DebriefFollower;
   readonly #protocols: RoomProtocols;
   readonly #connection: Connection;
   readonly #place: Credential;
@@ -91,7 +91,7 @@ export class ClassModel {
     this.#protocols = protocols;
     this.#connection = connection;
     this.#place = place;
-    this.debrief = new DebriefFollow(this.request);
+    this.debrief = new DebriefFollower(this.request);
     this.#rejoin = new Rejoin(connection, 'enterClass', {
       payload: () => this.#entry(),
       entered: (answer) => {
@@ -128,7 +128,7 @@ export class ClassModel {
     if (connection.status.state === 'online') this.#enterAgain();
   }
 
-  get status(): Status {
+  get status(): ConnectionStatus {
     return this.#connection.status;
   }
 

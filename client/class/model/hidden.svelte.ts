@@ -1,13 +1,13 @@
 /** What the dashboard hides while the class can see its screen. It lasts through a reload. */
-import { tabMemory } from '../../platform/browser/storage.ts';
+import { tabStorage } from '../../platform/browser/storage.ts';
 
 type Secret = 'names' | 'outcomes';
 
-const recalled = (what: Secret): boolean => tabMemory.recall(what) === 'hidden';
+const recalled = (what: Secret): boolean => tabStorage.recall(what) === 'hidden';
 
 export const hidden = $state({ names: recalled('names'), outcomes: recalled('outcomes') });
 
 export function hide(what: Secret, on: boolean): void {
   hidden[what] = on;
-  tabMemory.remember(what, on ? 'hidden' : 'shown');
+  tabStorage.remember(what, on ? 'hidden' : 'shown');
 }

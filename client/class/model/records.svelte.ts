@@ -2,7 +2,7 @@
 import type { RecordCommand, RecordView } from '../../../shared/class/students/records.ts';
 import type { ClassModel } from './class-model.svelte.ts';
 import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
-import { Fetched } from '../../platform/net/fetched.svelte.ts';
+import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 
 /** Every arrival changes the records, and a whole class arrives at once. */
 const PAUSE_MS = 1000;
@@ -24,7 +24,7 @@ export function watchRecords(
     const { view, status } = model;
     return isWanted() && view?.role === 'instructor' && status.state === 'online' ? view.records.changes : null;
   };
-  const fetched = new Fetched(() => model.request('records', {}), changes, { pause: () => PAUSE_MS });
+  const fetched = new LiveQuery(() => model.request('records', {}), changes, { pause: () => PAUSE_MS });
   return {
     get all() {
       return fetched.answer?.records ?? null;

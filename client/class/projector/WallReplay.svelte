@@ -2,23 +2,23 @@
   import { untrack } from 'svelte';
   import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+  import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
   import type { FullSession } from '../../replay/viewer/open-session.ts';
   import Player from '../../replay/viewer/Player.svelte';
-  import { castHere, provideCast } from '../../ui/parts/cast.ts';
+  import { useCast, provideCast } from '../../ui/parts/cast.ts';
   import type { Viewpoint } from '../../replay/viewer/track.ts';
   import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import { movePlayhead, tellHalts } from '../../replay/debrief/presented.svelte.ts';
 
   /** Shows the presented game up to the moment under discussion. The class sees its mistakes, so it names no one. */
-  let { debrief, session, name }: { debrief: DebriefFollow; session: FullSession; name: string } = $props();
+  let { debrief, session, name }: { debrief: DebriefFollower; session: FullSession; name: string } = $props();
 
   // svelte-ignore state_referenced_locally (another game makes another component)
   const game = new ReplayedGame(session);
   // svelte-ignore state_referenced_locally
   tellHalts(debrief, game);
   provideCast(() => game.setting);
-  const cast = castHere();
+  const cast = useCast();
 
   let as = $state<Viewpoint>('all');
   $effect(() => {

@@ -4,7 +4,7 @@
   import SetScore from '../../game/seat/SetScore.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Charge from '../../ui/board/Charge.svelte';
-  import { fieldOf } from '../../ui/board/layout.ts';
+  import { chargeGroundOf } from '../../ui/board/layout.ts';
   import Landscape from '../../ui/board/Landscape.svelte';
   import Badge from '../../ui/parts/Badge.svelte';
   import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
@@ -79,7 +79,7 @@
     {#if height > 0}
       <div class="scene" style:transform="scale({zoom})">
         <Landscape {layout} redAt={0.5} fallen={dawn?.battle.won === true}>
-          {#if charge !== null}<Charge battle={charge} field={fieldOf(layout)} charging={false} />{/if}
+          {#if charge !== null}<Charge battle={charge} field={chargeGroundOf(layout)} charging={false} />{/if}
         </Landscape>
       </div>
     {/if}

@@ -1,6 +1,6 @@
 import type { BattleSetView } from '../../../shared/wire/room-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { Battle } from '../../ui/board/battle.ts';
+import type { DawnBattle } from '../../ui/board/battle.ts';
 import { battleTitle } from '../../ui/words/story.ts';
 import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
 
@@ -10,7 +10,7 @@ export interface WallBattle {
   /** A battle that somebody played alone has no winner here, because that would say whether they erred. */
   readonly set: Pick<BattleSetView, 'battles'> | null;
   /** Null until the battle is over, when the players learn how it went too. It never says who erred. */
-  readonly dawn: { readonly words: string; readonly battle: Battle } | null;
+  readonly dawn: { readonly words: string; readonly battle: DawnBattle } | null;
 }
 
 export function battleOnWall(card: Pick<RoomCardModel, 'model' | 'summary' | 'review'>): WallBattle {

@@ -4,7 +4,7 @@
   import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import Fault from '../../ui/parts/Fault.svelte';
   import type { DeskProps } from '../model/class-model.svelte.ts';
@@ -21,7 +21,7 @@
 
   const protocols = offeredProtocols();
   const shuffle = String(Math.random());
-  const fetched = new Fetched(
+  const fetched = new LiveQuery(
     () => model.request('marks', { scope: { meeting: view.meeting } }),
     () => [view.meeting, view.marking.changes, view.records.changes, model.status.state].join(),
     { pause: ({ marks }) => Math.max(1000, 25 * Object.keys(marks).length) },

@@ -5,7 +5,7 @@
   import { countPicks } from '../../../shared/class/questions/ticket-contents.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
-  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import AnswerText from '../../learning/questions/AnswerText.svelte';
@@ -30,7 +30,7 @@
   const after = $derived(correctedOptions(question, { key, keep }));
   const isChanged = $derived(after.join() !== before.join());
 
-  const marks = new Fetched(
+  const marks = new LiveQuery(
     () => model.request('marks', { scope }),
     () => (isChanged && model.view?.role === 'instructor' ? model.view.marking.changes : null),
     { pause: () => 1000 },

@@ -4,7 +4,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { misconceptionWords } from '../../learning/questions/words.ts';
-  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import AssignPractice from './AssignPractice.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import Fault from '../../ui/parts/Fault.svelte';
@@ -15,7 +15,7 @@
   const protocols = offeredProtocols();
   const uid = $props.id();
 
-  const fetched = new Fetched(
+  const fetched = new LiveQuery(
     () => model.request('marks', { scope }),
     () => JSON.stringify([scope, view.marking.changes, view.records.changes, model.status.state]),
     { pause: ({ marks }) => Math.max(1000, 15 * Object.keys(marks).length) },

@@ -7,7 +7,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import { conceptWords } from '../../ui/words/by-id.ts';
-  import { outcomeWords } from '../../ui/words/marks.ts';
+  import { attemptOutcomeWords } from '../../ui/words/marks.ts';
   import { misconceptionWords, presenterOf, optionSummary, questionSummary } from '../../learning/questions/words.ts';
   import MoveEvidence from './MoveEvidence.svelte';
   import AnswerText from '../../learning/questions/AnswerText.svelte';
@@ -45,7 +45,7 @@
       <li class="stack-1 one-column ruled">
         <p>
           <span class="chip" class:soft-good={outcome === 'right'}>
-            <Icon name={ICONS[outcome]} />{outcomeWords(outcome)}
+            <Icon name={ICONS[outcome]} />{attemptOutcomeWords(outcome)}
           </span>
         </p>
         {#if source.kind === 'move'}

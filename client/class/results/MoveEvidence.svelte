@@ -9,7 +9,7 @@
   import PositionBoard from '../../learning/questions/PositionBoard.svelte';
   import { presenterOf } from '../../learning/questions/words.ts';
   import { replaysHere } from '../model/replays.ts';
-  import { namedRules, ruleWords } from '../../ui/words/by-id.ts';
+  import { ruleListWords, ruleWords } from '../../ui/words/by-id.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
@@ -37,7 +37,7 @@
 <p>{full.value?.classWords?.move(source)}</p>
 {#if picture}<PositionBoard {picture} />{/if}
 {#if rule !== null}<p class="muted">
-    {fate({ rule: namedRules([rule]) })}{sentenceGap()}{ruleWords(rule, 'right')}
+    {fate({ rule: ruleListWords([rule]) })}{sentenceGap()}{ruleWords(rule, 'right')}
   </p>{/if}
 {#if open !== null}
   <p>

@@ -4,7 +4,7 @@
   import type { Concept } from '../../../shared/learning/questions/concepts.ts';
   import type { EvidenceView } from '../../../shared/wire/marks-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
   import Fold from '../../ui/parts/Fold.svelte';
@@ -21,7 +21,7 @@
   }
   let { model, view, student, concept, onclose }: Props = $props();
 
-  const work = new Fetched(
+  const work = new LiveQuery(
     () => model.request('evidence', { scope: { meeting: view.meeting }, who: student.record }),
     () => student.record,
   );

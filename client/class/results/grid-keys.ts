@@ -1,5 +1,5 @@
 /** Makes a table one tab stop. The arrow keys move among its elements that are given a `tabindex` of -1. */
-import { keyOf } from '../../platform/browser/keyboard.ts';
+import { pressedKey } from '../../platform/browser/keyboard.ts';
 
 /** Rows down and columns to the right. A move stops at the edge. */
 const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = {
@@ -23,7 +23,7 @@ export function gridKeys(table: HTMLTableElement): () => void {
   }
 
   function move(event: KeyboardEvent): void {
-    const [down, right] = MOVES[keyOf(event)] ?? [];
+    const [down, right] = MOVES[pressedKey(event)] ?? [];
     const from = event.target as HTMLElement;
     const [cell, row] = [from.closest<HTMLTableCellElement>('td, th'), from.closest('tr')];
     if (down === undefined || right === undefined || !cell || !row || event.altKey || event.metaKey) return;

@@ -2,7 +2,7 @@
 import { TICKET_CELLS, type TicketColumn } from '../../../shared/class/questions/ticket-answers.ts';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { Fetched } from '../../platform/net/fetched.svelte.ts';
+import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 import { conceptWords } from '../../ui/words/by-id.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import { hidden } from '../model/hidden.svelte.ts';
@@ -32,7 +32,7 @@ export function watchTicket(model: ClassModel, viewOf: () => DashboardView) {
     if (model.status.state !== 'online') return null;
     return [marking.changes, students.length, agenda.steps[agenda.at]?.minutes, ticket.own.length].join();
   }
-  const fetched = new Fetched(() => model.request('ticketAnswers', {}), changes, {
+  const fetched = new LiveQuery(() => model.request('ticketAnswers', {}), changes, {
     pause: ({ rows }) => Math.max(PAUSE_MS.least, PAUSE_MS.perStudent * Object.keys(rows).length),
   });
 

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { foot, HACHURE_SCALE, hachures, outline, type Point } from '../../ui/board/hill.ts';
+  import { hillFootPath, HACHURE_SCALE, hachures, outline, type Point } from '../../ui/board/hill.ts';
 
   const [WIDTH, HEIGHT] = [450, 120];
   /** The outline of the mountain range along the top edge, clockwise, with a spur for each camp. It is the same on every card. */
@@ -8,7 +8,7 @@
     { x: WIDTH + 60, y: -40 },
     ...[22, 8, 23, 9, 25, 8, 22, 7, 20].map((y, i) => ({ x: WIDTH + 75 - 75 * i, y: y + 2 })),
   ];
-  const HILL = foot(RANGE);
+  const HILL = hillFootPath(RANGE);
   const SLOPE = outline(RANGE, 3).filter(({ x, y }) => y > 0 && x > -5 && x < WIDTH + 5);
   const [BELOW, ABOVE] = [hachures(SLOPE, -11, 11, 0.7, 7), hachures(SLOPE, 0.5, 6, 0.7, 8)];
 </script>

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import PhonesHelpButton from '../../game/room/joining/PhonesHelpButton.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { isAtServer } from '../../platform/net/invite-address.svelte.ts';
+  import { isOnServerMachine } from '../../platform/net/invite-address.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { listed } from '../../ui/words/text.ts';
   import type { DeskProps } from '../model/class-model.svelte.ts';
@@ -99,7 +99,7 @@
     </button>
   {/if}
   {#if offline.length > 0}<p class="calm item-line small breaks"><Icon name="offline" />{offlineWords}</p>{/if}
-  {#if isDeserted && isAtServer()}<div><PhonesHelpButton /></div>{/if}
+  {#if isDeserted && isOnServerMachine()}<div><PhonesHelpButton /></div>{/if}
 </section>
 {#if visited !== undefined}
   {@const card = cards.find(({ code }) => code === visited.room?.code)}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
 
   /** A button that unfolds further controls below it. Escape or a press elsewhere folds them away. */
   let { label, children }: { label: string; children: Snippet } = $props();
@@ -13,7 +13,7 @@
   }
 
   function press(event: KeyboardEvent): void {
-    if (!isOpen || keyOf(event) !== 'Escape') return;
+    if (!isOpen || pressedKey(event) !== 'Escape') return;
     isOpen = false;
     menu?.querySelector('button')?.focus();
   }

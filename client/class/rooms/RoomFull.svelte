@@ -1,6 +1,6 @@
 <script lang="ts">
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import type { DeskProps } from '../model/class-model.svelte.ts';
   import { playedProtocols } from '../model/class-protocols.ts';
@@ -54,7 +54,7 @@
   }
 
   function press(event: KeyboardEvent): void {
-    if (keyOf(event) === 'Escape' && !event.defaultPrevented && picked === null) opened = null;
+    if (pressedKey(event) === 'Escape' && !event.defaultPrevented && picked === null) opened = null;
   }
 </script>
 

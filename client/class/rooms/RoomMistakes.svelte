@@ -2,7 +2,7 @@
   import { grouped } from '../../../shared/class/collections.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import { listed } from '../../ui/words/text.ts';
   import type { Slip } from './room-summary.ts';
@@ -11,7 +11,7 @@
   let { view, slips }: { view: RoomView; slips: readonly Slip[] } = $props();
 
   const uid = $props.id();
-  const cast = castHere();
+  const cast = useCast();
 
   const namesIn = (some: readonly Slip[]): string =>
     listed(

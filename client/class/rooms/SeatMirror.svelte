@@ -9,7 +9,7 @@
   import { providePresence } from '../../ui/board/absence.ts';
   import { provideCast } from '../../ui/parts/cast.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
-  import { namesAt } from '../../ui/words/named-cast.ts';
+  import { seatNamesOf } from '../../ui/words/named-cast.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
@@ -27,7 +27,7 @@
   const { protocol, model: room } = untrack(() => card);
   provideCast(
     () => card.summary ?? {},
-    () => (card.view === null ? new Map() : namesAt(card.view)),
+    () => (card.view === null ? new Map() : seatNamesOf(card.view)),
   );
   providePresence(() => card.view?.seats ?? []);
 

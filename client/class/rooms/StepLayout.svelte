@@ -5,7 +5,7 @@
   import { showConcepts } from '../model/concepts-grid.svelte.ts';
   import GoAndSee from './GoAndSee.svelte';
   import WhatCounts from './WhatCounts.svelte';
-  import { stepName } from '../../ui/words/by-id.ts';
+  import { agendaStepName } from '../../ui/words/by-id.ts';
 
   /** A step on the dashboard: what the class is doing, and beside it who needs help. */
   interface Props extends ComponentProps<typeof GoAndSee> {
@@ -27,7 +27,7 @@
 
 <div class="step stack-2 one-column">
   <header class="line-2">
-    <h2 class="heading-5 breaks">{heading ?? (step?.title?.trim() || stepName(step?.kind ?? 'play'))}</h2>
+    <h2 class="heading-5 breaks">{heading ?? (step?.title?.trim() || agendaStepName(step?.kind ?? 'play'))}</h2>
     {#if status}<div class="status line-1-2">{@render status()}</div>{/if}
     <div class="actions line-2">
       {#if view.rooms.length > 0 && view.played.some(({ meeting }) => meeting === view.meeting)}

@@ -3,7 +3,7 @@
   import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import SureButton from '../../ui/parts/SureButton.svelte';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import ActivityName from './ActivityName.svelte';
 
@@ -11,7 +11,7 @@
   let { model, view }: { model: Pick<ClassModel, 'teach' | 'seenAt'>; view: DashboardView } = $props();
 
   const uid = $props.id();
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const { countables = [] } = $derived(view);
 
   const count = (activity: Activity, on: boolean) => void model.teach({ type: 'count-activity', activity, on });

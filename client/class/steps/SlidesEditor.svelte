@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { SLIDE_LIMITS } from '../../../shared/class/model/plan.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { explainFormulaFaults } from '../../ui/parts/Formula.svelte';
+  import { showFormulaErrors } from '../../ui/parts/Formula.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import LimitedField from '../../ui/parts/LimitedField.svelte';
   import MoveButtons from '../../ui/parts/MoveButtons.svelte';
@@ -18,7 +18,7 @@
   }
   let { slides, rich, onchange, onrich }: Props = $props();
 
-  explainFormulaFaults();
+  showFormulaErrors();
 
   let list = $state<HTMLElement>();
   const readable = $state<boolean[]>([]);

@@ -2,7 +2,7 @@
   import { missionAdvice, missionProgress } from '../rooms/mission-progress.ts';
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { listed } from '../../ui/words/text.ts';
   import { gameWarnings, gamesUnderWay } from './game-warnings.ts';
   import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
@@ -28,7 +28,7 @@
   const own = $derived(protocol.lecture?.missions);
   const words = $derived({ may: own?.may, time: m.now_missions_time, done: m.now_missions_done });
 
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const began = $derived(model.seenAt - (view.agenda.elapsed ?? 0));
   const left = $derived(step.minutes === null ? null : began + step.minutes * 60_000 - clock.now);
   const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));

@@ -1,6 +1,6 @@
 /** The instructor's views of every kind of step. A kind or a view that is missing here is a compile error. */
 import type { MeetingStep, StepKind } from '../../../shared/class/model/plan.ts';
-import { stepName } from '../../ui/words/by-id.ts';
+import { agendaStepName } from '../../ui/words/by-id.ts';
 import * as arrive from './arrive.svelte';
 import * as battles from './battles.svelte';
 import * as brief from './brief.svelte';
@@ -43,7 +43,7 @@ export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }
 
 /** The instructor's title for a step, or else the name of its kind. */
 export function titleOf(step: MeetingStep): string {
-  return step.title?.trim() || (viewsOf(step).name?.(step) ?? stepName(step.kind));
+  return step.title?.trim() || (viewsOf(step).name?.(step) ?? agendaStepName(step.kind));
 }
 
 export function notesOf(step: MeetingStep, lecture: Lecture, view: DashboardView): readonly StepNotes[] {

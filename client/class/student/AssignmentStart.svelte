@@ -8,13 +8,13 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import LessonIntro from '../../learning/lessons/LessonIntro.svelte';
   import RoleChoice from '../../learning/lessons/RoleChoice.svelte';
-  import { homeworkTitle, homeworkWords, taskRules } from '../../ui/words/homework.ts';
-  import { recallAttempt, recallName, recallPerson, formatCode } from '../../platform/net/credentials.ts';
+  import { homeworkTitle, homeworkWords, taskRulesWords } from '../../ui/words/homework.ts';
+  import { recallAttempt, recallName, recallHomeworkName, formatCode } from '../../platform/net/credentials.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { beginAttempt, beginWorksheet } from '../../platform/net/student-requests.ts';
   import { classCredentials, isPersonalLink } from '../../platform/net/student-credentials.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { tabMemory } from '../../platform/browser/storage.ts';
+  import { tabStorage } from '../../platform/browser/storage.ts';
   import Page from '../../ui/parts/Page.svelte';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
@@ -50,9 +50,9 @@
   let role = $state.raw<Role | null>(untrack(() => ('seats' in card ? (card.seats[0] ?? null) : null)));
   const sheetKey = untrack(() => `worksheet/${code}/${card.assignment}${as === null ? '' : `/${as}`}`);
   /** The token of the open worksheet. It survives a reload, but not the tab, because computers are shared. */
-  let token = $state(tabMemory.recall(sheetKey));
+  let token = $state(tabStorage.recall(sheetKey));
   /** The name under which homework was last begun in this browser. Null once somebody else takes over. */
-  let last = $state(untrack(() => recallPerson(code)));
+  let last = $state(untrack(() => recallHomeworkName(code)));
   /** Don't prefill the browser's remembered name if it may belong to another student who has just used this browser. */
   let name = $state(untrack(() => last ?? (classCredentials.all(code).length > 0 ? '' : recallName())));
   /** This student's earlier attempt from this browser, which may still be running. */
@@ -90,9 +90,9 @@
 
   function openWorksheet(opened: string | null): void {
     token = opened;
-    last = recallPerson(code);
-    if (opened === null) tabMemory.forget(sheetKey);
-    else tabMemory.remember(sheetKey, opened);
+    last = recallHomeworkName(code);
+    if (opened === null) tabStorage.forget(sheetKey);
+    else tabStorage.remember(sheetKey, opened);
   }
 
   /** The deadline, the link or the need for one may have changed while the worksheet was open. */
@@ -191,7 +191,7 @@
           {#if !card.leftOut}<li class="item-line"><Icon name="slip" />{m.assignment_marked()}</li>{/if}
         {:else}
           <li class="item-line">
-            <Icon name="eye" />{taskRules(card.task)}
+            <Icon name="eye" />{taskRulesWords(card.task)}
           </li>
           <li class="item-line"><Icon name="back" />{m.homework_continue()}</li>
         {/if}

@@ -2,7 +2,7 @@
   import type { StudentView } from '../../../shared/wire/class-view.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { bringName } from '../../platform/net/student-credentials.ts';
+  import { carryNameToHomework } from '../../platform/net/student-credentials.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
@@ -27,7 +27,7 @@
           <a
             class="button breaks"
             href={withBase(`/class/${view.code}/assignment/${one.assignment}`)}
-            onclick={() => name.trim() !== '' && bringName(view.code, name.trim())}
+            onclick={() => name.trim() !== '' && carryNameToHomework(view.code, name.trim())}
           >
             {homeworkTitle(one)}
           </a>

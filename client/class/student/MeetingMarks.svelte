@@ -3,13 +3,13 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import OwnMarks from './OwnMarks.svelte';
   import { provideRoomReplays } from '../model/replays.ts';
-  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 
   let { model, view }: { model: Pick<ClassModel, 'request' | 'rooms'>; view: StudentView } = $props();
 
   provideRoomReplays(() => (view.place === null ? undefined : model.rooms.get(view.place.room)));
 
-  const work = new Fetched(
+  const work = new LiveQuery(
     () => model.request('evidence', { scope: { meeting: view.marks.meeting }, who: view.student }),
     // Serialized, because the view updates much more often than the marks do.
     () => JSON.stringify([view.marks, view.corrections]),

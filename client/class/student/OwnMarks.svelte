@@ -7,7 +7,7 @@
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { questionWords } from '../../learning/questions/words.ts';
-  import { outcomeWords, schemeWords } from '../../ui/words/marks.ts';
+  import { attemptOutcomeWords, markingSchemeWords } from '../../ui/words/marks.ts';
   import ActivityList from '../results/ActivityList.svelte';
   import EvidenceList from '../results/EvidenceList.svelte';
   import { sentences } from '../../ui/words/text.ts';
@@ -62,7 +62,7 @@
         <dd class="heading-6">{marks.understanding}<span class="small quiet"> / 100</span></dd>
         <dd class="small muted readable">
           {marks.graded
-            ? sentences([m.marks_graded_right(marks.graded), schemeWords(marks)])
+            ? sentences([m.marks_graded_right(marks.graded), markingSchemeWords(marks)])
             : m.marks_understanding_rule()}
         </dd>
       {/if}
@@ -79,7 +79,7 @@
   {#if corrected}<p>{m.marks_key_corrected()}</p>{/if}
   {#if last !== undefined && last.source.kind === 'question' && last.source.answered !== null}
     {@const { question, option } = last.source.answered}
-    <Fold heading={m.marks_last_answer()} beside={outcomeWords(last.outcome)} open>
+    <Fold heading={m.marks_last_answer()} beside={attemptOutcomeWords(last.outcome)} open>
       <p class="bold breaks">{questionWords(protocols, question)}</p>
       <QuestionCard {question} answer={option} onanswer={() => undefined} />
     </Fold>

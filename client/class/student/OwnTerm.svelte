@@ -4,16 +4,16 @@
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
-  import { markWords } from '../../ui/words/marks.ts';
+  import { markKindWords } from '../../ui/words/marks.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import OwnTermEntry from './OwnTermEntry.svelte';
-  import { Fetched } from '../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
   /** A student's own row of the gradebook. */
   let { model, view }: { model: Pick<ClassModel, 'request'>; view: StudentView } = $props();
 
-  const fetched = new Fetched(
+  const fetched = new LiveQuery(
     () => model.request('ownTerm', {}),
     // Serialized, because the view updates much more often than the marks do.
     () => JSON.stringify([view.marks, view.homework, view.corrections]),
@@ -47,7 +47,7 @@
           <span class="heading-6">{average}</span><span class="small quiet"> / 100</span>
         {/if}
       </p>
-      <p class="muted small">{m.own_term_words({ mark: markWords(book.gradeBy) })}</p>
+      <p class="muted small">{m.own_term_words({ mark: markKindWords(book.gradeBy) })}</p>
     </div>
     <ul class="stack-1 one-column">
       {#each book.columns as column, index (column.id)}

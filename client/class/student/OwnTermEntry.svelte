@@ -14,7 +14,7 @@
   import Fold from '../../ui/parts/Fold.svelte';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { cellWordsInFull, columnDetail, columnWords } from '../../ui/words/gradebook.ts';
-  import { markWords } from '../../ui/words/marks.ts';
+  import { markKindWords } from '../../ui/words/marks.ts';
   import ActivityList from '../results/ActivityList.svelte';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import EvidenceList from '../results/EvidenceList.svelte';
@@ -57,7 +57,7 @@
     <dl>
       {#each cells as cell (cell.kind)}
         <dt class:muted={cell.kind !== book.gradeBy}>
-          {hasOneMark ? m.upload_mark() : markWords(cell.kind)}
+          {hasOneMark ? m.upload_mark() : markKindWords(cell.kind)}
         </dt>
         <dd><b>{cell.grade}</b> <span class="muted small">{stateWords(cell)}</span></dd>
       {/each}

@@ -2,7 +2,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { MOST_MOVES, type SolveCommand, type TryCommand } from '../../../shared/class/model/puzzle-attempts.ts';
   import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
-  import { tabMemory } from '../../platform/browser/storage.ts';
+  import { tabStorage } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import AttackScreen from '../../learning/puzzles/AttackScreen.svelte';
@@ -11,7 +11,7 @@
   import Note from '../../learning/puzzles/Note.svelte';
   import Screen from '../../learning/puzzles/Screen.svelte';
   import { Search } from '../../learning/puzzles/search.svelte.ts';
-  import { sentHintHere } from '../../ui/parts/sent-hint.ts';
+  import { useSentHint } from '../../ui/parts/sent-hint.ts';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import { scoreWords } from '../../ui/words/puzzles.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -40,14 +40,14 @@
 
   const puzzle = untrack(() => kit.model.puzzle(id));
   const key = untrack(() => `puzzle/${owner}/${id}`);
-  const saved = tabMemory.recall(key)?.split('.') ?? [];
+  const saved = tabStorage.recall(key)?.split('.') ?? [];
   const attempt = untrack(() => Attempt.after(kit, puzzle, saved));
   const search = new Search(attempt.kit);
 
   let begun = $state(attempt.moves.length > 0);
   let refusal = $state.raw<Refusal | null>(null);
 
-  const sentHint = sentHintHere();
+  const sentHint = useSentHint();
   $effect(() => {
     if (sentHint.id !== null) begun = true;
   });
@@ -79,7 +79,7 @@
   $effect(() => (begun && share ? reportProgress(progress, share) : undefined));
   $effect(() => search.start(puzzle));
   $effect(() => {
-    tabMemory.remember(key, attempt.saved);
+    tabStorage.remember(key, attempt.saved);
   });
   $effect(() => {
     if (attempt.isWon) untrack(() => void handIn());

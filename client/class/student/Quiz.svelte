@@ -8,9 +8,9 @@
   import AnswersInView from '../../learning/questions/AnswersInView.svelte';
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
   import { questionWords } from '../../learning/questions/words.ts';
-  import { schemeWords } from '../../ui/words/marks.ts';
+  import { markingSchemeWords } from '../../ui/words/marks.ts';
   import { sentences } from '../../ui/words/text.ts';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import MasteryProgress from './MasteryProgress.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
 
@@ -33,7 +33,7 @@
   let heading = $state<HTMLElement>();
 
   const { size, answered, right, skipped = [], mastery } = $derived(quiz);
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const readyAt = $derived(mastery?.waitMs ? performance.now() + mastery.waitMs : 0);
   const seconds = $derived(
     readyAt && Math.max(0, Math.ceil((readyAt - Math.max(clock.now, performance.now())) / 1000)),
@@ -98,7 +98,7 @@
       {#if mastery}<MasteryProgress {mastery} current={current.question.concept ?? ''} />
       {:else}
         <p class="muted small">
-          {m.practice_position({ number, count: size })}{#if number === 1}<br />{schemeWords(quiz)}{/if}
+          {m.practice_position({ number, count: size })}{#if number === 1}<br />{markingSchemeWords(quiz)}{/if}
         </p>
       {/if}
       <AnswersInView isAnswered={current.answer !== null}>

@@ -14,12 +14,12 @@
 
 <script lang="ts">
   import { onDestroy, onMount, untrack, type Snippet } from 'svelte';
-  import { onStored } from '../../platform/browser/storage.ts';
+  import { onStorageChange } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { expectSomebodyElse } from '../../platform/net/campus-account.ts';
+  import { requireFreshSignIn } from '../../platform/net/campus-account.ts';
   import { formatCode } from '../../platform/net/credentials.ts';
   import { previewLink, signIn } from '../../platform/net/student-requests.ts';
-  import { forgetLink, takeLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
+  import { forgetOpenedLink, takeOpenedLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
   import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
   import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
   import {
@@ -54,12 +54,12 @@
     },
     refresh,
     release: () => {
-      expectSomebodyElse();
+      requireFreshSignIn();
       classCredentials.release(code);
       refresh();
     },
     signOut: () => {
-      expectSomebodyElse();
+      requireFreshSignIn();
       if (place !== null) signOut(place);
       tellOtherTabs('signed-out');
       refresh();
@@ -70,7 +70,7 @@
   onDestroy(() => backoff.close());
 
   function close(): void {
-    forgetLink('class', code);
+    forgetOpenedLink('class', code);
     refresh();
     link = null;
   }
@@ -96,7 +96,7 @@
   }
 
   function look(): void {
-    const opened = takeLink('class', code);
+    const opened = takeOpenedLink('class', code);
     if (opened !== null) void preview(opened.secret);
   }
 
@@ -104,7 +104,7 @@
 
   // Signing out, or opening another student's link, also applies to the browser's other tabs.
   onMount(() =>
-    onStored(`class/${code}`, () => {
+    onStorageChange(`class/${code}`, () => {
       if (place !== null && !classCredentials.all(code).some(({ token }) => token === place?.token)) identity.signOut();
     }),
   );

@@ -7,7 +7,7 @@
   import { roleInLesson } from '../../../shared/learning/course/lesson-outlines.ts';
   import { goToRoom } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { rememberPerson } from '../../platform/net/credentials.ts';
+  import { rememberHomeworkName } from '../../platform/net/credentials.ts';
   import { connectTo } from '../../platform/net/kept-connections.ts';
   import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
   import { beginAttempt } from '../../platform/net/student-requests.ts';
@@ -16,7 +16,7 @@
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
-  import { itemKind, itemTitle } from '../../ui/words/course.ts';
+  import { itemKindWords, itemTitle } from '../../ui/words/course.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import CourseSolution from './CourseSolution.svelte';
   import DesignTask from './DesignTask.svelte';
@@ -57,7 +57,7 @@
     if (reply.ok) sheet = reply.worksheet;
     else if (reply.code === 'bad-token') {
       // This may be somebody else's homework, so the page must ask again before it continues under that name.
-      rememberPerson(code, null);
+      rememberHomeworkName(code, null);
       if (sheet === null) onleave();
       else wasClosed = true;
     }
@@ -149,7 +149,7 @@
           {@const item = findItem(id)}
           {@render row(
             item ? itemTitle(item) : puzzleTitle(id),
-            item ? itemKind(item) : '',
+            item ? itemKindWords(item) : '',
             solved.includes(id),
             () => void open(id),
             id,

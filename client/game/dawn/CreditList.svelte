@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import type { Credit } from '../../replay/viewer/story.ts';
 
   let { credits }: { credits: readonly Credit[] } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 </script>
 
 {#if credits.length > 0}

@@ -7,8 +7,8 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Battlefield from '../../ui/board/Battlefield.svelte';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { pageProtocol } from '../../protocol.ts';
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
   import { replayOf, type Standing } from '../../replay/viewer/replay-part.ts';
@@ -38,9 +38,9 @@
   }
   let { setting, index, story, since = 0, board, held, secret = null, onend }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   let began = performance.now() - untrack(() => since);
-  const clock = new Ticking(() => performance.now() - began, TICK_MS);
+  const clock = new PolledValue(() => performance.now() - began, TICK_MS);
   const elapsed = $derived(clock.now);
   let waited = $state(0);
   $effect(() => {

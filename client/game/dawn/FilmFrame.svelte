@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
@@ -30,7 +30,7 @@
   }
 </script>
 
-<svelte:window onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && onend?.()} onfocusin={reveal} />
+<svelte:window onkeydown={(event: KeyboardEvent) => pressedKey(event) === 'Escape' && onend?.()} onfocusin={reveal} />
 
 <section
   class={['film no-outline', onend && 'cover screen-only']}

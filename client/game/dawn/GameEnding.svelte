@@ -1,16 +1,16 @@
 <script lang="ts" module>
   import type { Snippet } from 'svelte';
-  import type { Battle } from '../../ui/board/battle.ts';
+  import type { DawnBattle } from '../../ui/board/battle.ts';
 
   /** A protocol's own picture of the game after an event. */
-  export type OwnBoard = Snippet<[seq: number, battle: Battle | null]>;
+  export type OwnBoard = Snippet<[seq: number, battle: DawnBattle | null]>;
 </script>
 
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
   import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { pageProtocol } from '../../protocol.ts';
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
@@ -43,7 +43,7 @@
   }
   let { setting, index, story, headline, cause, board, isScored, onjudge, lead, children }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const part = replayOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const last = $derived(index?.seqs.at(-1) ?? 0);

@@ -8,12 +8,12 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Verdict } from '../../../shared/engine/game/verdict.ts';
   import type { GameView, RoomView } from '../../../shared/wire/room-view.ts';
-  import type { Battle } from '../../ui/board/battle.ts';
+  import type { DawnBattle } from '../../ui/board/battle.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lessonPlayed } from '../model/room-view.ts';
-  import { castHere } from '../../ui/parts/cast.ts';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { pageProtocol } from '../../protocol.ts';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
@@ -46,7 +46,7 @@
 
   const protocol = pageProtocol();
   const { lessons, road, dawn, ending: Debrief } = protocol;
-  const cast = castHere();
+  const cast = useCast();
   const { session, header } = $derived(played);
   const lesson = $derived(lessonPlayed(lessons, view));
   const index = $derived(game && game.session.index);
@@ -90,7 +90,7 @@
   const dawnAt = untrack(() => (watched.has(session) || prefersReducedMotion.current ? null : model.dawnAt));
   /** The result appears this long before the next game, even if the player has paused the reveal. */
   const RESULT_MS = 15_000;
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const isHurried = $derived(clock.now > (model.nextAt ?? Infinity) - RESULT_MS);
   let judgement = $state<string | null>(null);
   $effect(() => {
@@ -125,7 +125,7 @@
   }
 </script>
 
-{#snippet board(until: number, battle: Battle | null)}
+{#snippet board(until: number, battle: DawnBattle | null)}
   {#if dawn && finished}<dawn.Board {...finished} {until} {battle} />{/if}
 {/snippet}
 

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Star from '../../ui/parts/Star.svelte';
   import type { Story } from '../../replay/viewer/story.ts';
 
   /** The team's three stars, and why any was missed. */
   let { stars }: { stars: Story['stars'] } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const all = $derived(Object.values(stars));
   const count = $derived(all.filter(({ earned }) => earned).length);
 </script>

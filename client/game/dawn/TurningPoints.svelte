@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import type { Story } from '../../replay/viewer/story.ts';
 
   let { beats }: Pick<Story, 'beats'> = $props();
 
   const uid = $props.id();
-  const cast = castHere();
+  const cast = useCast();
 </script>
 
 {#if beats.length > 0}

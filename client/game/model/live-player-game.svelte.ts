@@ -8,19 +8,19 @@ import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
 import type { ScreenReport } from '../../../shared/wire/class-view.ts';
 import { InPlace } from './in-place.svelte.ts';
-import { turnPage, type PlayerFold, type PlayerGame } from '../../ui/board/player-game.ts';
+import { appendNotebook, type PlayerViewReducer, type PlayerGame } from '../../ui/board/player-game.ts';
 
 export class LivePlayerGame implements PlayerGame {
   readonly header: PlayerHeader;
   readonly seat: Seat;
-  readonly #fold: PlayerFold;
+  readonly #fold: PlayerViewReducer;
   readonly #state: InPlace<{ readonly view: PlayerView; readonly notebooks: object[] }>;
   tried: ((command: Move) => void) | undefined;
   objected: ((rule: RuleId | null) => void) | undefined;
   shows = $state<(overlay: Pick<ScreenReport, 'warning' | 'hint'>) => void>();
   aided: ((aid: PlayerHelp) => void) | undefined;
 
-  constructor(header: PlayerHeader, seat: Seat, fold: PlayerFold) {
+  constructor(header: PlayerHeader, seat: Seat, fold: PlayerViewReducer) {
     this.#fold = fold;
     this.header = header;
     this.seat = seat;
@@ -39,7 +39,7 @@ export class LivePlayerGame implements PlayerGame {
     this.#state.update(({ view, notebooks }) => {
       for (const event of events as readonly PlayerEvent[]) {
         this.#fold.viewEvent(view, event);
-        turnPage(notebooks, event);
+        appendNotebook(notebooks, event);
       }
     });
   }

@@ -13,9 +13,9 @@ import type { Requests, WireCommand } from '../../../shared/wire/schemas.ts';
 import type { Answer, PendingEnding, LogFrame, VerdictFrame } from '../../../shared/wire/wire.ts';
 import { library } from '../../replay/library/library.ts';
 import { RoomGames, type RoomProtocols } from '../../replay/library/room-games.ts';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import { forgetVisit, noteVisit } from '../../platform/net/recent-places.ts';
-import type { Connection, Status } from '../../platform/net/connection.svelte.ts';
+import type { Connection, ConnectionStatus } from '../../platform/net/connection.svelte.ts';
 import { Rejoin } from '../../platform/net/rejoin.ts';
 import { Outbox } from '../../platform/net/outbox.svelte.ts';
 import type { QueuedCommand } from '../../platform/net/queued-command.ts';
@@ -23,7 +23,7 @@ import type { Credential } from '../../platform/net/credentials.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { outboxStorage } from '../../platform/net/outbox-storage.ts';
 import type { RedGame } from './red-army-game.svelte.ts';
-import { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+import { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
 import { OwnLog } from './own-log.svelte.ts';
 import type { HostView } from './host-view.svelte.ts';
 import type { LivePlayerGame } from './live-player-game.svelte.ts';
@@ -79,7 +79,7 @@ export class RoomModel {
   dawnAt: number | null = null;
   /** The stored game whose replay covers the room's page, and the fort and event at which it opened. */
   replay = $state.raw<{ readonly id: string; readonly seq: number; readonly fort?: number } | null>(null);
-  readonly debrief: DebriefFollow;
+  readonly debrief: DebriefFollower;
   /** Saves this room's games in the library. */
   readonly games: RoomGames;
   readonly protocols: RoomProtocols;
@@ -111,7 +111,7 @@ export class RoomModel {
       entered: (answer) => this.#entered(answer),
       refused: (refusal) => this.#end(refusal),
     });
-    this.debrief = new DebriefFollow(this.#rejoin.request, place.code, beside);
+    this.debrief = new DebriefFollower(this.#rejoin.request, place.code, beside);
     this.#outbox = new Outbox<RoomOrder>(outboxStorage(place), {
       send: (queued) => this.#send(queued),
       enterAgain: () => this.#enterAgain(),
@@ -138,7 +138,7 @@ export class RoomModel {
     if (connection.status.state === 'online') this.#enterAgain();
   }
 
-  get status(): Status {
+  get status(): ConnectionStatus {
     return this.#connection.status;
   }
 
@@ -349,7 +349,7 @@ export class RoomModel {
    */
   #list({ code, class: ofClass, attempt, campaign, you }: RoomView): void {
     const isUnfinished = campaign !== null && campaign.nights.length < campaign.length;
-    const listed = isAlone(code) ? isUnfinished : ofClass === null || (attempt === null && !you.host);
+    const listed = isSoloCode(code) ? isUnfinished : ofClass === null || (attempt === null && !you.host);
     if (listed === this.#listed) return;
     this.#listed = listed;
     if (listed) noteVisit(ofClass === null ? 'room' : 'class', ofClass ?? code);

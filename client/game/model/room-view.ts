@@ -4,7 +4,7 @@ import type { LessonForPlayers } from '../../../shared/learning/lessons/for-play
 import type { Lessons } from '../../../shared/learning/lessons/part.ts';
 import type { LessonView, CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
 import type { Role } from '../../../shared/learning/lessons/goals.ts';
-import { isAlone as isInBrowser } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 
 /** A built-in lesson, or the host's own. Null if the room plays none, or one that isn't among `lessons`. */
 export function lessonAt(lessons: Lessons | undefined, view: LessonView | null): LessonForPlayers | null {
@@ -18,7 +18,7 @@ export function lessonPlayed(lessons: Lessons | undefined, { lesson }: RoomView)
 
 /** The item of the course that a student plays here. Null in a class, a shared room, a fork or an author's own lesson. */
 export function courseItemIn({ code, lesson, fork }: RoomView): Item | null {
-  return isInBrowser(code) && lesson?.own === null && fork === null ? lessonItem(lesson.id) : null;
+  return isSoloCode(code) && lesson?.own === null && fork === null ? lessonItem(lesson.id) : null;
 }
 
 /** True if nobody waits for this player: the room is theirs, and no other person has a seat. */

@@ -8,9 +8,9 @@
   import Stamp from '../../ui/board/Stamp.svelte';
   import { measureTop } from '../../platform/browser/page-top.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
-  import { wayWords } from '../../ui/words/named-cast.ts';
+  import { fromToWords } from '../../ui/words/named-cast.ts';
   import Messengers, { type Walking } from './Messengers.svelte';
 
   /** The board of a running game, for whoever controls its valley: tap a messenger and then a stamp, or tap a camp to raid it. */
@@ -38,7 +38,7 @@
 
   const DELAY_MS = 10_000;
 
-  const cast = castHere();
+  const cast = useCast();
 
   let key = $state<string>();
   let isUnfolded = $state(false);
@@ -52,7 +52,7 @@
   function label({ face, copy, ...way }: Walking): string {
     const parts = [
       face && `${face.title} ${face.detail ?? ''}`,
-      wayWords(way, cast),
+      fromToWords(way, cast),
       copy > 1 && m.watch_copy({ copy }),
     ];
     return parts.filter(Boolean).join(m.list_comma());

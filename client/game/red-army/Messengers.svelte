@@ -1,6 +1,6 @@
 <script lang="ts" module>
   import type { Flight } from '../../ui/board/layout.ts';
-  import type { Face } from '../../ui/words/protocol-words.ts';
+  import type { LetterFace } from '../../ui/words/protocol-words.ts';
 
   export interface Walking extends Flight {
     readonly letter: string;
@@ -9,7 +9,7 @@
     /** How its walk is going: "held for 3 s". */
     readonly state: string;
     /** Without a face, the letter is sealed. */
-    readonly face?: Face;
+    readonly face?: LetterFace;
     /** The valley is going to capture it. */
     readonly doomed?: boolean;
   }
@@ -18,7 +18,7 @@
 <script lang="ts">
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import { placeInLanes, type Places } from './lanes.ts';
 
   /** The messengers in a board's valley, as buttons. */
@@ -39,7 +39,7 @@
   const SEALED_WIDE = { width: 92, height: 64 };
   const OPEN = { width: 100, height: 58 };
 
-  const cast = castHere();
+  const cast = useCast();
 
   let width = $state(0);
   let height = $state(0);

@@ -9,7 +9,7 @@
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { formatGameTime } from '../../ui/words/events.ts';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
 
   /** The red army's goal, its clock, the catches it has left, and its controls for the game. */
   interface Props {
@@ -26,7 +26,7 @@
   }
   let { model, view, goal, now, stopped, children }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const protocols = offeredProtocols();
 
   const limits = $derived(view.game?.header.redLimits);

@@ -7,7 +7,7 @@
   import Stamp from '../../ui/board/Stamp.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { RoomModel } from '../model/room-model.svelte.ts';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { progressOf, stopsBefore, type News, type Walker } from '../model/red-army-view.ts';
   import Briefing, { BRIEFING_MS } from '../seat/Briefing.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -15,16 +15,16 @@
   import { redGoalOf } from './red-goal.ts';
   import RedBar from './RedBar.svelte';
   import LiveBoard from './LiveBoard.svelte';
-  import { wayWords } from '../../ui/words/named-cast.ts';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { fromToWords } from '../../ui/words/named-cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
 
   /** The screen of whoever commands the red army. In a campaign it has a few catches, and against friends a few moves. */
   let { model, view }: { model: Pick<RoomModel, 'red' | 'act' | 'rule' | 'now' | 'ends' | 'lesson'>; view: RoomView } =
     $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
-  const clock = new Ticking(() => model.now());
+  const clock = new PolledValue(() => model.now());
 
   const aim = $derived(redGoalOf(model.lesson, view));
   const seen = $derived.by(() => {
@@ -77,7 +77,7 @@
   function stop(messenger: Walking): void {
     const { key, letter, copy } = messenger;
     const say = { capture: SAYS.captured, hold: SAYS.held, copy: m.red_says_copied }[weapon];
-    void strike(key, { type: weapon, letter, copy }, () => say({ way: wayWords(messenger, cast) }));
+    void strike(key, { type: weapon, letter, copy }, () => say({ way: fromToWords(messenger, cast) }));
   }
 
   const raid = (seat: Seat): void =>
@@ -96,7 +96,7 @@
     delivered: m.red_says_delivered,
     captured: m.red_says_captured,
   };
-  const newsWords = ({ what, walker }: News): string => SAYS[what]({ way: wayWords(walker, cast) });
+  const newsWords = ({ what, walker }: News): string => SAYS[what]({ way: fromToWords(walker, cast) });
 </script>
 
 {#snippet allowance(words: string)}

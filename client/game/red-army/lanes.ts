@@ -1,6 +1,6 @@
 /** Keeps messengers apart, so that each can be tapped. The valley is cut into cells, and a cell holds one messenger. */
 import type { Point } from '../../ui/board/hill.ts';
-import { pointOn, type Flight, type Layout } from '../../ui/board/layout.ts';
+import { pointOnRoad, type Flight, type Layout } from '../../ui/board/layout.ts';
 
 /** The room that a messenger needs, in pixels. */
 interface Size {
@@ -37,7 +37,7 @@ export function placeInLanes(layout: Layout, size: Size, flights: readonly Fligh
   for (const { key, from, to, progress } of flights) {
     // Traffic keeps to the left, so that messengers don't meet head on.
     const side = layout.far.includes(to) ? -1 : 1;
-    const place = pointOn(layout, from, to, progress);
+    const place = pointOnRoad(layout, from, to, progress);
     const goal = { x: place.x + (side * size.width) / 4, y: place.y };
     // Sideways distance counts double, so that a messenger queues in its lane rather than leaving it.
     const distance = ({ x, y }: Point): number => Math.round(Math.hypot(2 * (x - goal.x), y - goal.y));

@@ -1,17 +1,17 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { HAS_SERVER } from '../../platform/browser/base.ts';
-  import { isAlone } from '../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../platform/net/alone-room-code.ts';
   import InviteOthers from './InviteOthers.svelte';
   import PersonName from './PersonName.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';
 
   let { model, view }: RoomProps = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   const uid = $props.id();
 
@@ -52,7 +52,7 @@
   {#if view.frozen}<p class="small quiet">{m.class_frozen_here()}</p>{/if}
   {#if model.ends === null}<p class="small quiet">{m.host_dawn_hint({ seconds: within / 1000 })}</p>{/if}
   <p class="small quiet" id="{uid}-end">{m.host_end_hint()}</p>
-  {#if isAlone(view.code) && HAS_SERVER}<InviteOthers {model} {view} />{/if}
+  {#if isSoloCode(view.code) && HAS_SERVER}<InviteOthers {model} {view} />{/if}
   {#if seats.length > 0}
     <ul>
       {#each seats as { seat, name, bot, here } (seat)}

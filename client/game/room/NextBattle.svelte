@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { SeriesView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import SetScore from '../seat/SetScore.svelte';
   import ReadyButton from './ReadyButton.svelte';
@@ -9,7 +9,7 @@
   /** What follows a battle in a class. The next one starts on a timer, or sooner if everybody is ready. */
   let { model, view, series }: RoomProps & { series: SeriesView } = $props();
 
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const seconds = $derived(model.nextAt === null ? 0 : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
   const players = $derived(view.seats.flatMap(({ member, here }) => (member !== null && here ? [member] : [])));
   const ready = $derived(players.filter((member) => series.ready.includes(member)).length);

@@ -2,7 +2,7 @@
   import type { CampaignView, NightView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import NightStars from '../../replay/library/NightStars.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import { firstNightOf } from '../model/room-view.ts';
@@ -12,7 +12,7 @@
   /** A campaign's nights in a row. A finished night shows its stars and forts, and opens its replay. */
   let { model, view, campaign }: RoomProps & { campaign: CampaignView } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   const numbers = $derived(Array.from({ length: campaign.length }, (_, i) => i + 1).slice(firstNightOf(campaign) - 1));
   /** The night that is on, or comes next. */

@@ -2,7 +2,7 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import ChargeList from '../../replay/viewer/ChargeList.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Fold from '../../ui/parts/Fold.svelte';
   import { countMistakes, type Story } from '../../replay/viewer/story.ts';
 
@@ -14,7 +14,7 @@
   }
   let { story, seat, stopped = 0 }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const own = $derived(story.charges.filter(({ isOwn }) => isOwn));
   const count = $derived(countMistakes(own));
   const beside = $derived(count === 0 && stopped > 0 ? m.dawn_star_clean() : m.verdict_mistakes({ count }));

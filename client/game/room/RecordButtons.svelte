@@ -1,9 +1,9 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { startOf } from '../../platform/net/debrief-follow.svelte.ts';
-  import { showInRoom } from '../../platform/browser/navigation.ts';
-  import { isAlone } from '../../platform/net/alone-room-code.ts';
+  import { firstDebriefCursor } from '../../platform/net/debrief-follow.svelte.ts';
+  import { setRoomQuery } from '../../platform/browser/navigation.ts';
+  import { isSoloCode } from '../../platform/net/alone-room-code.ts';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import { openReplay } from './open-replay.ts';
 
@@ -19,8 +19,8 @@
   async function lead(session: string): Promise<void> {
     // The debrief takes the players' names from the saved game, which a host without a seat doesn't have yet.
     if (view.class === null) await openReplay(model, view, () => Promise.resolve()).catch(() => null);
-    model.debrief.begin(startOf(session));
-    void showInRoom(view.code, { debrief: session });
+    model.debrief.begin(firstDebriefCursor(session));
+    void setRoomQuery(view.code, { debrief: session });
   }
 
   async function release(): Promise<void> {
@@ -28,7 +28,7 @@
   }
 </script>
 
-{#if view.record && view.you.host && view.game !== null && !isAlone(view.code)}
+{#if view.record && view.you.host && view.game !== null && !isSoloCode(view.code)}
   {@const { session } = view.game}
   <div class="line-1">
     <button class="button plain" onclick={() => void (onlead ?? lead)(session)}>

@@ -11,7 +11,7 @@
   import { titleOf } from '../../replay/library/words.ts';
   import { provideOwnSeat } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { playableProtocols } from '../../protocol.ts';
@@ -28,7 +28,7 @@
   let ownSeat = $state<Seat | null>(null);
   const protocols = playableProtocols();
   provideOwnSeat(() => ownSeat);
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
 
   let place = $state.raw<{ readonly fort: number | null; readonly seq: number }>({ fort: null, seq: 0 });

@@ -13,7 +13,7 @@ import type { FullSession } from '../../replay/viewer/open-session.ts';
 import type { Standing } from '../../replay/viewer/replay-part.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
-import type { Battle } from '../../ui/board/battle.ts';
+import type { DawnBattle } from '../../ui/board/battle.ts';
 import type { Reader, Story } from '../../replay/viewer/story.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
 import type { EditableSettings } from './settings/settings-editor.svelte.ts';
@@ -82,7 +82,7 @@ export interface DawnBoardProps<I = SessionIndex, V = Verdict, A = Account> exte
   /** Shows the game as it stood after this event. */
   until?: number;
   /** Null until the armies have fought. */
-  battle: Battle | null;
+  battle: DawnBattle | null;
 }
 
 export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> extends Finished<I, V, A> {

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import { absenceHere } from '../../ui/board/absence.ts';
+  import { useAbsence } from '../../ui/board/absence.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { listed } from '../../ui/words/text.ts';
   import type { DeskProps } from './desk-props.ts';
 
@@ -11,9 +11,9 @@
 
   const TOLD_MS = 12_000;
 
-  const cast = castHere();
-  const absenceOf = absenceHere();
-  const clock = new Ticking(() => desk.now());
+  const cast = useCast();
+  const absenceOf = useAbsence();
+  const clock = new PolledValue(() => desk.now());
 
   const you = $derived(desk.room?.view?.you);
   const namesOf = (absence: 'away' | 'bot'): readonly string[] =>

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import type { PlayerGame } from '../../ui/board/player-game.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';
 
   /** Reads each arriving letter to screen readers. */
   let { play, words }: { play: Pick<PlayerGame, 'view'>; words: Words } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   const arrivals = (): ReadonlyMap<string, number> =>
     new Map([...play.view.received].map(([id, received]) => [id, received.arrivals]));

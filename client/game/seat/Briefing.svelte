@@ -7,13 +7,13 @@
   import type { Snippet } from 'svelte';
   import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
   import Note from '../../ui/board/Note.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import { nightTitle } from '../../ui/words/nights.ts';
 
   /** Opens a night of a campaign for the red army. `children` gives its job. */
   let { header, children }: { header: PlayerHeader; children: Snippet } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   const mission = $derived(header.mission ?? 1);
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { formatGameTime } from '../../ui/words/events.ts';
 
   /** The time that is left, in a seat's bar. */
@@ -17,7 +17,7 @@
 
   const URGENT_SECONDS = 30;
 
-  const clock = new Ticking(() => now());
+  const clock = new PolledValue(() => now());
   const seconds = $derived(Math.max(0, Math.ceil((until - clock.now) / 1000)));
   const isUrgent = $derived(isLast || seconds <= URGENT_SECONDS);
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { atSeat } from '../../platform/browser/notice-place.svelte.ts';
+  import { seatNotices } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
@@ -10,23 +10,23 @@
   let { secret }: { secret: string } = $props();
 </script>
 
-{#if atSeat.folded !== null}
-  {@const { words, count, isBad } = atSeat.folded}
+{#if seatNotices.folded !== null}
+  {@const { words, count, isBad } = seatNotices.folded}
   <button
     class={['bare-button', { bad: isBad }]}
     type="button"
     aria-label={m.board_notices({ count })}
-    aria-expanded={atSeat.isOpen}
-    onclick={() => (atSeat.isOpen = !atSeat.isOpen)}
+    aria-expanded={seatNotices.isOpen}
+    onclick={() => (seatNotices.isOpen = !seatNotices.isOpen)}
   >
     <span
       class="lines"
       data-cuts
-      data-words={atSeat.isOpen ? m.board_notices({ count }) : words}
+      data-words={seatNotices.isOpen ? m.board_notices({ count }) : words}
       data-secret={secret}
       style:--lines={secret === '' ? 3 : 2}
     ></span>
-    <b>{count > 1 && !atSeat.isOpen ? count : ''}<Icon name={atSeat.isOpen ? 'up' : 'down'} /></b>
+    <b>{count > 1 && !seatNotices.isOpen ? count : ''}<Icon name={seatNotices.isOpen ? 'up' : 'down'} /></b>
   </button>
 {/if}
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Card from '../../ui/board/Card.svelte';
-  import type { Pin } from '../../ui/board/pieces.ts';
+  import type { PinnedCard } from '../../ui/board/pieces.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { Places } from './places.svelte.ts';
 
@@ -8,7 +8,7 @@
    * The waiting letters from one sender, the most urgent first. Those that don't fit or have no action appear only as a
    * count. A blank card holds the place of a letter that has just gone.
    */
-  let { letters }: { letters: readonly Pin[] } = $props();
+  let { letters }: { letters: readonly PinnedCard[] } = $props();
 
   /** A laptop's letters are larger, and need more height. */
   const shown = innerHeight >= (matchMedia('(min-width: 62rem)').matches ? 900 : 780) ? 3 : 2;

@@ -3,7 +3,7 @@
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';
   import { listed } from '../../ui/words/text.ts';
 
@@ -18,7 +18,7 @@
   }
   let { play, words, forgotten, opener }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   const rows = $derived.by(() => {
     const { sent, received } = play.view;

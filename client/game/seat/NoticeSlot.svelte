@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
-  import { atSeat, holdsNotices, type Summary } from '../../platform/browser/notice-place.svelte.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
+  import { seatNotices, attachNoticeSlot, type NoticeSummary } from '../../platform/browser/notice-place.svelte.ts';
 
   /**
    * Shows notices in the part of a phone's valley that letters and notes leave free, so they neither cover nor move anything.
@@ -11,7 +11,7 @@
 
   let list = $state<HTMLElement>();
   let [width, room, needed] = $state([0, 0, 0]);
-  let summary = $state.raw<Summary | null>(null);
+  let summary = $state.raw<NoticeSummary | null>(null);
   let comesFirst = $state(false);
 
   const isFolded = $derived(summary !== null && needed > room);
@@ -31,29 +31,29 @@
   }
 
   $effect(() => {
-    atSeat.folded = isFolded ? summary : null;
-    return () => (atSeat.folded = null);
+    seatNotices.folded = isFolded ? summary : null;
+    return () => (seatNotices.folded = null);
   });
   $effect(() => {
-    atSeat.isOpen = comesFirst && isFolded;
-    return () => (atSeat.isOpen = false);
+    seatNotices.isOpen = comesFirst && isFolded;
+    return () => (seatNotices.isOpen = false);
   });
   $effect(() => {
-    if (!isFolded) atSeat.isOpen = false;
-    else if (atSeat.isOpen && !untrack(() => comesFirst)) list?.focus({ preventScroll: true });
+    if (!isFolded) seatNotices.isOpen = false;
+    else if (seatNotices.isOpen && !untrack(() => comesFirst)) list?.focus({ preventScroll: true });
   });
 </script>
 
-<svelte:window onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && (atSeat.isOpen = false)} />
+<svelte:window onkeydown={(event: KeyboardEvent) => pressedKey(event) === 'Escape' && (seatNotices.isOpen = false)} />
 
 <div class="slot" bind:clientWidth={width} bind:clientHeight={room}>
-  <div class={['frame', isFolded && (atSeat.isOpen ? 'open' : 'folded')]} style:width="{width}px">
+  <div class={['frame', isFolded && (seatNotices.isOpen ? 'open' : 'folded')]} style:width="{width}px">
     <div
       class="notices small no-outline"
       tabindex="-1"
       bind:this={list}
       bind:offsetHeight={needed}
-      {@attach holdsNotices}
+      {@attach attachNoticeSlot}
       {@attach summarize}
     >
       {@render children()}

@@ -14,14 +14,14 @@
   import type { Letter } from '../../../shared/engine/game/message-log.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
-  import type { Pin, Walker } from '../../ui/board/pieces.ts';
-  import { atSeat } from '../../platform/browser/notice-place.svelte.ts';
+  import type { PinnedCard, Walker } from '../../ui/board/pieces.ts';
+  import { seatNotices } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { sentHintHere } from '../../ui/parts/sent-hint.ts';
-  import { Ticking } from '../../ui/parts/ticking.svelte.ts';
+  import { useSentHint } from '../../ui/parts/sent-hint.ts';
+  import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';
   import Arrivals from './Arrivals.svelte';
   import { BRIEFING_MS } from './Briefing.svelte';
@@ -35,7 +35,7 @@
   import type { Submission } from './submission.svelte.ts';
   import { comingHome } from './walkers.ts';
   import { lessonChapterTitle } from '../../ui/words/course.ts';
-  import { aimWords } from '../../ui/words/lessons.ts';
+  import { openGoalWords } from '../../ui/words/lessons.ts';
   import { nightBriefing } from '../../ui/words/nights.ts';
   import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
@@ -49,7 +49,7 @@
     words: Words;
     far: readonly Seat[];
     /** What the board shows of the seat's letters: cards on their senders' hills, a table, or only those that wait. */
-    pins?: ((from: Seat) => readonly Pin[]) | undefined;
+    pins?: ((from: Seat) => readonly PinnedCard[]) | undefined;
     table?: Snippet<[room: number, slack: number]> | undefined;
     /** Drawn in the valley. */
     scenery?: Snippet | undefined;
@@ -99,13 +99,13 @@
     children,
   }: Props = $props();
 
-  const cast = castHere();
-  const sentHint = sentHintHere();
+  const cast = useCast();
+  const sentHint = useSentHint();
 
   const { play, past = null, lesson = null, room = null, retry } = $derived(desk);
   const isLive = $derived(past === null && !play.view.ended);
 
-  const clock = new Ticking(() => desk.now());
+  const clock = new PolledValue(() => desk.now());
   /** Only a campaign's night has a briefing, which disappears after a while. A night's bar has the countdown to dawn. */
   const isNight = untrack(() => past === null && !retry && play.header.campaign !== undefined);
   const isBriefing = $derived(isNight && clock.now < BRIEFING_MS && play.view.sent.length === 0);
@@ -126,8 +126,8 @@
 
   $effect(() => {
     if (!isLive || desk.isMirror || retry) return undefined;
-    atSeat.hasMove = !waits || inbox.open !== null || inbox.waiting > 0;
-    return () => (atSeat.hasMove = false);
+    seatNotices.hasMove = !waits || inbox.open !== null || inbox.waiting > 0;
+    return () => (seatNotices.hasMove = false);
   });
 
   /** Adding a camp to the board would move the letters at the gate, so a new camp appears only once they have gone. */
@@ -137,7 +137,7 @@
     return (known = isQueued && isLive && !table ? known : far);
   });
 
-  function waiting(from: Seat): readonly Pin[] {
+  function waiting(from: Seat): readonly PinnedCard[] {
     return inbox.unanswered
       .filter((letter) => letter.from === from && letter !== inbox.open && isLive)
       .map((letter) => ({
@@ -244,7 +244,7 @@
     {#if chapter !== ''}<p class="eyebrow">{chapter}</p>{/if}
     <h3 class="heading-4"><Said text={lesson.title} /></h3>
     <ul class="stack-1">
-      {#each lesson.goals as goal, i (i)}<li class="item-line"><Icon name="attack" />{aimWords(goal)}</li>{/each}
+      {#each lesson.goals as goal, i (i)}<li class="item-line"><Icon name="attack" />{openGoalWords(goal)}</li>{/each}
     </ul>
     {#each lesson.before as paragraph, i (i)}<p class="large"><Said text={paragraph} /></p>{/each}
   {/if}

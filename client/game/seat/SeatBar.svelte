@@ -11,7 +11,7 @@
   import CoursePlace from '../../ui/parts/CoursePlace.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { provideCast, castHere } from '../../ui/parts/cast.ts';
+  import { provideCast, useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import Term from '../../ui/parts/Term.svelte';
   import { courseItemIn } from '../model/room-view.ts';
@@ -25,7 +25,7 @@
 
   const { play, view } = $derived(model);
   provideCast(() => play?.header ?? {});
-  const cast = castHere();
+  const cast = useCast();
   const secret = $derived(play === null ? '' : cast.secret(play.header));
   const campaign = $derived(view?.campaign ?? null);
   const item = $derived(view === null ? null : courseItemIn(view));

@@ -6,10 +6,10 @@
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
   import type { ScreenReport } from '../../../shared/wire/class-view.ts';
   import FogBoard from '../../ui/board/FogBoard.svelte';
-  import type { Pin } from '../../ui/board/pieces.ts';
+  import type { PinnedCard } from '../../ui/board/pieces.ts';
   import Weather from '../../ui/board/Weather.svelte';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
-  import { holdsNotices } from '../../platform/browser/notice-place.svelte.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
+  import { attachNoticeSlot } from '../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -31,7 +31,7 @@
     desk: DeskProps<View, Command>;
     submission: Submission<View, Command>;
     /** The letters from a seat that wait at this player's gate. */
-    waiting?: ((from: Seat) => readonly Pin[]) | undefined;
+    waiting?: ((from: Seat) => readonly PinnedCard[]) | undefined;
     /** The screen's single line of text, such as a prompt or a hint. A warning replaces it. */
     line: Snippet;
     /** Set while that line is a hint. */
@@ -138,7 +138,7 @@
 
   /** Presses the control that shows this key, unless the focus is in a field, a dialog or the page's header. */
   function press(event: KeyboardEvent): void {
-    const key = keyOf(event).toUpperCase();
+    const key = pressedKey(event).toUpperCase();
     const isElsewhere =
       document.activeElement?.closest('input, textarea, select, header') ?? document.querySelector('dialog[open]');
     if (isInset || isElsewhere !== null || !/^\w$/.test(key)) return;
@@ -219,7 +219,7 @@
     <div class="side">
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
       <aside class="stack-3" aria-label={m.table_overview()} tabindex="0">{@render aside()}</aside>
-      <div class="notices" {@attach holdsNotices}><Absences {desk} /></div>
+      <div class="notices" {@attach attachNoticeSlot}><Absences {desk} /></div>
     </div>
   {/if}
 </div>

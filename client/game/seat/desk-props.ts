@@ -4,7 +4,7 @@ import type { RuleId, Severity } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { ScreenReport } from '../../../shared/wire/class-view.ts';
-import type { Past, PlayerGame, SendCommand } from '../../ui/board/player-game.ts';
+import type { ReplayedDesk, PlayerGame, SendCommand } from '../../ui/board/player-game.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 
 /** What the referee would find in a move before it is made. */
@@ -23,7 +23,7 @@ export interface Hint {
 }
 
 /** A finished game's seat, at which the player makes one move again. */
-export interface Retry<Command extends Move = Move> extends Past {
+export interface Retry<Command extends Move = Move> extends ReplayedDesk {
   /** The mistake and a right move. The desk offers both kinds of move. */
   readonly moves: readonly Command[];
   /** Why a move would be stopped. */
@@ -50,7 +50,7 @@ export interface DeskProps<View extends PlayerView = PlayerView, Command extends
   /** No move can be made now. */
   paused: boolean;
   /** Set in a replay, which makes the desk read-only. */
-  past?: Past | null;
+  past?: ReplayedDesk | null;
   retry?: Retry<Command>;
   /** The instructor is looking at this seat. It shows what its player sees, but takes no moves. */
   isMirror?: boolean;

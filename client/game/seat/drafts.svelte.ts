@@ -2,7 +2,7 @@
  * What a player has tapped towards their next move. It is stored in the browser, so that it survives a reload and shows in
  * every tab. It belongs to one seat at one moment of one game, and lapses once that seat has moved on.
  */
-import { onStored, recall, remember } from '../../platform/browser/storage.ts';
+import { onStorageChange, recall, remember } from '../../platform/browser/storage.ts';
 import type { PlayerGame } from '../../ui/board/player-game.ts';
 
 const KEY = 'unsent';
@@ -30,7 +30,7 @@ export class Drafts {
     this.#seat = `${play.header.id} ${play.seat}`;
     if (!isStored) return;
     this.#all = read();
-    $effect(() => onStored(KEY, () => (this.#all = read())));
+    $effect(() => onStorageChange(KEY, () => (this.#all = read())));
   }
 
   get(name: string): string | undefined {

@@ -2,12 +2,12 @@
 import { SvelteSet } from 'svelte/reactivity';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { PlayerView, Received } from '../../../shared/engine/game/view.ts';
-import type { Past } from '../../ui/board/player-game.ts';
+import type { ReplayedDesk } from '../../ui/board/player-game.ts';
 import type { Drafts } from './drafts.svelte.ts';
 
 interface Source<L> {
   readonly view: () => PlayerView<L>;
-  readonly past: () => Past | null | undefined;
+  readonly past: () => ReplayedDesk | null | undefined;
   /** Remembers which letter the player has taken up. */
   readonly drafts: Drafts;
   /** Whether a letter calls for an answer. */

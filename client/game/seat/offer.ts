@@ -1,7 +1,7 @@
-import type { Face } from '../../ui/words/protocol-words.ts';
+import type { LetterFace } from '../../ui/words/protocol-words.ts';
 
 /** A move that a desk offers as a stamp. */
-export interface Offer extends Face {
+export interface Offer extends LetterFace {
   /** Identifies the stamp's action. */
   readonly key: string;
   /** For screen readers, if the face doesn't say enough. */

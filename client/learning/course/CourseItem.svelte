@@ -10,7 +10,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
   import Stars from '../puzzles/Stars.svelte';
-  import { itemKind, itemTitle } from '../../ui/words/course.ts';
+  import { itemKindWords, itemTitle } from '../../ui/words/course.ts';
   import { roleWords } from '../../ui/words/lessons.ts';
 
   /** One item on the course page. Core items are stops on a rail, and the story's scenes branch off it. */
@@ -60,7 +60,7 @@
     <p class="facts muted small line-0">
       {#if isNext}<span class="chip">{m.lessons_next()}</span>{/if}
       {#if done}<span class="hidden">{m.lesson_done()}</span>{/if}
-      {#if scene > 0}<span>{m.course_optional()}</span>{:else if !item.core}<span>{itemKind(item)}</span>{/if}
+      {#if scene > 0}<span>{m.course_optional()}</span>{:else if !item.core}<span>{itemKindWords(item)}</span>{/if}
       {#if !done}<span>{m.lesson_minutes({ minutes: item.minutes })}</span>{/if}
       {#if item.kind === 'lesson'}<span>{roleWords(roleInLesson(item.id), cast)}</span>{/if}
       {#if climbed !== null}

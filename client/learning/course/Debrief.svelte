@@ -25,8 +25,8 @@
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
   import ReplayButton from '../../game/room/ReplayButton.svelte';
   import { itemTitle } from '../../ui/words/course.ts';
-  import { reachedWords } from '../../ui/words/lesson-result.ts';
-  import { saidIn } from '../../ui/words/lesson-texts.ts';
+  import { goalResultWords } from '../../ui/words/lesson-result.ts';
+  import { withLang } from '../../ui/words/lesson-texts.ts';
   import type { Headline } from '../../ui/words/protocol-words.ts';
   import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
   import DecideAgain from '../lessons/DecideAgain.svelte';
@@ -142,7 +142,7 @@
     role === null ? [] : ownMistakes(protocol.outline, role, mistaken).filter(({ rule }) => !ordered.includes(rule)),
   );
 
-  const headline = $derived({ ...headlineOf(goals, own.acted), ...(!isClosing && { idea: saidIn(lesson.idea) }) });
+  const headline = $derived({ ...headlineOf(goals, own.acted), ...(!isClosing && { idea: withLang(lesson.idea) }) });
   const canRestart = $derived(view.you.host && view.class === null);
   /** After a missed goal, another try is the main action, unless a decision can be made again on this page. */
   const shouldRestart = $derived(canRestart && headline.won === false && erred === null);
@@ -202,7 +202,7 @@
           <li class="item-line" class:reached={one.reached === true} class:bold={one.reached === false}>
             <Icon name={one.reached === true ? 'check' : one.reached === false ? 'close' : 'wait'} />
             <span>
-              {reachedWords(one, own.acted)}
+              {goalResultWords(one, own.acted)}
               <span class="hidden">
                 {one.reached === true
                   ? m.lesson_goal_reached()

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { onStored, recall, remember } from '../../platform/browser/storage.ts';
+  import { onStorageChange, recall, remember } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../progress/progress.svelte.ts';
   import PracticeSet from '../practice/PracticeSet.svelte';
@@ -22,7 +22,7 @@
   onMount(() => {
     save(opened);
     // Follows another tab, so that this one doesn't overwrite its answers.
-    return onStored(KEY, () => (opened = restore()));
+    return onStorageChange(KEY, () => (opened = restore()));
   });
 
   /** A complete attempt counts towards the student's progress, once. */

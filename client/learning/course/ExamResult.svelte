@@ -1,7 +1,7 @@
 <script lang="ts">
   import { itemAddress, findItem } from '../../../shared/learning/course/course.ts';
   import { withBase } from '../../platform/browser/base.ts';
-  import { beginsScreen } from '../../platform/browser/keep-focus.ts';
+  import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { offeredProtocols } from '../../protocol.ts';
@@ -28,7 +28,7 @@
   const missed = $derived(results.filter(({ right }) => !right));
 </script>
 
-<h1 class="heading-5 no-outline" tabindex="-1" {@attach beginsScreen}>
+<h1 class="heading-5 no-outline" tabindex="-1" {@attach focusScreenHeading}>
   {m.practice_score({ right: results.length - missed.length, count: results.length })}
 </h1>
 <NextInCourse after="exam" />

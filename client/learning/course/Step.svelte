@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { beginsScreen } from '../../platform/browser/keep-focus.ts';
+  import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
   /** One step of a page: a picture, and beside or below it what the student does with it. */
@@ -20,7 +20,7 @@
     <div class="track" role="img" aria-label={m.finale_step({ number: index + 1, count })}>
       {#each { length: count }, at (at)}<span class:reached={at <= index}></span>{/each}
     </div>
-    {#key index}<h1 class="heading-4 no-outline" tabindex="-1" {@attach beginsScreen}>{heading}</h1>{/key}
+    {#key index}<h1 class="heading-4 no-outline" tabindex="-1" {@attach focusScreenHeading}>{heading}</h1>{/key}
   </header>
   <div>{@render picture()}</div>
   {#key index}<div class="task stack-2 one-column">{@render children()}</div>{/key}

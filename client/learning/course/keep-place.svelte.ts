@@ -1,6 +1,6 @@
 import { onDestroy } from 'svelte';
 import type { Item } from '../../../shared/learning/course/course.ts';
-import { tabMemory } from '../../platform/browser/storage.ts';
+import { tabStorage } from '../../platform/browser/storage.ts';
 
 interface Place<State> {
   /** Everything that the student has changed on the page, as data that JSON can hold. */
@@ -15,7 +15,7 @@ interface Place<State> {
  */
 export function keepPlace<State>(id: Item['id'], { read, restore, isAtEnd }: Place<State>): void {
   const key = `place:${id}`;
-  const kept = tabMemory.recall(key);
+  const kept = tabStorage.recall(key);
   try {
     if (kept !== null) restore({ ...read(), ...(JSON.parse(kept) as State) });
   } catch {
@@ -25,9 +25,9 @@ export function keepPlace<State>(id: Item['id'], { read, restore, isAtEnd }: Pla
   $effect(() => {
     const place = JSON.stringify(read());
     // Merely opening a page stores nothing, so a browser with blocked storage gives no warning for it.
-    if (place !== start || tabMemory.recall(key) !== null) tabMemory.remember(key, place);
+    if (place !== start || tabStorage.recall(key) !== null) tabStorage.remember(key, place);
   });
   onDestroy(() => {
-    if (isAtEnd()) tabMemory.forget(key);
+    if (isAtEnd()) tabStorage.forget(key);
   });
 }

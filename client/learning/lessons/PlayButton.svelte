@@ -2,9 +2,9 @@
   import type { Snippet } from 'svelte';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
-  import { goToRoom, readyRoom } from '../../platform/browser/navigation.ts';
+  import { goToRoom, preloadRoomPage } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { readyAlone } from '../../platform/net/alone-worker-socket.ts';
+  import { startSoloWorker } from '../../platform/net/alone-worker-socket.ts';
   import { recallName } from '../../platform/net/credentials.ts';
   import { playWithBots } from '../../platform/net/join-requests.ts';
   import type { Reply } from '../../platform/net/response.ts';
@@ -27,8 +27,8 @@
     if (opening) return;
     opening = true;
     refusal = null;
-    readyRoom();
-    const [room] = await Promise.all([settings(), readyAlone()]);
+    preloadRoomPage();
+    const [room] = await Promise.all([settings(), startSoloWorker()]);
     const reply = await playWithBots(recallName().trim() || m.home_player(), seat, room);
     if (reply.ok) await goToRoom(reply.code);
     else refusal = reply;

@@ -10,8 +10,8 @@
   import AnswersInView from '../questions/AnswersInView.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import AskSheet from '../../ui/parts/AskSheet.svelte';
-  import { namesAt } from '../../ui/words/named-cast.ts';
-  import { castHere, provideCast } from '../../ui/parts/cast.ts';
+  import { seatNamesOf } from '../../ui/words/named-cast.ts';
+  import { useCast, provideCast } from '../../ui/parts/cast.ts';
   import { questionWords } from '../questions/words.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { sceneAnswers } from './choices.ts';
@@ -32,10 +32,10 @@
 
   const protocols = offeredProtocols();
   const protocol = pageProtocol();
-  const cast = castHere();
+  const cast = useCast();
   provideCast(
     () => play.header,
-    () => namesAt(model.view ?? { seats: [] }),
+    () => seatNamesOf(model.view ?? { seats: [] }),
   );
 
   let asked = $state.raw<{ readonly step: number; readonly question: Question; readonly own: boolean } | null>(null);

@@ -4,13 +4,13 @@
   import type { Role } from '../../../shared/learning/lessons/goals.ts';
   import Board from '../../ui/board/Board.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { provideCast, castHere } from '../../ui/parts/cast.ts';
+  import { provideCast, useCast } from '../../ui/parts/cast.ts';
 
   /** The board from this role's place. */
   let { setting, role }: { setting: Setting; role: Role | null } = $props();
 
   provideCast(() => setting);
-  const cast = castHere();
+  const cast = useCast();
 
   const seats = $derived(cast.outline.seats(setting.armies).filter((seat) => !cast.offstage(setting).includes(seat)));
   const near = $derived(role === 'red' ? seats.filter((seat) => !isAcceptor(seat)) : [role ?? 'P1']);

@@ -5,8 +5,8 @@
 import { SvelteSet } from 'svelte/reactivity';
 import { newId } from '../../platform/net/new-id.ts';
 import { saveText } from '../../platform/browser/save-file.ts';
-import { askToPersist, browserMemory, type Memory } from '../../platform/browser/storage.ts';
-import { unsaved } from '../../platform/browser/unsaved.svelte.ts';
+import { askToPersist, browserStorage, type KeyValueStorage } from '../../platform/browser/storage.ts';
+import { failedSaves } from '../../platform/browser/unsaved.svelte.ts';
 import { valueAt } from './json-text.ts';
 
 export interface OwnLesson {
@@ -24,10 +24,10 @@ export class OwnLessons {
   all = $state.raw<readonly OwnLesson[]>([]);
   /** Keys of the lessons whose latest text could not be stored. */
   readonly #unkept = new SvelteSet<string>();
-  readonly #memory: Memory;
+  readonly #memory: KeyValueStorage;
   readonly #now: () => number;
 
-  constructor(memory: Memory, now: () => number = Date.now) {
+  constructor(memory: KeyValueStorage, now: () => number = Date.now) {
     this.#memory = memory;
     this.#now = now;
     this.look();
@@ -83,13 +83,13 @@ export class OwnLessons {
     const keys = keysIn(recall(LIST));
     const isKept = hasBody && remember(LIST, JSON.stringify(keys.includes(key) ? keys : [...keys, key]));
     // A stored lesson is lost too if the list that names it couldn't be stored.
-    unsaved.report(bodyKey(key), isKept, rescue);
+    failedSaves.report(bodyKey(key), isKept, rescue);
     if (isKept) this.#unkept.delete(key);
     else this.#unkept.add(key);
   }
 }
 
-export const ownLessons = new OwnLessons(browserMemory);
+export const ownLessons = new OwnLessons(browserStorage);
 
 function bodyKey(key: string): string {
   return `own-lesson/${key}`;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { Question } from '../../../shared/learning/questions/question.ts';
-  import { beginsScreen } from '../../platform/browser/keep-focus.ts';
+  import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
   import { questionWords } from '../questions/words.ts';
@@ -44,7 +44,9 @@
         {@render aside?.()}
       </div>
       <AnswersInView isAnswered={answer !== null}>
-        <h1 class="heading-4 no-outline" tabindex="-1" {@attach beginsScreen}>{questionWords(protocols, question)}</h1>
+        <h1 class="heading-4 no-outline" tabindex="-1" {@attach focusScreenHeading}>
+          {questionWords(protocols, question)}
+        </h1>
         <QuestionCard {question} {answer} fillsPage onanswer={(id) => onanswer(id, question)} />
       </AnswersInView>
       {#if answer !== null}

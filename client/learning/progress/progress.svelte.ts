@@ -18,8 +18,8 @@ import { nextTrack } from '../../../shared/learning/course/paths.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Concept } from '../../../shared/learning/questions/concepts.ts';
 import { saveText } from '../../platform/browser/save-file.ts';
-import { askToPersist, forget, onStored, recall, remember } from '../../platform/browser/storage.ts';
-import { unsaved } from '../../platform/browser/unsaved.svelte.ts';
+import { askToPersist, forget, onStorageChange, recall, remember } from '../../platform/browser/storage.ts';
+import { failedSaves } from '../../platform/browser/unsaved.svelte.ts';
 import { forgetSolutions } from './solutions.ts';
 import {
   bestOf,
@@ -74,7 +74,7 @@ export class LearnerProgress {
 
   /** False while the latest change exists only in this page. */
   get isSaved(): boolean {
-    return !unsaved.has(KEY);
+    return !failedSaves.has(KEY);
   }
 
   climbed(lesson: string): Climbed | null {
@@ -216,4 +216,4 @@ export class LearnerProgress {
 }
 
 export const progress = new LearnerProgress();
-onStored(KEY, () => progress.refresh());
+onStorageChange(KEY, () => progress.refresh());

@@ -4,8 +4,8 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Earned } from '../progress/stored-progress.ts';
   import { playableProtocols } from '../../protocol.ts';
-  import { changedLines } from '../../ui/parts/plan-sections.ts';
-  import { sentHintHere } from '../../ui/parts/sent-hint.ts';
+  import { changedPlanLines } from '../../ui/parts/plan-sections.ts';
+  import { useSentHint } from '../../ui/parts/sent-hint.ts';
   import type { Attempt } from './attempt.svelte.ts';
   import { endingOf } from './ending.ts';
   import FilmScreen from './FilmScreen.svelte';
@@ -46,7 +46,7 @@
   const LEEWAY = 3;
 
   const protocols = playableProtocols();
-  const sentHint = sentHintHere();
+  const sentHint = useSentHint();
   const { kit, challenge, position, positions, moves, isWon, isAtStart } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge, positions));
   const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);
@@ -157,7 +157,7 @@
       plan,
       active: attacked === undefined ? [] : [attacked],
       faulty: isWon && won.faulty ? [won.faulty] : [],
-      added: isWon ? changedLines(kit.planOf(challenge, positions.slice(0, -1)), plan) : [],
+      added: isWon ? changedPlanLines(kit.planOf(challenge, positions.slice(0, -1)), plan) : [],
     }}
   >
     <div class="line breaks" role="status">

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import type { Camp, Line } from './scene.ts';
 
   /** What a seat has written down or keeps in mind, under its name. */
@@ -9,7 +9,7 @@
 
   const PRINTED = new Set<Line['look']>(['note', 'alarm', 'known']);
 
-  const cast = castHere();
+  const cast = useCast();
 </script>
 
 <div class={['lines', camp.kept, { active }]}>

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { isProposer } from '../../../shared/engine/game/seats.ts';
-  import type { Order } from '../../ui/board/battle.ts';
+  import type { ArmyAtDawn } from '../../ui/board/battle.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
   /** The label for an army's order at dawn. It is placed at the gate of the seat that gave the order, or was told to give it. */
-  let { order, isTold = false }: { order: Order; isTold?: boolean | undefined } = $props();
+  let { order, isTold = false }: { order: ArmyAtDawn; isTold?: boolean | undefined } = $props();
 </script>
 
 <p class="order" class:spoken={isProposer(order.seat)} aria-hidden="true">

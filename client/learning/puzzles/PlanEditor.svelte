@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { PlanLine, PlanSection } from '../../ui/parts/plan-sections.ts';
@@ -61,7 +61,7 @@
   }
 
   function closeOnEscape(event: KeyboardEvent): void {
-    if (keyOf(event) === 'Escape') close();
+    if (pressedKey(event) === 'Escape') close();
   }
 </script>
 

@@ -4,10 +4,10 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
-  import { fieldOf, roadOf } from '../../ui/board/layout.ts';
+  import { chargeGroundOf, roadPath } from '../../ui/board/layout.ts';
   import Stamp from '../../ui/board/Stamp.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import CampLines from './CampLines.svelte';
   import { Dawn, fromCommanders } from './dawn.svelte.ts';
@@ -23,7 +23,7 @@
   /** The fraction of a trip's animation that the letter takes. The reply takes the rest. */
   const OUTWARD = 0.2;
 
-  const cast = castHere();
+  const cast = useCast();
   const dawn = new Dawn(() => ending && fromCommanders(ending, scene));
 
   let board = $state<HTMLElement>();
@@ -139,11 +139,11 @@
     {#snippet ground(layout)}
       {#each dawn.waves as wave (wave.hour)}<Charge
           battle={wave}
-          field={fieldOf(layout)}
+          field={chargeGroundOf(layout)}
           charging={wave.charging}
         />{/each}
       {#each dawn.ending ? [] : scene.used as { from, to } (`${from} ${to}`)}<path
-          d={roadOf(layout, from, to)}
+          d={roadPath(layout, from, to)}
         />{/each}
       {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
     {/snippet}

@@ -3,7 +3,7 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import PlanCard from '../../ui/parts/PlanCard.svelte';
   import { listed } from '../../ui/words/text.ts';
   import SceneBoard from './SceneBoard.svelte';
@@ -69,7 +69,7 @@
   });
   const isTight = $derived(maySqueeze && isSqueezed);
 
-  const cast = castHere();
+  const cast = useCast();
   /** The charge in words, for a screen reader. */
   const dawnWords = $derived.by(() => {
     if (board?.ending === undefined) return '';

@@ -1,7 +1,7 @@
 /** Plays the ending of a puzzle's game: dawn comes, and the armies charge, one wave for each hour. */
 import { prefersReducedMotion } from 'svelte/motion';
 import { armyOf, proposerOf } from '../../../shared/engine/game/seats.ts';
-import { wavesOf, type Battle } from '../../ui/board/battle.ts';
+import { attackWaves, type DawnBattle } from '../../ui/board/battle.ts';
 import type { Ending, Scene } from './scene.ts';
 
 /** Milliseconds. The night lasts long enough for the last letter to arrive. */
@@ -22,14 +22,14 @@ export class Dawn {
   /** Undefined while it is still night. */
   readonly ending: Ending | undefined;
   /** The waves that have set out so far. */
-  readonly waves: readonly (Battle & { readonly hour: string; readonly charging: boolean })[];
+  readonly waves: readonly (DawnBattle & { readonly hour: string; readonly charging: boolean })[];
   readonly isOver: boolean;
 
   constructor(current: () => Ending | undefined) {
     /** Step 0 is the night. Each wave then takes two steps, its charge and its clash. */
     let reached = $state(0);
     const { won = false, orders = [] } = $derived(current() ?? ({} as Partial<Ending>));
-    const waves = $derived(wavesOf({ orders }));
+    const waves = $derived(attackWaves({ orders }));
     const last = $derived(current() === undefined ? 0 : 2 * waves.length + 1);
     const step = $derived(prefersReducedMotion.current ? last : Math.min(last, reached));
 

@@ -10,7 +10,7 @@ import { recall, remember } from '../../platform/browser/storage.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { progress } from '../progress/progress.svelte.ts';
 import { keepSolution } from '../progress/solutions.ts';
-import { changedLines } from '../../ui/parts/plan-sections.ts';
+import { changedPlanLines } from '../../ui/parts/plan-sections.ts';
 import { Attempt } from './attempt.svelte.ts';
 import { ruleOf, type Kit, type Prediction } from './kit.ts';
 
@@ -110,7 +110,7 @@ export class PuzzleRun {
   trial(repair: string): Trial {
     const { kit, puzzle } = this;
     const challenge = kit.model.repaired(puzzle, repair);
-    const added = changedLines(kit.planOf(puzzle), kit.planOf(challenge));
+    const added = changedPlanLines(kit.planOf(puzzle), kit.planOf(challenge));
     const rematch = kit.model.rematch(puzzle, this.attack, challenge);
     // A wrong repair's film ends with the attack. Playing on would pick one order of delivery, which might make it look safe.
     const playsOn = repair === puzzle.flaw?.right || kit.isAboutProgress?.(puzzle) === true;

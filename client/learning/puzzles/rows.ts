@@ -1,5 +1,5 @@
 /** Spaces the rows of waiting letters, in pixels, so that they overlap neither each other nor the red army's power buttons. */
-import { fanOf, ridgeOf } from '../../ui/board/layout.ts';
+import { fanOutFraction, hillDepthOf } from '../../ui/board/layout.ts';
 import type { Scene } from './scene.ts';
 
 type Rows = Pick<Scene, 'rows' | 'targets' | 'near'>;
@@ -16,10 +16,10 @@ export function leastHeight({ rows, targets }: Rows): number {
 
 /** `inset`: how far the power buttons extend into the valley. `progress`: each row's place on a road from the near edge. */
 export function rowsIn({ rows, targets, near }: Rows, height: number): { inset: number; progress: number[] } {
-  const ridge = ridgeOf({ height });
+  const ridge = hillDepthOf({ height });
   const road = height - 2 * ridge;
   const spareAbove = (y: number, taken: number): number => Math.max(0, y - taken - (rows - 0.5) * ROW);
-  const inLanes = height - ridge - fanOf({ near, height }) * road;
+  const inLanes = height - ridge - fanOutFraction({ near, height }) * road;
   const last = targets === 'all' ? Math.min(inLanes, height - POWERS - ROW / 2) : inLanes;
   const inset = Math.min(ridge - 8, spareAbove(last, POWERS));
   const top = targets === undefined ? ridge - 6 : inset + POWERS;

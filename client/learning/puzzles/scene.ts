@@ -1,13 +1,13 @@
 /** A position with nothing hidden, as plain data for `PuzzleBoard`. Each protocol describes its own positions. */
 import type { Component } from 'svelte';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
-import type { Battle } from '../../ui/board/battle.ts';
+import type { DawnBattle } from '../../ui/board/battle.ts';
 import type { IconName } from '../../ui/parts/drawings.ts';
-import type { Face } from '../../ui/words/protocol-words.ts';
+import type { LetterFace } from '../../ui/words/protocol-words.ts';
 import type { Earned } from '../progress/stored-progress.ts';
 
 /** A legal move. `label` is its full name, for screen readers. */
-export interface Action extends Face {
+export interface Action extends LetterFace {
   readonly id: string;
   readonly label: string;
 }
@@ -91,7 +91,7 @@ export interface Scene {
 }
 
 /** What the armies would do at dawn, if the night ended in this position. */
-export interface Ending extends Battle {
+export interface Ending extends DawnBattle {
   /** The outcome, in a few words. */
   readonly words: string;
   readonly news: News | null;

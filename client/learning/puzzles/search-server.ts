@@ -2,7 +2,7 @@
 import { createBirpc } from 'birpc';
 import { startIn, type Model, type Types } from '../../../shared/learning/puzzles/part.ts';
 import { analyse, type PuzzleAnalysis, type SearchProgress } from '../../../shared/learning/puzzles/search.ts';
-import { channelTo } from '../../platform/browser/worker-channel.ts';
+import { rpcChannelTo } from '../../platform/browser/worker-channel.ts';
 
 export interface SearchListener {
   progress(id: number, progress: SearchProgress): void;
@@ -34,5 +34,5 @@ export function serveSearches<T extends Types>(model: Model<T>): void {
     },
     stop: (id) => void running.delete(id),
   };
-  const page = createBirpc<SearchListener, SearchWorker>(functions, channelTo(self));
+  const page = createBirpc<SearchListener, SearchWorker>(functions, rpcChannelTo(self));
 }

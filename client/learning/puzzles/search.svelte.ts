@@ -2,7 +2,7 @@
 import type { BirpcReturn } from 'birpc';
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import type { PuzzleAnalysis, SearchProgress } from '../../../shared/learning/puzzles/search.ts';
-import { callsToWorker } from '../../platform/browser/worker-calls.ts';
+import { startWorkerRpc } from '../../platform/browser/worker-calls.ts';
 import type { Kit } from './kit.ts';
 import type { SearchListener, SearchWorker } from './search-server.ts';
 
@@ -18,7 +18,7 @@ let lastId = 0;
 function connect(script: string): Calls {
   const calls = workers.get(script);
   if (calls?.$closed === false) return calls;
-  const opened = callsToWorker<SearchWorker, SearchListener>(script, {
+  const opened = startWorkerRpc<SearchWorker, SearchListener>(script, {
     progress: (id, progress) => listeners[id]?.(progress),
   });
   workers.set(script, opened);

@@ -4,12 +4,12 @@
   import { offeredProtocols } from '../../protocol.ts';
   import Card from '../../ui/board/Card.svelte';
   import FogBoard from '../../ui/board/FogBoard.svelte';
-  import type { Pin } from '../../ui/board/pieces.ts';
+  import type { PinnedCard } from '../../ui/board/pieces.ts';
   import Notebook from '../../ui/board/Notebook.svelte';
   import Slip from '../../ui/board/Slip.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import { listed, sentences } from '../../ui/words/text.ts';
   import type { Entry, Picture } from './presenter.ts';
   import { presenterOf } from './words.ts';
@@ -20,7 +20,7 @@
    */
   let { picture, question }: { picture: Picture; question?: PosedQuestion | undefined } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const protocols = offeredProtocols();
 
   const { seat, far, down = [], setting, story, partial = false, aside = [], open, notebook } = $derived(picture);
@@ -35,7 +35,7 @@
     return isToAll ? m.question_to_all() : m.question_to({ who: listed(to.map(cast.label)) });
   }
 
-  function pins(sender: Seat): readonly Pin[] {
+  function pins(sender: Seat): readonly PinnedCard[] {
     const latest = story.filter(({ from }) => from === sender).slice(-1);
     return latest.map(({ title, detail, burnt }) => ({ key: '', title, detail, look: burnt ? 'burnt' : 'letter' }));
   }

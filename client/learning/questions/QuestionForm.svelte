@@ -4,7 +4,7 @@
   import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
   import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { explainFormulaFaults } from '../../ui/parts/Formula.svelte';
+  import { showFormulaErrors } from '../../ui/parts/Formula.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import LimitedField from '../../ui/parts/LimitedField.svelte';
   import { offeredProtocols } from '../../protocol.ts';
@@ -28,7 +28,7 @@
   }
   let { question, of, checked = false, onchange }: Props = $props();
 
-  explainFormulaFaults();
+  showFormulaErrors();
 
   const protocols = offeredProtocols();
   const uid = $props.id();

@@ -2,11 +2,11 @@
   import { flushSync, type Snippet } from 'svelte';
   import type { PictureFault } from '../../../shared/files/picture.ts';
   import { refused } from '../../../shared/wire/refusal.ts';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
   import type { PictureFormat } from '../../platform/browser/picture-formats.ts';
   import { scalePicture, type PictureChange } from '../../platform/browser/scale-picture.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { base64Of, uploadHere } from '../../platform/net/pictures.ts';
+  import { base64Of, providedUpload } from '../../platform/net/pictures.ts';
   import LimitedField from '../../ui/parts/LimitedField.svelte';
   import OwnPicture from '../../ui/parts/OwnPicture.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -25,7 +25,7 @@
 
   const CHANGES = { still: m.picture_still, backdrop: m.picture_backdrop, reduced: m.picture_reduced };
 
-  const upload = uploadHere();
+  const upload = providedUpload();
   let fields = $state<HTMLElement>();
   /** The field that was last clicked or typed in. Focus can't tell this, because Tab passes through the other fields. */
   let lastField: Field | null = null;
@@ -151,7 +151,7 @@
   }
 
   function onkeydown(event: KeyboardEvent, id: string): void {
-    if (keyOf(event) !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
+    if (pressedKey(event) !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();
     insert(id);
   }

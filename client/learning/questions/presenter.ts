@@ -5,7 +5,7 @@ import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Misconception } from '../../../shared/learning/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../../shared/learning/questions/question.ts';
 import type { Line } from '../../ui/board/Notebook.svelte';
-import type { Face } from '../../ui/words/protocol-words.ts';
+import type { LetterFace } from '../../ui/words/protocol-words.ts';
 
 /** How a protocol shows its generated questions. */
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
@@ -41,14 +41,14 @@ export interface Picture {
   /** True if `story` omits letters, so a seat with none in it may still have sent some. */
   readonly partial?: boolean;
   /** Extra cards that aren't part of `story`. */
-  readonly aside?: readonly (Face & { readonly caption: string })[];
+  readonly aside?: readonly (LetterFace & { readonly caption: string })[];
   /** The letter that is waiting for an answer. It is the last one in `story`. */
   readonly open: { readonly from: Seat; readonly kind: string; readonly words: string } | null;
   readonly notebook: readonly Line[] | null;
 }
 
 /** A letter that came `from` a seat or went `to` some. With neither, it is an event at the camp itself. */
-export interface Entry extends Face {
+export interface Entry extends LetterFace {
   readonly from?: Seat;
   readonly to?: readonly Seat[];
   readonly burnt?: boolean;
@@ -57,6 +57,6 @@ export interface Entry extends Face {
 }
 
 /** An option is a stamp, with the page of the notebook that goes with it, if any. */
-export interface OptionFace extends Face {
+export interface OptionFace extends LetterFace {
   readonly notebook?: readonly Line[];
 }

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { acceptorsOf } from '../../../shared/engine/game/seats.ts';
-  import { beginsScreen } from '../../platform/browser/keep-focus.ts';
+  import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Charge from '../../ui/board/Charge.svelte';
-  import { fieldOf } from '../../ui/board/layout.ts';
+  import { chargeGroundOf } from '../../ui/board/layout.ts';
   import Board from '../../ui/board/Board.svelte';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import { Dawn } from '../puzzles/dawn.svelte.ts';
@@ -44,14 +44,14 @@
       {#snippet ground(layout)}
         {#each dawn.waves as wave (wave.hour)}<Charge
             battle={wave}
-            field={fieldOf(layout)}
+            field={chargeGroundOf(layout)}
             charging={wave.charging}
           />{/each}
       {/snippet}
     </Board>
   </div>
   <div class="words">
-    <h2 class="heading-5 no-outline" tabindex="-1" {@attach beginsScreen}>{heading}</h2>
+    <h2 class="heading-5 no-outline" tabindex="-1" {@attach focusScreenHeading}>{heading}</h2>
     {@render stars()}
     <dl>
       {#each SALES as [when, buyers] (when)}

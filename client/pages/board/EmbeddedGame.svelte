@@ -11,7 +11,7 @@
   import Picture, { ROOM_FOR_BOTH, type Shown } from '../../replay/viewer/Picture.svelte';
   import PicturePicker from '../../replay/viewer/PicturePicker.svelte';
   import ResultLine from '../../replay/viewer/ResultLine.svelte';
-  import { castHere, provideCast } from '../../ui/parts/cast.ts';
+  import { useCast, provideCast } from '../../ui/parts/cast.ts';
 
   interface Props {
     /** The line that is shown at first, and all of its game's side lines. */
@@ -37,7 +37,7 @@
   const line = $derived(lines.indexOf(game) + 1);
 
   provideCast(() => game.setting);
-  const cast = castHere();
+  const cast = useCast();
   const position = new Position(() => ({ game, as, cast }));
   const roomy = new MediaQuery(ROOM_FOR_BOTH);
   let shown = $state<Shown>('board');

@@ -2,12 +2,12 @@
   import { onMount } from 'svelte';
   import { HAS_SERVER, withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { isAlone } from '../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../platform/net/alone-room-code.ts';
   import { ownClasses } from '../../platform/net/instructor-credentials.ts';
-  import { lookAt } from '../../platform/net/join-requests.ts';
-  import { addressOf, forgetVisit, recentPlaces, type RecentPlace } from '../../platform/net/recent-places.ts';
+  import { lookUpCode } from '../../platform/net/join-requests.ts';
+  import { recentPlacePath, forgetVisit, recentPlaces, type RecentPlace } from '../../platform/net/recent-places.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { backWords } from '../../ui/words/places.ts';
+  import { backLinkWords } from '../../ui/words/places.ts';
 
   /** Links back to this browser's latest rooms, its unfinished solo campaign and the classes that it leads. */
   const MOST_ROOMS = 2;
@@ -16,10 +16,10 @@
   const led = HAS_SERVER ? ownClasses() : [];
   let recent = $state.raw(recentPlaces());
 
-  const solo = $derived(recent.find(({ code }) => isAlone(code)));
+  const solo = $derived(recent.find(({ code }) => isSoloCode(code)));
   const rooms = $derived(
     recent
-      .filter((place) => (isAlone(place.code) ? place === solo : HAS_SERVER && place.kind !== 'desk'))
+      .filter((place) => (isSoloCode(place.code) ? place === solo : HAS_SERVER && place.kind !== 'desk'))
       .slice(0, MOST_ROOMS),
   );
   /** A single link covers all classes that this browser leads, however old they are. */
@@ -31,11 +31,11 @@
   const places = $derived([...rooms, ...desks].sort((a, b) => b.at - a.at));
 
   onMount(() => {
-    for (const { code } of rooms) if (!isAlone(code)) void dropIfGone(code);
+    for (const { code } of rooms) if (!isSoloCode(code)) void dropIfGone(code);
   });
 
   async function dropIfGone(code: string): Promise<void> {
-    const reply = await lookAt(code, true);
+    const reply = await lookUpCode(code, true);
     if (reply.ok || reply.code !== 'unknown-room') return;
     forgetVisit(code);
     recent = recent.filter((place) => place.code !== code);
@@ -44,10 +44,10 @@
 
 {#if places.length > 0}
   <div class="back-links" class:several={places.length > 1}>
-    {#each places as place (addressOf(place))}
+    {#each places as place (recentPlacePath(place))}
       {@const all = place.kind === 'desk' && led.length > 1}
-      <a class="row-2" href={withBase(all ? '/desk' : addressOf(place))}>
-        <Icon name={ICONS[place.kind]} />{all ? m.desk_back_mine() : backWords(place)}
+      <a class="row-2" href={withBase(all ? '/desk' : recentPlacePath(place))}>
+        <Icon name={ICONS[place.kind]} />{all ? m.desk_back_mine() : backLinkWords(place)}
       </a>
     {/each}
   </div>

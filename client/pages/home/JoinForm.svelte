@@ -8,7 +8,7 @@
   import { secretIn } from '../../platform/net/link-secrets.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { Reply } from '../../platform/net/response.ts';
-  import { enterByName, lookAt } from '../../platform/net/join-requests.ts';
+  import { enterByName, lookUpCode } from '../../platform/net/join-requests.ts';
   import { JoinQuestions, type JoinAnswer } from '../../game/room/joining/join-questions.svelte.ts';
   import { JoinBackoff } from '../../platform/net/join-backoff.svelte.ts';
   import Later from '../../ui/parts/Later.svelte';
@@ -57,7 +57,7 @@
 
   /** The code may belong to a room or to a class. */
   async function enter(wanted: string, answer?: JoinAnswer): Promise<Refusal | Inside> {
-    const looked = await lookAt(wanted);
+    const looked = await lookUpCode(wanted);
     if (!looked.ok) return looked;
     const of = 'class' in looked ? 'class' : 'room';
     if (wanted !== target?.code) questions.reset();

@@ -1,5 +1,5 @@
 import { trackWith, type Track } from '../../../shared/learning/course/course.ts';
 
-export function askedTrack(): Track | undefined {
+export function trackInQuery(): Track | undefined {
   return trackWith(new URLSearchParams(location.search).get('track'));
 }

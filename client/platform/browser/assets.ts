@@ -3,7 +3,7 @@
  * request can't be aborted when it stalls, and many browsers never retry a module that has failed once.
  */
 import { download } from './download.svelte.ts';
-import { onceEach } from './once-each.ts';
+import { oncePerUrl } from './once-each.ts';
 
 const newLink = (rel: string): HTMLLinkElement =>
   Object.assign(document.createElement('link'), { rel, crossOrigin: '' });
@@ -20,7 +20,7 @@ const isRequested = (url: string): boolean => linksTo(url).length > 0 && !hasFai
 const cache = async (url: string): Promise<unknown> => import.meta.env.PROD && download(url);
 
 /** Readies a module for `import()`, without running it. */
-export const loadScript = onceEach(async (url) => {
+export const loadScript = oncePerUrl(async (url) => {
   if (isRequested(url)) return;
   await cache(url);
   document.head.append(Object.assign(newLink('modulepreload'), { href: url }));
@@ -30,7 +30,7 @@ export const loadScript = onceEach(async (url) => {
 const ATTEMPTS = 3;
 
 /** Runs `use`, which makes the browser request these files. If it fails, it runs again once they can be downloaded. */
-export async function withFiles<Result>(urls: readonly string[], use: () => Promise<Result>): Promise<Result> {
+export async function withDownloadRetry<Result>(urls: readonly string[], use: () => Promise<Result>): Promise<Result> {
   for (let attempt = 1; attempt < ATTEMPTS; attempt += 1) {
     try {
       return await use();
@@ -41,7 +41,7 @@ export async function withFiles<Result>(urls: readonly string[], use: () => Prom
   return use();
 }
 
-export const loadStyles = onceEach(async (url) => {
+export const loadStyles = oncePerUrl(async (url) => {
   if (linksTo(url).some(({ rel }) => rel === 'stylesheet')) return;
   // A placeholder reserves the stylesheet's position, so that the rules keep their order whichever sheet arrives first.
   const place = document.head.appendChild(document.createComment(''));
@@ -55,7 +55,7 @@ export const loadStyles = onceEach(async (url) => {
       place.before(link);
     });
   if (!isRequested(url)) await cache(url);
-  await withFiles([url], apply);
+  await withDownloadRetry([url], apply);
 });
 
 /** Never rejects: if the script is gone, the worker reports an `error` event. */

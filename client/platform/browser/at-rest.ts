@@ -1,7 +1,7 @@
 const INPUTS = ['pointerdown', 'keydown'] as const;
 
 /** Does heavy work once the user has neither tapped nor typed for a while. Returns a function that cancels it. */
-export function whenAtRest(milliseconds: number, work: () => void): () => void {
+export function whenUserIdle(milliseconds: number, work: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   function wait(): void {
     clearTimeout(timer);

@@ -1,8 +1,8 @@
 /** The server's base path, such as "/paxos". Empty at the root. The server writes it into the page. */
-export const BASE = document.documentElement.dataset['base'] ?? '';
+export const BASE_PATH = document.documentElement.dataset['base'] ?? '';
 
 /** The address of one of our own pages or files, given its path from the root, such as "/lessons". */
-export const withBase = (path: string): string => BASE + path;
+export const withBase = (path: string): string => BASE_PATH + path;
 
 /** False on a static site, which has only single-player games. */
 export const HAS_SERVER = document.documentElement.dataset['server'] !== 'none';

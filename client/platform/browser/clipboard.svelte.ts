@@ -4,7 +4,7 @@ import { tick } from 'svelte';
 /** Whether to offer a phone's share sheet. Browsers have none on plain HTTP. */
 export const canShare = (): boolean => 'share' in navigator && matchMedia('(pointer: coarse)').matches;
 
-export class Copying {
+export class CopyToClipboard {
   /** Whether copying succeeded. Null until it is tried. */
   done = $state<'yes' | 'no' | null>(null);
 

@@ -1,5 +1,5 @@
 /** Downloads the app's own files over a connection that may drop or stall at any time. */
-import { pause, untilReachable } from './reachable.ts';
+import { sleepMs, untilReachable } from './reachable.ts';
 
 /** A silence this long may mean a dead connection. */
 const SUSPECT_MS = 1500;
@@ -25,7 +25,10 @@ function abortIfStalled(request: AbortController, patience: number): void {
   let silence: ReturnType<typeof setTimeout> | undefined;
   const check = async (): Promise<void> => {
     const suspected = silence;
-    await Promise.race([untilReachable().then(() => pause(RESUME_MS)), pause((GIVE_UP_MS - SUSPECT_MS) * patience)]);
+    await Promise.race([
+      untilReachable().then(() => sleepMs(RESUME_MS)),
+      sleepMs((GIVE_UP_MS - SUSPECT_MS) * patience),
+    ]);
     if (silence === suspected) request.abort();
   };
   const restart = (): void => {
@@ -74,7 +77,7 @@ export async function download(url: string): Promise<Response> {
   if (response === null) {
     interrupted += 1;
     for (let wait = 0; response === null; wait = RETRY_MS) {
-      await Promise.all([untilReachable(), pause(wait)]);
+      await Promise.all([untilReachable(), sleepMs(wait)]);
       response = await watchedAttempt();
     }
     interrupted -= 1;

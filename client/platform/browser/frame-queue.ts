@@ -23,7 +23,7 @@ async function run(): Promise<void> {
 }
 
 /** Returns a function that cancels the work. */
-export function inOwnFrame(work: () => void): () => void {
+export function queueForFrame(work: () => void): () => void {
   waiting.add(work);
   if (!running) void run();
   return () => void waiting.delete(work);

@@ -7,7 +7,7 @@ import { HAS_SERVER, withBase } from './base.ts';
 export const COPY = 'copy-';
 
 /** Opens the address's copy on the board. Returns false if it has none. */
-export function openCopy(): boolean {
+export function openGameCopy(): boolean {
   const [, game, line] = /^#copy-([\w-]+)(?:\.([\w-]+))?/.exec(location.hash) ?? [];
   if (game === undefined) return false;
   const query = new URLSearchParams(location.search);

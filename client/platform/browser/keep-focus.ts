@@ -6,7 +6,7 @@ import { tick } from 'svelte';
 let observer: MutationObserver | undefined;
 
 /** Notes where an element is. The returned function, called after the element may have gone, restores a lost focus. */
-export function rememberPlace(element: Element | null): () => void {
+export function rememberFocus(element: Element | null): () => void {
   const path: { readonly parent: HTMLElement; readonly neighbours: readonly (Element | null)[] }[] = [];
   for (let node = element; node?.parentElement; node = node.parentElement) {
     const neighbours = node.matches('li, tr') ? [node.nextElementSibling, node.previousElementSibling] : [];
@@ -29,7 +29,7 @@ export function rememberPlace(element: Element | null): () => void {
 
 /** Restores the focus if this element is removed while it has it. Only the latest element is watched. */
 export function keepFocusNear(element: Element): void {
-  const restore = rememberPlace(element);
+  const restore = rememberFocus(element);
   observer?.disconnect();
   observer = new MutationObserver((changes, self) => {
     const isRemoved = changes.some(({ removedNodes }) => [...removedNodes].some((node) => node.contains(element)));
@@ -49,7 +49,7 @@ export function focusContent(): void {
 }
 
 /** An attachment for a new screen's heading, so that both sighted users and screen readers start there. */
-export function beginsScreen(heading: HTMLElement): void {
+export function focusScreenHeading(heading: HTMLElement): void {
   heading.focus({ preventScroll: true });
   scrollTo(0, 0);
 }

@@ -24,7 +24,7 @@ function isComposing(event: KeyboardEvent): boolean {
  * The key to act on, or '' if the press belongs to an input method. Latin layouts such as Dvorak and AZERTY go by the
  * character. A character of another script stands for the one at its position on a US keyboard.
  */
-export function keyOf(event: KeyboardEvent): string {
+export function pressedKey(event: KeyboardEvent): string {
   if (isComposing(event)) return '';
   const { key, code, shiftKey } = event;
   if (!NON_LATIN.test(key)) return plainText(key) || key;

@@ -7,7 +7,7 @@ const AGAIN_MS = 2000;
 let loadWhole = $state<(() => void) | null>(null);
 let failing = $state(false);
 
-export const latePage = {
+export const pendingPage = {
   /** True if the user is waiting for a page and loading fails. */
   get missed(): boolean {
     return loadWhole !== null && (failing || downloads.areInterrupted);
@@ -34,7 +34,7 @@ export async function loadWithRetry<Page>(page: () => Promise<Page>): Promise<Pa
     } catch {
       failing = true;
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
-      if (latePage.missed && (await isOutdated())) loadWhole?.();
+      if (pendingPage.missed && (await isOutdated())) loadWhole?.();
     }
   }
 }

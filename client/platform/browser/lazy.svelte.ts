@@ -23,9 +23,9 @@ export class Lazy<Value> {
 }
 
 /** Returns a protocol's full bundle if it has loaded already, and otherwise the smaller part. */
-export function lighterOf<P>(full: Lazy<P>, part: Lazy<P> = full): Lazy<P> {
+export function bestLoadedBundle<P>(full: Lazy<P>, part: Lazy<P> = full): Lazy<P> {
   return untrack(() => full.value) === undefined ? part : full;
 }
 
 export const viewerOf = <P>({ full, viewer }: { readonly full: Lazy<P>; readonly viewer?: Lazy<P> }): Lazy<P> =>
-  lighterOf(full, viewer);
+  bestLoadedBundle(full, viewer);

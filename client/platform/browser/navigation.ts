@@ -3,10 +3,10 @@ import { tick, type Component } from 'svelte';
 import { createRouter, serializeSearch, type HooksContext, type RouterApi } from 'sv-router';
 import { repairAddress } from '../../../shared/wire/altered-links.ts';
 import type { PageAddress, SIGN_IN_PAGE } from '../../../shared/wire/page-addresses.ts';
-import { BASE } from './base.ts';
+import { BASE_PATH } from './base.ts';
 import { nextTask } from './frame-queue.ts';
 import { focusContent } from './keep-focus.ts';
-import { latePage } from './late-page.svelte.ts';
+import { pendingPage } from './late-page.svelte.ts';
 
 /** Each page is a file of its own. It is fetched when its address is opened. */
 type LazyPage = () => Promise<{ readonly default: Component }>;
@@ -21,12 +21,12 @@ let shown: string | null = null;
 /** Called once, before anything else here. */
 export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
   const beforeLoad = async (to: HooksContext): Promise<void> => {
-    latePage.want(() => loadWhole(to));
+    pendingPage.want(() => loadWhole(to));
     // Renders the first page in a separate task, after the layout around it.
     if (shown === null) await nextTask();
   };
   const afterLoad = async (at: { readonly pathname: string }): Promise<void> => {
-    latePage.want(null);
+    pendingPage.want(null);
     onshown(at.pathname);
     await Promise.all([replacePrerendered(), focusNewPage(at)]);
   };
@@ -36,14 +36,15 @@ export function startRouter(pages: Pages, onshown: (pathname: string) => void = 
 /** Repairs a mangled URL. A server redirects most of these, but it never sees a fragment, and a static site has no server. */
 export function repairLocation(): void {
   const address = location.pathname + location.search + location.hash;
-  const repaired = repairAddress(address, BASE);
-  if (repaired !== null && BASE + repaired !== address) history.replaceState(history.state, '', BASE + repaired);
+  const repaired = repairAddress(address, BASE_PATH);
+  if (repaired !== null && BASE_PATH + repaired !== address)
+    history.replaceState(history.state, '', BASE_PATH + repaired);
 }
 
 /** Opens the address as a new document. On the first load and after Back, the browser is at that address already. */
 function loadWhole({ pathname, search, hash = '' }: HooksContext): void {
-  if (location.pathname === BASE + pathname) location.reload();
-  else location.assign(`${BASE}${pathname}${serializeSearch(search) ?? ''}${hash}`);
+  if (location.pathname === BASE_PATH + pathname) location.reload();
+  else location.assign(`${BASE_PATH}${pathname}${serializeSearch(search) ?? ''}${hash}`);
 }
 
 /** Removes the prerendered home page, and passes a tap on one of its controls to the real one. */
@@ -90,11 +91,11 @@ export function goHome(): Promise<unknown> {
 }
 
 /** Preloads the room's page while the room is opened. After a failure, the navigation fetches it again. */
-export function readyRoom(): void {
+export function preloadRoomPage(): void {
   router.preload('/room/:code').catch(() => undefined);
 }
 
-export function readyPuzzle(): void {
+export function preloadPuzzlePage(): void {
   router.preload('/puzzles/:id').catch(() => undefined);
 }
 
@@ -102,22 +103,26 @@ export function goToRoom(code: string): Promise<unknown> {
   return router.navigate('/room/:code', { params: { code } });
 }
 
-export function goToDesk(code: string): Promise<unknown> {
+export function goToDashboard(code: string): Promise<unknown> {
   return router.navigate('/desk/:code', { params: { code } });
 }
 
 /** Changes only the query of the dashboard's URL. The scroll position and the focus stay. */
-export function showAtDesk(code: string, search: Readonly<Record<string, string>>, replace: boolean): Promise<unknown> {
+export function setTabQuery(
+  code: string,
+  search: Readonly<Record<string, string>>,
+  replace: boolean,
+): Promise<unknown> {
   return router.navigate('/desk/:code', { params: { code }, search, replace, scrollToTop: false });
 }
 
 /** Turns the debrief of a room's last game on or off. */
-export function showInRoom(code: string, search: { readonly debrief?: string }, replace = false): Promise<unknown> {
+export function setRoomQuery(code: string, search: { readonly debrief?: string }, replace = false): Promise<unknown> {
   return router.navigate('/room/:code', { params: { code }, search, replace, scrollToTop: false });
 }
 
 /** Keeps the sandbox's position in the address, so that a reload doesn't lose it. */
-export function showInSandbox(search: Readonly<Record<string, string>>): Promise<unknown> {
+export function setSandboxQuery(search: Readonly<Record<string, string>>): Promise<unknown> {
   return router.navigate('/sandbox', { search, replace: true, scrollToTop: false });
 }
 
@@ -134,7 +139,7 @@ export function goBack(): Promise<unknown> {
 }
 
 /** A query parameter as text. The router would turn some codes into numbers. */
-export function searchOf(name: string): string | null {
+export function queryParam(name: string): string | null {
   void router.route.search;
   return new URLSearchParams(location.search).get(name);
 }

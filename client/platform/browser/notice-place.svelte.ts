@@ -1,7 +1,7 @@
 /** Moves the page's notices into a seat's screen, because at the top of the page they would push its controls down. */
 
 /** Stands in for notices that have no room on the screen. */
-export interface Summary {
+export interface NoticeSummary {
   /** The text of the most urgent notice. */
   readonly words: string;
   readonly count: number;
@@ -11,23 +11,23 @@ export interface Summary {
 interface AtSeat {
   /** The player has a move to make, so a notice that can wait should do so. */
   hasMove: boolean;
-  folded: Summary | null;
+  folded: NoticeSummary | null;
   /** True while the folded notices are expanded over the board. */
   isOpen: boolean;
 }
 
-export const atSeat = $state<AtSeat>({ hasMove: false, folded: null, isOpen: false });
+export const seatNotices = $state<AtSeat>({ hasMove: false, folded: null, isOpen: false });
 
 let place = $state.raw<HTMLElement | null>(null);
 
-export function holdsNotices(element: HTMLElement): () => void {
+export function attachNoticeSlot(element: HTMLElement): () => void {
   place = element;
   return () => {
     if (place === element) place = null;
   };
 }
 
-export function followsSeat(notices: HTMLElement): (() => void) | undefined {
+export function moveNoticesToSlot(notices: HTMLElement): (() => void) | undefined {
   if (place === null) return undefined;
   const home = notices.parentElement;
   place.append(notices);

@@ -2,7 +2,7 @@
  * Polyfills for the oldest supported browsers (docs/hosting/deployment.md). The compiler allows nothing newer than ES2023, and
  * these are the parts of ES2023 that those browsers lack. The page and every worker import this module first.
  */
-import { keyOf } from './keyboard.ts';
+import { pressedKey } from './keyboard.ts';
 
 const COPYING = {
   toReversed(this: readonly unknown[]): unknown[] {
@@ -31,7 +31,7 @@ for (const [name, value] of Object.entries(COPYING)) {
  * Popover polyfill. A button toggles a popover. An outside click or Escape closes it. styles/parts.css hides closed
  * ones.
  */
-export function openPopovers(page: Document): void {
+export function polyfillPopovers(page: Document): void {
   page.documentElement.classList.add('no-popovers');
   const closeAll = (but: (sheet: Element) => boolean): void => {
     for (const sheet of page.querySelectorAll('[popover].open')) if (!but(sheet)) sheet.classList.remove('open');
@@ -44,8 +44,8 @@ export function openPopovers(page: Document): void {
     own?.classList.toggle('open');
   });
   page.addEventListener('keydown', (event) => {
-    if (keyOf(event) === 'Escape') closeAll(() => false);
+    if (pressedKey(event) === 'Escape') closeAll(() => false);
   });
 }
 
-if (typeof document !== 'undefined' && !('popover' in HTMLElement.prototype)) openPopovers(document);
+if (typeof document !== 'undefined' && !('popover' in HTMLElement.prototype)) polyfillPopovers(document);

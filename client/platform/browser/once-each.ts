@@ -1,7 +1,7 @@
 type Load = (url: string) => Promise<void>;
 
 /** Loads each URL once, however many callers ask. After a failure, the next call tries again. */
-export function onceEach(load: Load): Load {
+export function oncePerUrl(load: Load): Load {
   const started = new Map<string, Promise<void>>();
   return (url) => {
     const loading =

@@ -16,7 +16,7 @@ export type PictureFormat = (typeof SIGNATURES)[number][0];
 const textAt = (bytes: Uint8Array, at: number, length: number): string =>
   String.fromCharCode(...bytes.subarray(at, at + length));
 
-export function formatOf(bytes: Uint8Array): PictureFormat | undefined {
+export function pictureFormatOf(bytes: Uint8Array): PictureFormat | undefined {
   const start = textAt(bytes, 0, 1024);
   return SIGNATURES.find(([, signature]) => signature.test(start))?.[0];
 }
@@ -43,7 +43,7 @@ function pngFrames(bytes: Uint8Array): number {
 }
 
 export function isAnimated(bytes: Uint8Array): boolean {
-  const format = formatOf(bytes);
+  const format = pictureFormatOf(bytes);
   if (format === 'GIF') return gifFrames(bytes) > 1;
   if (format === 'PNG') return pngFrames(bytes) > 1;
   if (format === 'WebP') return textAt(bytes, 12, 4) === 'VP8X' && ((bytes[20] ?? 0) & 2) !== 0;

@@ -6,13 +6,13 @@ interface Pixels extends PictureSize {
   readonly data: ImageData['data'];
 }
 
-export interface Tile extends Pixels {
+export interface PixelTile extends Pixels {
   readonly left: number;
   readonly top: number;
 }
 
 /** Adds a row of a tile to a row of the result. A pixel on the boundary between two is divided between them. */
-function addRow(sums: Float32Array, { data, width, left }: Tile, y: number, scale: number, weight: number): void {
+function addRow(sums: Float32Array, { data, width, left }: PixelTile, y: number, scale: number, weight: number): void {
   const add = (to: number, from: number, share: number): void => {
     const opacity = (data[from + 3] ?? 0) * share * weight;
     for (let i = 0; i < 3; i += 1) sums[to + i] = (sums[to + i] ?? 0) + (data[from + i] ?? 0) * opacity;
@@ -31,7 +31,7 @@ function addRow(sums: Float32Array, { data, width, left }: Tile, y: number, scal
  * miss thin lines altogether.
  */
 export async function shrink(
-  tiles: AsyncIterable<Tile>,
+  tiles: AsyncIterable<PixelTile>,
   from: PictureSize,
   { width, height }: PictureSize,
 ): Promise<Pixels> {

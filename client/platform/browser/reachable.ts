@@ -3,7 +3,7 @@ const PROBE_MS = 1000;
 /** One probe at a time gets this timeout, in case the network is only slow. The others are aborted after `PROBE_MS`. */
 const SLOWEST_MS = 15_000;
 
-export const pause = (milliseconds: number): Promise<void> =>
+export const sleepMs = (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 function probeUntilAnswered(): Promise<void> {

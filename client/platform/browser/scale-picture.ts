@@ -1,8 +1,8 @@
 /** Turns a pasted or dropped file into a picture that a class accepts. Drawing it anew also drops a photo's location. */
 import { inspectPicture, PICTURE_LIMITS, type PictureFault, type PictureSize } from '../../../shared/files/picture.ts';
 import { sizeFault } from '../../../shared/files/text-file.ts';
-import { formatOf, isAnimated, type PictureFormat } from './picture-formats.ts';
-import { backdropFor, BACKDROPS, shrink, type Tile } from './picture-pixels.ts';
+import { pictureFormatOf, isAnimated, type PictureFormat } from './picture-formats.ts';
+import { backdropFor, BACKDROPS, shrink, type PixelTile } from './picture-pixels.ts';
 import { nextTask } from './frame-queue.ts';
 
 /** A small file can declare more pixels than a browser has memory for. */
@@ -41,7 +41,7 @@ export async function scalePicture(file: Blob): Promise<Scaled | PictureFault | 
   if (typeof header === 'object' && header.width * header.height > MOST_PIXELS) return 'picture-too-large';
   // Without a type, the browser goes by the content. It knows more formats, such as WebP, but never guesses SVG.
   const image = await createImageBitmap(new Blob([bytes])).catch(() => null);
-  if (image === null) return typeof header === 'object' ? 'picture-damaged' : (formatOf(bytes) ?? header);
+  if (image === null) return typeof header === 'object' ? 'picture-damaged' : (pictureFormatOf(bytes) ?? header);
   try {
     const { canvas, backdrop } = await redraw(image, SIDE);
     const changes: PictureChange[] = [];
@@ -73,7 +73,7 @@ function newCanvas({ width, height }: PictureSize): CanvasRenderingContext2D {
   return context;
 }
 
-async function* tilesOf(image: Drawable): AsyncGenerator<Tile> {
+async function* tilesOf(image: Drawable): AsyncGenerator<PixelTile> {
   const context = newCanvas({ width: TILE, height: TILE });
   for (let top = 0; top < image.height; top += TILE) {
     for (let left = 0; left < image.width; left += TILE) {

@@ -1,7 +1,7 @@
-import { BASE, IS_EMBEDDED } from './base.ts';
-import { unsaved, type Rescue } from './unsaved.svelte.ts';
+import { BASE_PATH, IS_EMBEDDED } from './base.ts';
+import { failedSaves, type Rescue } from './unsaved.svelte.ts';
 
-export interface Memory {
+export interface KeyValueStorage {
   readonly recall: (key: string) => string | null;
   /** Returns false if the value could not be stored. `rescue` is then offered to the user. */
   readonly remember: (key: string, value: string, rescue?: Rescue) => boolean;
@@ -9,13 +9,13 @@ export interface Memory {
 }
 
 /** Prefixes keys with the base path, because other apps may share this origin. */
-const own = (key: string): string => BASE + key;
+const own = (key: string): string => BASE_PATH + key;
 
 /**
  * Web storage that never throws. If it is full or blocked, the failure is reported, and this page holds the value until
  * it is closed or another tab stores a newer one. `area` is a function because blocked storage throws on access.
  */
-function webStorage(area: () => Storage, prefix = ''): Memory {
+function webStorage(area: () => Storage, prefix = ''): KeyValueStorage {
   const held = new Map<string, { readonly value: string; readonly replaces: string | null }>();
   const stored = (key: string): string | null => {
     try {
@@ -37,7 +37,7 @@ function webStorage(area: () => Storage, prefix = ''): Memory {
         held.set(key, { value, replaces: stored(key) });
       }
       const isSaved = !held.has(key) || stored(key) === value;
-      unsaved.report(prefix + key, isSaved, rescue);
+      failedSaves.report(prefix + key, isSaved, rescue);
       return isSaved;
     },
     forget: (key) => {
@@ -47,7 +47,7 @@ function webStorage(area: () => Storage, prefix = ''): Memory {
       } catch {
         // Blocked storage has nothing to delete. Otherwise the value is still there, which the next line reports.
       }
-      unsaved.report(prefix + key, stored(key) === null);
+      failedSaves.report(prefix + key, stored(key) === null);
     },
   };
 }
@@ -58,28 +58,28 @@ function storage(name: 'localStorage' | 'sessionStorage'): Storage {
   return globalThis[name];
 }
 
-export const browserMemory = webStorage(() => storage('localStorage'));
-export const { recall, remember, forget } = browserMemory;
+export const browserStorage = webStorage(() => storage('localStorage'));
+export const { recall, remember, forget } = browserStorage;
 
 /** Reads a setting such as the language. The URL's query supplies it if none is stored, as in any embedded page. */
 export const recallSetting = (key: string): string | null =>
   recall(key) ?? new URLSearchParams(location.search).get(key);
 
 /** Storage for this tab only. It survives a reload. */
-export const tabMemory = webStorage(() => storage('sessionStorage'), 'tab/');
+export const tabStorage = webStorage(() => storage('sessionStorage'), 'tab/');
 
 /** The stored keys that start with this prefix, in the browser's storage and in the tab's. */
 export function keysUnder(prefix: string): readonly string[] {
   try {
     const keys = [storage('localStorage'), storage('sessionStorage')].flatMap((area) => Object.keys(area));
-    return keys.filter((key) => key.startsWith(own(prefix))).map((key) => key.slice(BASE.length));
+    return keys.filter((key) => key.startsWith(own(prefix))).map((key) => key.slice(BASE_PATH.length));
   } catch {
     return [];
   }
 }
 
 /** Calls back when another tab changes this key. Returns a function that stops listening. */
-export function onStored(key: string, listener: () => void): () => void {
+export function onStorageChange(key: string, listener: () => void): () => void {
   const heard = (event: StorageEvent): void => {
     if (event.key === null || event.key === own(key)) listener();
   };

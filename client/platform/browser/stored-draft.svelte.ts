@@ -1,5 +1,5 @@
 import { createSubscriber } from 'svelte/reactivity';
-import { forget, onStored, recall, remember } from './storage.ts';
+import { forget, onStorageChange, recall, remember } from './storage.ts';
 
 /** Counts this tab's writes to make them reactive, because a tab gets no `storage` event for its own. */
 let writes = $state(0);
@@ -13,7 +13,7 @@ export class StoredDraft<Value> {
   constructor(key: string, isValid: (value: unknown) => boolean) {
     this.#key = key;
     this.#isValid = isValid;
-    this.#subscribe = createSubscriber((update) => onStored(key, update));
+    this.#subscribe = createSubscriber((update) => onStorageChange(key, update));
   }
 
   get value(): Value | null {

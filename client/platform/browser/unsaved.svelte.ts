@@ -10,7 +10,7 @@ export interface Rescue {
   readonly download: () => unknown;
 }
 
-export class Unsaved {
+export class FailedSaves {
   /** True from the first failed write until the user dismisses the warning. Only new data to rescue brings it back. */
   isShown = $state(false);
   #hasWarned = false;
@@ -51,4 +51,4 @@ export class Unsaved {
   }
 }
 
-export const unsaved = new Unsaved();
+export const failedSaves = new FailedSaves();

@@ -1,12 +1,12 @@
 /** Notices that a newer version has replaced this page's, on a server or on the static site. */
-import { BASE } from './base.ts';
+import { BASE_PATH } from './base.ts';
 import { readPublicUrl } from './public-url.svelte.ts';
-import { tabMemory } from './storage.ts';
-import { unsaved } from './unsaved.svelte.ts';
+import { tabStorage } from './storage.ts';
+import { failedSaves } from './unsaved.svelte.ts';
 
 /** `isAvailable`: the user is asked to reload. On the static site, client/platform/site/no-server.js finds this out. */
-export const update = $state({ isAvailable: 'outdated' in document.documentElement.dataset });
-addEventListener('outdated', () => (update.isAvailable = true));
+export const appUpdate = $state({ isAvailable: 'outdated' in document.documentElement.dataset });
+addEventListener('outdated', () => (appUpdate.isAvailable = true));
 
 /** The name of a page's entry script identifies its build, because it includes a hash of all the code. */
 const buildIn = (html: string): string | undefined => /assets\/(index-[\w-]+)\.js/.exec(html)?.[1];
@@ -24,16 +24,16 @@ const isWriting = (): boolean =>
 export async function reloadIfUpgraded(home = ''): Promise<void> {
   const own = buildIn(document.querySelector('script[type=module]')?.outerHTML ?? '');
   if (own === undefined) return;
-  const html = await fetch(`${BASE}/page.html?home=${home}`, { cache: 'no-store' })
+  const html = await fetch(`${BASE_PATH}/page.html?home=${home}`, { cache: 'no-store' })
     .then((response) => response.text())
     .catch(() => '');
   const served = buildIn(html);
   if (served === undefined) return;
   readPublicUrl(html);
   if (served === own) return;
-  update.isAvailable = true;
+  appUpdate.isAvailable = true;
   // A cache, or another server of a cluster, may send the old build again. This key prevents a reload loop.
   const tried = `reloaded/${own}/${served}`;
-  if (unsaved.any || isWriting() || tabMemory.recall(tried) !== null) return;
-  if (tabMemory.remember(tried, 'yes')) location.reload();
+  if (failedSaves.any || isWriting() || tabStorage.recall(tried) !== null) return;
+  if (tabStorage.remember(tried, 'yes')) location.reload();
 }

@@ -23,7 +23,7 @@ function count(control: Element, change: number): void {
 }
 
 /** Marks the control that is being pressed, if any, as busy until `answer` settles. Returns `answer`. */
-export function showWaiting<Answer>(answer: Promise<Answer>): Promise<Answer> {
+export function showBusyUntil<Answer>(answer: Promise<Answer>): Promise<Answer> {
   const control = pressed;
   if (control === null) return answer;
   count(control, 1);

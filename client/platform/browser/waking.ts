@@ -7,7 +7,7 @@ const TOLERANCE_MS = 500;
  * `performance.now()`, but not the wall clock. Setting the wall clock looks the same, so the size of the gap says nothing
  * about the time that has passed: ask the server for that.
  */
-export function onWaking(listener: () => void): () => void {
+export function onWakeFromSleep(listener: () => void): () => void {
   const gapNow = (): number => Date.now() - performance.now();
   let gap = gapNow();
   const timer = setInterval(() => {

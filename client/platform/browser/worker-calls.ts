@@ -1,9 +1,9 @@
 import { createBirpc, type BirpcReturn } from 'birpc';
 import { loadWorker } from './assets.ts';
-import { channelTo } from './worker-channel.ts';
+import { rpcChannelTo } from './worker-channel.ts';
 
 /** Starts a worker, which may call `own`. Calls to it wait while it loads. If it dies, they fail, and `$closed` is set. */
-export function callsToWorker<Remote extends object, Own extends object = Record<string, never>>(
+export function startWorkerRpc<Remote extends object, Own extends object = Record<string, never>>(
   script: string,
   own: Own,
 ): BirpcReturn<Remote, Own> {
@@ -16,7 +16,7 @@ export function callsToWorker<Remote extends object, Own extends object = Record
   });
   const calls: BirpcReturn<Remote, Own> = createBirpc<Remote, Own>(
     own,
-    channelTo({
+    rpcChannelTo({
       postMessage: (message) => loading.then((worker) => worker.postMessage(message)),
       addEventListener: (type, listener) => void loading.then((worker) => worker.addEventListener(type, listener)),
     }),

@@ -7,7 +7,7 @@ interface OtherSide {
 }
 
 /** Carries the calls of birpc between a page and a worker. A call has no time limit: a slow answer is still right. */
-export const channelTo = (other: OtherSide): ChannelOptions & { readonly timeout: number } => ({
+export const rpcChannelTo = (other: OtherSide): ChannelOptions & { readonly timeout: number } => ({
   post: (message) => other.postMessage(message),
   on: (listener) => other.addEventListener('message', ({ data }) => void listener(data)),
   timeout: -1,

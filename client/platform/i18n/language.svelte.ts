@@ -6,7 +6,7 @@ import { catalogues, loadCatalogue, type Locale } from './catalogues.ts';
 /** The language tag that fonts and screen readers want. */
 const TAGS: Record<Locale, string> = { en: 'en', zh: 'zh-CN' };
 
-export function firstLanguage(remembered: string | null, preferred: readonly string[]): Locale {
+export function initialLanguage(remembered: string | null, preferred: readonly string[]): Locale {
   if (remembered === 'en' || remembered === 'zh') return remembered;
   const known = preferred.map((tag) => tag.toLowerCase().split('-')[0]).find((tag) => tag === 'en' || tag === 'zh');
   return known ?? 'en';
@@ -19,7 +19,7 @@ export function regionalTag(locale: Locale, preferred: readonly string[]): strin
 }
 
 class Language {
-  #locale = $state<Locale>(firstLanguage(recallSetting('language'), navigator.languages));
+  #locale = $state<Locale>(initialLanguage(recallSetting('language'), navigator.languages));
   /** The most recently chosen language. It may still be loading. */
   #wanted = $state<Locale | null>(null);
   /** True if the chosen language could not be fetched. */

@@ -4,7 +4,7 @@
  */
 import { downloads } from '../browser/download.svelte.ts';
 import { recallSetting, remember } from '../browser/storage.ts';
-import { loadTextbook, textbook, type Locale, type Wording } from './catalogues.ts';
+import { loadTextbook, textbookWordings, type Locale, type TextbookWording } from './catalogues.ts';
 
 class Terms {
   #chosen = $state(recallSetting('terms') === 'textbook');
@@ -14,7 +14,7 @@ class Terms {
 
   /** True while the page shows the textbook's words alone. */
   get textbook(): boolean {
-    return this.#chosen && (this.#loaded || textbook.en !== undefined);
+    return this.#chosen && (this.#loaded || textbookWordings.en !== undefined);
   }
 
   /** True while loading the textbook's words waits for the network to return. */
@@ -23,8 +23,8 @@ class Terms {
   }
 
   /** The texts that replace the story's, if any do. */
-  wording(locale: Locale): Wording | undefined {
-    return this.textbook ? textbook[locale] : undefined;
+  wording(locale: Locale): TextbookWording | undefined {
+    return this.textbook ? textbookWordings[locale] : undefined;
   }
 
   /** Fetches the textbook's words if they are wanted. It never rejects: on failure, the page keeps the story's. */

@@ -2,9 +2,9 @@
 const LETTERS = '23456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 6;
 
-export function newAloneCode(): string {
+export function newSoloRoomCode(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(LENGTH));
   return `0${[...bytes].map((byte) => LETTERS.charAt(byte % LETTERS.length)).join('')}`;
 }
 
-export const isAlone = (code: string): boolean => code.startsWith('0');
+export const isSoloCode = (code: string): boolean => code.startsWith('0');

@@ -4,7 +4,7 @@ import type { ForkOptions, OpenedFork } from '../../../shared/host/room/fork.ts'
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { loadWorker } from '../browser/assets.ts';
 import { saveFile, FILE_TYPES } from '../browser/save-file.ts';
-import { unsaved } from '../browser/unsaved.svelte.ts';
+import { failedSaves } from '../browser/unsaved.svelte.ts';
 import { reloadIfUpgraded } from '../browser/update.svelte.ts';
 import script from './alone/alone-host.worker.ts?worker&url';
 import type { ClientSocket, SocketEvents } from './socket-interface.ts';
@@ -32,24 +32,24 @@ function reportUnsaved({ stream }: WorkerUnsaved): void {
     const reply = await askOnce<Reply<'record'>>('recordOf', stream.slice(prefix.length));
     if (reply.ok) saveFile(reply.name, reply.text, FILE_TYPES.record);
   };
-  unsaved.report(`alone/${stream}`, false, stream.startsWith(prefix) ? { kind: 'game', download } : undefined);
+  failedSaves.report(`alone/${stream}`, false, stream.startsWith(prefix) ? { kind: 'game', download } : undefined);
 }
 
 /** Starts the worker, and resolves once its script is here. A request made before that could time out. */
-export function readyAlone(): Promise<Worker> {
+export function startSoloWorker(): Promise<Worker> {
   return (worker ??= startWorker());
 }
 
 type Listener = (...args: readonly unknown[]) => void;
 
 /** Forks a local game from a moment of another game. */
-export function forkAlone(fork: ForkOptions): Promise<({ readonly ok: true } & OpenedFork) | Refused | Offline> {
+export function forkSoloGame(fork: ForkOptions): Promise<({ readonly ok: true } & OpenedFork) | Refused | Offline> {
   return askOnce('fork', fork);
 }
 
 function askOnce<Answer>(name: string, payload: unknown): Promise<Answer | Offline> {
   return new Promise((resolve) => {
-    const line = aloneSocket();
+    const line = soloSocket();
     line.on('disconnect', () => resolve(OFFLINE));
     line.ask(name, payload, (reply) => {
       resolve(reply as Answer);
@@ -63,7 +63,7 @@ interface AloneSocket extends ClientSocket {
   readonly ask: (name: string, payload: unknown, answer: (reply: unknown) => void) => void;
 }
 
-export function aloneSocket(): AloneSocket {
+export function soloSocket(): AloneSocket {
   const listeners = new Map<string, Listener[]>();
   const waiting = new Map<number, (answer: unknown) => void>();
   let port: MessagePort | null = null;
@@ -86,7 +86,7 @@ export function aloneSocket(): AloneSocket {
         waiting.delete(data.id);
       }
     };
-    void readyAlone().then((mine) => {
+    void startSoloWorker().then((mine) => {
       if (port !== port1) return;
       mine.addEventListener('error', () => {
         if (port === port1) disconnect();

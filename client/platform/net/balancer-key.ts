@@ -3,11 +3,11 @@ import { recall, remember } from '../browser/storage.ts';
 import { newId } from './new-id.ts';
 
 /** The home for rooms and classes that are not opened yet. It is fixed, so a retry goes to the same server. */
-export const HERE = newId();
+export const NEW_BALANCER_KEY = newId();
 
-export const homeOf = (code: string): string => recall(`home/${code}`) ?? code;
+export const balancerKeyOf = (code: string): string => recall(`home/${code}`) ?? code;
 
 /** Remembers the class that a room belongs to. */
-export function rememberHome(room: string, home: string): void {
+export function rememberBalancerKey(room: string, home: string): void {
   if (home !== room) remember(`home/${room}`, home);
 }

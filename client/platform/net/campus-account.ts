@@ -1,7 +1,7 @@
 /** What campus sign-in stores in this browser. For a student, that is only their personal link and the sign-out URL. */
 import type { AccountClass } from '../../../shared/wire/wire.ts';
 import { HAS_SIGN_IN } from '../browser/base.ts';
-import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
+import { forget, recall, remember, tabStorage } from '../browser/storage.ts';
 import type { Credential } from './credentials.ts';
 
 /** The instructor who has signed in here. */
@@ -32,7 +32,7 @@ const SIGN_OUT = 'campus-sign-out';
 /** `signOut`: the provider's page that ends this person's session. */
 export function noteSignedIn(signOut: string | undefined): void {
   forget('sign-in-afresh');
-  tabMemory.forget(SIGN_OUT);
+  tabStorage.forget(SIGN_OUT);
   if (signOut === undefined) forget(SIGN_OUT);
   else remember(SIGN_OUT, signOut);
 }
@@ -41,31 +41,31 @@ export function noteSignedIn(signOut: string | undefined): void {
  * Makes the next sign-in ask for credentials, because the provider still has the previous user's session. The sign-out
  * URL contains that user's ID token, so it moves to this tab's storage.
  */
-export function expectSomebodyElse(signOut = recall(SIGN_OUT)): void {
+export function requireFreshSignIn(signOut = recall(SIGN_OUT)): void {
   if (HAS_SIGN_IN) remember('sign-in-afresh', 'on');
-  if (signOut !== null) tabMemory.remember(SIGN_OUT, signOut);
+  if (signOut !== null) tabStorage.remember(SIGN_OUT, signOut);
   forget(SIGN_OUT);
 }
 
-export const expectsSomebodyElse = (): boolean => recall('sign-in-afresh') !== null;
+export const needsFreshSignIn = (): boolean => recall('sign-in-afresh') !== null;
 
 /** The provider's sign-out URL for the previous user. */
-export const campusSignOut = (): string | null => tabMemory.recall(SIGN_OUT);
+export const campusSignOutUrl = (): string | null => tabStorage.recall(SIGN_OUT);
 
 let mustTie = true;
 
 /** Lets the next class start without being tied to the account. The proof has expired, and the provider may be down. */
-export function allowUntied(): void {
+export function allowUntiedClass(): void {
   mustTie = false;
 }
 
 /** The account's fields for an `openClass` request. */
-export function proofFields(): { readonly proof?: string; readonly mustTie?: boolean } {
+export function accountProofFields(): { readonly proof?: string; readonly mustTie?: boolean } {
   const account = HAS_SIGN_IN ? recallAccount() : null;
   return account === null ? {} : { proof: account.proof, mustTie };
 }
 
-export function noteStarted({ code, token, tied }: Credential & { readonly tied?: boolean }): void {
+export function noteClassStarted({ code, token, tied }: Credential & { readonly tied?: boolean }): void {
   mustTie = true;
   const account = recallAccount();
   if (tied && account !== null) rememberAccount({ ...account, started: [...account.started, { code, token }] });
@@ -78,7 +78,7 @@ export function isTiedHere({ code }: Credential): boolean {
 }
 
 /** Removes a class from the stored account, because the class is gone or its link was replaced. */
-export function noteUntied(code: string): void {
+export function removeAccountClass(code: string): void {
   const account = recallAccount();
   if (account === null) return;
   const isOther = (one: Credential): boolean => one.code !== code;

@@ -4,10 +4,10 @@ import { forget, recall, remember } from '../browser/storage.ts';
 const DAY_MS = 86_400_000;
 
 /** The earliest that a class which is open now can expire. The server logs at most one visit a day. */
-export const keptUntil = (days: number): number => Date.now() + Math.max(0, days - 1) * DAY_MS;
+export const earliestExpiry = (days: number): number => Date.now() + Math.max(0, days - 1) * DAY_MS;
 
 export function noteClass(code: string, name: string, days: number): void {
-  remember(`desk-note/${code}`, `${Math.round(keptUntil(days))} ${name}`);
+  remember(`desk-note/${code}`, `${Math.round(earliestExpiry(days))} ${name}`);
 }
 
 /** `name` is empty if the class has none. */

@@ -2,18 +2,18 @@
 import { untrack } from 'svelte';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { PING_MS } from '../../../shared/wire/wire.ts';
-import { onWaking } from '../browser/waking.ts';
+import { onWakeFromSleep } from '../browser/waking.ts';
 import type { ServerFrames, ClientSocket } from './socket-interface.ts';
 import { OFFLINE, type Reply } from './response.ts';
 
-export type Status =
+export type ConnectionStatus =
   | { readonly state: 'connecting' | 'online' }
   /** The server uses a newer version of the wire protocol, so only a reload helps. */
   | { readonly state: 'outdated' }
   /** `since`: from performance.now(), which clock changes do not affect. */
   | { readonly state: 'offline'; readonly since: number };
 
-export type Frames = ServerFrames & {
+export type ConnectionEvents = ServerFrames & {
   /** Connected, for the first time or again. */
   readonly online: () => void;
   readonly offline: () => void;
@@ -46,24 +46,24 @@ const RESENT: ReadonlySet<RequestName> = new Set([
 ]);
 
 /** How long a request waits for a lost connection. A slow connection has no timeout, because pings detect a dead one. */
-export const OFFLINE_MS = 10_000;
+export const RECONNECT_WAIT_MS = 10_000;
 /** A delay that a person notices. */
 const LAG_MS = 1500;
 /** The pause before connecting again, where the server has disconnected and the socket does not retry. */
 const PAUSE_MS = 2000;
 
 export class Connection {
-  status = $state.raw<Status>({ state: 'connecting' });
+  status = $state.raw<ConnectionStatus>({ state: 'connecting' });
   /** The number of requests whose answer is noticeably late. */
   #overdue = $state(0);
   readonly #socket: ClientSocket;
   #waiting: readonly Waiting[] = [];
-  #listeners: readonly Partial<Frames>[] = [];
+  #listeners: readonly Partial<ConnectionEvents>[] = [];
   #again: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
   /** When the last ping came, and how long after the one before. */
   #ping = { at: 0, gap: PING_MS };
-  readonly #stopWatching = onWaking(() => {
+  readonly #stopWatching = onWakeFromSleep(() => {
     if (this.status.state === 'online') this.#notify(({ lagged }) => lagged?.());
   });
 
@@ -105,7 +105,7 @@ export class Connection {
   }
 
   /** Adds a listener for frames from the server. Returns a function that removes it. */
-  listen(frames: Partial<Frames>): () => void {
+  listen(frames: Partial<ConnectionEvents>): () => void {
     this.#listeners = [...this.#listeners, frames];
     return () => (this.#listeners = this.#listeners.filter((one) => one !== frames));
   }
@@ -136,7 +136,7 @@ export class Connection {
         },
         interrupt: () => {
           if (isSent && !RESENT.has(name)) waiting.giveUp();
-          else timeout ??= setTimeout(waiting.giveUp, OFFLINE_MS);
+          else timeout ??= setTimeout(waiting.giveUp, RECONNECT_WAIT_MS);
         },
         giveUp: () => settle(OFFLINE),
       };
@@ -156,7 +156,7 @@ export class Connection {
     for (const waiting of this.#waiting) waiting.giveUp();
   }
 
-  #notify(say: (listener: Partial<Frames>) => void): void {
+  #notify(say: (listener: Partial<ConnectionEvents>) => void): void {
     for (const listener of this.#listeners) say(listener);
   }
 

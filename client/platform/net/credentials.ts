@@ -1,5 +1,5 @@
 /** This browser's credentials for rooms and classes. Their tokens are stored, so they survive a reload. */
-import { forget, keysUnder, recall, remember, tabMemory } from '../browser/storage.ts';
+import { forget, keysUnder, recall, remember, tabStorage } from '../browser/storage.ts';
 
 export interface Credential {
   readonly code: string;
@@ -13,7 +13,7 @@ export function formatCode(code: string): string {
 }
 
 /** A credential, and the name used to join from this browser. The member may have been renamed since. */
-export interface OwnPlace extends Credential {
+export interface NamedCredential extends Credential {
   readonly name: string | null;
   /** Somebody else has this name too, so typing it doesn't show whose credential this is. */
   readonly namesake: boolean;
@@ -23,11 +23,11 @@ export interface CredentialStore {
   /** This tab's credential for the code. */
   readonly recall: (code: string) => Credential | null;
   /** All of this browser's credentials for the code. The last one to join comes last. */
-  readonly all: (code: string) => readonly OwnPlace[];
+  readonly all: (code: string) => readonly NamedCredential[];
   /** Stores the credential as this tab's, and as the one for new tabs. Other people in this browser keep theirs. */
   readonly remember: (place: Credential, name?: string, namesake?: boolean) => void;
   /** Like `remember`, for a stored credential that may be somebody else's. */
-  readonly resume: (place: OwnPlace) => void;
+  readonly resume: (place: NamedCredential) => void;
   /** Whether this tab took its credential from the browser, and the user has not yet confirmed it. */
   readonly isResumed: (code: string) => boolean;
   readonly confirm: (code: string) => void;
@@ -50,15 +50,15 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
   const held = new Map<string, string>();
   const resumed = new Set<string>();
   const keyOf = (code: string): string => `${kind}/${code}`;
-  const stored = (code: string): readonly OwnPlace[] => readPlaces(code, recall(keyOf(code)) ?? '');
+  const stored = (code: string): readonly NamedCredential[] => readPlaces(code, recall(keyOf(code)) ?? '');
   const hold = (code: string, token: string): void => {
     held.set(code, token);
     resumed.delete(code);
-    tabMemory.remember(keyOf(code), token);
+    tabStorage.remember(keyOf(code), token);
   };
   const ownToken = (code: string): string | null => {
     if (!held.has(code)) {
-      const [chosen, places] = [tabMemory.recall(keyOf(code)), stored(code)];
+      const [chosen, places] = [tabStorage.recall(keyOf(code)), stored(code)];
       const token = chosen ?? places.at(-1)?.token;
       if (token !== undefined) held.set(code, token);
       if (chosen === null || places.length > 1 || !isReload()) resumed.add(code);
@@ -66,7 +66,7 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
     const token = held.get(code) ?? RELEASED;
     return token === RELEASED ? null : token;
   };
-  const keep = (own: OwnPlace): void => {
+  const keep = (own: NamedCredential): void => {
     const { code, token } = own;
     remember(keyOf(code), writePlaces([...stored(code).filter((other) => other.token !== token), own]));
     hold(code, token);
@@ -75,7 +75,7 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
     const others = stored(code).filter((other) => other.token !== token);
     if (ownToken(code) === token) {
       held.delete(code);
-      tabMemory.forget(keyOf(code));
+      tabStorage.forget(keyOf(code));
     }
     if (others.length === 0) forget(keyOf(code));
     else remember(keyOf(code), writePlaces(others));
@@ -108,12 +108,12 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
     dropDeleted: () => {
       const codes = [...held.keys(), ...keysUnder(keyOf('')).map((key) => key.slice(keyOf('').length))];
       const deleted = codes.filter((code) => {
-        const token = held.get(code) ?? tabMemory.recall(keyOf(code)) ?? RELEASED;
+        const token = held.get(code) ?? tabStorage.recall(keyOf(code)) ?? RELEASED;
         return token !== RELEASED && !stored(code).some((place) => place.token === token);
       });
       for (const code of deleted) {
         held.delete(code);
-        tabMemory.forget(keyOf(code));
+        tabStorage.forget(keyOf(code));
         // Otherwise this tab would continue as somebody else who has used the browser.
         if (stored(code).length > 0) hold(code, RELEASED);
       }
@@ -127,7 +127,7 @@ function isReload(): boolean {
 }
 
 /** Entries are separated by spaces. Each is a token, optionally followed by `/` and a name, and by `/namesake`. */
-function readPlaces(code: string, text: string): readonly OwnPlace[] {
+function readPlaces(code: string, text: string): readonly NamedCredential[] {
   return text
     .split(' ')
     .filter((entry) => entry !== '')
@@ -142,8 +142,8 @@ function readPlaces(code: string, text: string): readonly OwnPlace[] {
     });
 }
 
-function writePlaces(places: readonly OwnPlace[]): string {
-  const written = ({ token, name, namesake }: OwnPlace): string =>
+function writePlaces(places: readonly NamedCredential[]): string {
+  const written = ({ token, name, namesake }: NamedCredential): string =>
     name === null ? token : `${token}/${encodeURIComponent(name)}${namesake ? '/namesake' : ''}`;
   return places.map(written).join(' ');
 }
@@ -162,11 +162,11 @@ export function rememberAttempt(code: string, assignment: number, room: string):
 }
 
 /** The name under which homework of this class was last begun in this browser. Null if that student was signed in. */
-export function recallPerson(code: string): string | null {
+export function recallHomeworkName(code: string): string | null {
   return recall(`person/${code}`);
 }
 
-export function rememberPerson(code: string, name: string | null): void {
+export function rememberHomeworkName(code: string, name: string | null): void {
   if (name === null) forget(`person/${code}`);
   else remember(`person/${code}`, name);
 }

@@ -15,12 +15,12 @@ import {
 } from '../../../shared/wire/debrief.ts';
 import type { Requester } from './connection.svelte.ts';
 import type { Reply } from './response.ts';
-import { pause } from '../browser/reachable.ts';
+import { sleepMs } from '../browser/reachable.ts';
 
 const GAP_MS = 100;
 const NOBODY: FollowerCounts = { follow: 0, wander: 0 };
 
-export class DebriefFollow {
+export class DebriefFollower {
   /** The cursor as the server last sent it. Null while nobody leads. */
   cursor = $state.raw<DebriefCursor | null>(null);
   leading = $state(false);
@@ -146,7 +146,7 @@ export class DebriefFollow {
     const stance = this.#stance;
     const reply = await this.#request('follow', { stance, ...this.#named });
     if (reply.ok || (reply.code !== 'too-fast' && reply.code !== 'store-down')) return;
-    await pause(10 * GAP_MS);
+    await sleepMs(10 * GAP_MS);
     if (this.#stance === stance && this.cursor !== null) await this.#say();
   }
 
@@ -164,9 +164,9 @@ export class DebriefFollow {
     this.#sending = true;
     while (this.#wanted !== null && this.#wanted !== this.#sent) {
       const cursor = this.#wanted;
-      const [reply] = await Promise.all([this.#send(cursor), pause(GAP_MS)]);
+      const [reply] = await Promise.all([this.#send(cursor), sleepMs(GAP_MS)]);
       if (reply.ok) this.#sent = cursor;
-      else if (reply.code === 'too-fast' || reply.code === 'store-down') await pause(10 * GAP_MS);
+      else if (reply.code === 'too-fast' || reply.code === 'store-down') await sleepMs(10 * GAP_MS);
       // When offline, the cursor is sent again after re-entering.
       else if (reply.code === 'offline' || RETRY_CODES.has(reply.code)) break;
       else {
@@ -183,6 +183,6 @@ function isSame(one: DebriefCursor, other: DebriefCursor): boolean {
 }
 
 /** The first cursor of a debrief, with the view of no particular seat. */
-export function startOf(session: string, { seq, at } = DEBRIEF_START): DebriefCursor {
+export function firstDebriefCursor(session: string, { seq, at } = DEBRIEF_START): DebriefCursor {
   return { session, seq, at, eyes: 'all' };
 }

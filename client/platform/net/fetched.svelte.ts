@@ -1,6 +1,6 @@
 /** An answer of the server that stays current while the component that created it is mounted and the page is visible. */
 import { untrack } from 'svelte';
-import { onWaking } from '../browser/waking.ts';
+import { onWakeFromSleep } from '../browser/waking.ts';
 import { withRetry, type Refusal } from './retry-when-busy.ts';
 
 interface Timing<Answer> {
@@ -13,7 +13,7 @@ interface Timing<Answer> {
 /** A longer timer would overflow and fire at once. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
-export class Fetched<Answer extends { readonly ok: true }> {
+export class LiveQuery<Answer extends { readonly ok: true }> {
   /** The last answer. It stays when a later request is refused. */
   answer = $state.raw<Answer | null>(null);
   refusal = $state.raw<Refusal | null>(null);
@@ -37,7 +37,7 @@ export class Fetched<Answer extends { readonly ok: true }> {
     $effect(() => {
       document.addEventListener('visibilitychange', this.#catchUp);
       // Refreshes on waking, because the timer for `staleIn` stops while the device sleeps.
-      const stopWatching = timing.staleIn && onWaking(this.#expire);
+      const stopWatching = timing.staleIn && onWakeFromSleep(this.#expire);
       return () => {
         stopWatching?.();
         document.removeEventListener('visibilitychange', this.#catchUp);

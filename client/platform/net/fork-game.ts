@@ -4,10 +4,10 @@
  */
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
-import { forkAlone } from './alone-worker-socket.ts';
+import { forkSoloGame } from './alone-worker-socket.ts';
 import { newToken } from './new-token.ts';
 import { rememberName, rememberPlace, type Credential } from './credentials.ts';
-import { HERE } from './balancer-key.ts';
+import { NEW_BALANCER_KEY } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';
 
@@ -32,7 +32,7 @@ export async function openFork(wish: ForkRequest, withOthers = false): Promise<F
   const asked = JSON.stringify(wish);
   if (unanswered?.wish !== asked) unanswered = { wish: asked, token: newToken() };
   const fork = { ...wish, token: unanswered.token, battle: true as const };
-  const reply = await (withOthers ? post<Credential>(`/forks?home=${HERE}`, fork) : forkAlone(fork));
+  const reply = await (withOthers ? post<Credential>(`/forks?home=${NEW_BALANCER_KEY}`, fork) : forkSoloGame(fork));
   if (!reply.ok) return reply;
   unanswered = null;
   const { code, token } = reply;

@@ -1,6 +1,6 @@
 /** Sends HTTP requests, for payloads that are too large for a socket or need no socket. */
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import { BASE } from '../browser/base.ts';
+import { BASE_PATH } from '../browser/base.ts';
 import { OFFLINE, type Offline } from './response.ts';
 
 export async function post<Answer extends object>(
@@ -8,7 +8,7 @@ export async function post<Answer extends object>(
   body: object,
 ): Promise<({ readonly ok: true } & Answer) | Refused | Offline> {
   try {
-    const response = await fetch(BASE + path, {
+    const response = await fetch(BASE_PATH + path, {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
       body: JSON.stringify(body),

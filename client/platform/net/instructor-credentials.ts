@@ -3,14 +3,14 @@ import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/pl
 import { refused } from '../../../shared/wire/refusal.ts';
 import { siteAddress } from '../browser/public-url.svelte.ts';
 import { newToken } from './new-token.ts';
-import { noteStarted, noteUntied, proofFields, recallAccount } from './campus-account.ts';
+import { noteClassStarted, removeAccountClass, accountProofFields, recallAccount } from './campus-account.ts';
 import { forgetClassNote } from './class-notes.ts';
 import type { Connection } from './connection.svelte.ts';
 import type { Credential } from './credentials.ts';
 import { tryTokens } from './link-secrets.ts';
 import type { Refusal } from './retry-when-busy.ts';
 import type { Reply } from './response.ts';
-import { once } from './join-requests.ts';
+import { askOnce } from './join-requests.ts';
 import { forgetVisit, noteVisit } from './recent-places.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
@@ -48,7 +48,7 @@ export function dropOwnClass({ code, token }: Credential): void {
 
 export function rememberOwnClass({ code, token }: Credential): void {
   tried.delete(code);
-  remember(`desk/${code}`, token, { kind: 'link', download: () => downloadLink({ code, token }) });
+  remember(`desk/${code}`, token, { kind: 'link', download: () => saveInstructorLink({ code, token }) });
   remember('desks', [code, ...ledHere().filter((one) => one !== code)].slice(0, MOST).join(' '));
   noteVisit('desk', code);
 }
@@ -65,7 +65,7 @@ function ledHere(): readonly string[] {
 /** Removes a class that no longer exists from the list. */
 export function forgetOwnClass(code: string): void {
   forgetClassNote(code);
-  noteUntied(code);
+  removeAccountClass(code);
   remember(
     'desks',
     ledHere()
@@ -79,7 +79,7 @@ export function linkOf({ code, token }: Credential, address = siteAddress()): st
   return `${address}/desk/${code}#${token}`;
 }
 
-export function downloadLink(place: Credential, address?: string): void {
+export function saveInstructorLink(place: Credential, address?: string): void {
   saveFile(`instructor-link-${place.code}.txt`, `${linkOf(place, address)}\n`, 'text/plain');
 }
 
@@ -102,7 +102,7 @@ export function adoptLink(code: string, secret: string): Promise<({ readonly ok:
     else rememberOwnClass({ code, token });
     return { ok: true, code, token } as const;
   };
-  return once((line) => tryTokens(secret, 'bad-token', (token) => adopt(line, token)), openSocket(code, true));
+  return askOnce((line) => tryTokens(secret, 'bad-token', (token) => adopt(line, token)), openSocket(code, true));
 }
 
 /** False only if it is certain that this browser doesn't have the owner's token. */
@@ -124,24 +124,24 @@ export async function openClass(
 ): Promise<Reply<'openClass'>> {
   const token = (unanswered ??= newToken());
   const secrets = password === '' ? {} : { password };
-  const reply = await once((connection) =>
-    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets, ...proofFields() }),
+  const reply = await askOnce((connection) =>
+    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets, ...accountProofFields() }),
   );
   if (!reply.ok) return reply;
   unanswered = null;
   askToPersist();
   rememberOwnClass(reply);
-  noteStarted(reply);
+  noteClassStarted(reply);
   return reply;
 }
 
-export async function recoverDesk(code: string, passphrase: string): Promise<Reply<'recover'>> {
-  const token = nextToken(code);
-  const reply = await once(
+export async function recoverDashboard(code: string, passphrase: string): Promise<Reply<'recover'>> {
+  const token = replacementToken(code);
+  const reply = await askOnce(
     (connection) => connection.request('recover', { code, passphrase, token }),
     openSocket(code, true),
   );
-  if (reply.ok) takeNext(code);
+  if (reply.ok) useReplacementToken(code);
   return reply;
 }
 
@@ -149,7 +149,7 @@ export async function recoverDesk(code: string, passphrase: string): Promise<Rep
  * Returns the replacement token for a class. It is stored before the request is sent. If the response is lost, either
  * the old token or this one opens the dashboard.
  */
-export function nextToken(code: string): string {
+export function replacementToken(code: string): string {
   const token = asked.get(code) ?? recall(`desk-next/${code}`) ?? newToken();
   asked.set(code, token);
   remember(`desk-next/${code}`, token);
@@ -157,7 +157,7 @@ export function nextToken(code: string): string {
 }
 
 /** Switches to the replacement token, once it is accepted or is the last option. Null if none was requested. */
-export function takeNext(code: string): Credential | null {
+export function useReplacementToken(code: string): Credential | null {
   const token = asked.get(code) ?? recall(`desk-next/${code}`);
   asked.delete(code);
   forget(`desk-next/${code}`);

@@ -1,6 +1,6 @@
 /** The server's address to give to others: to students for a class, and to players for a room. None ends in a slash. */
-import { BASE, HAS_SERVER } from '../browser/base.ts';
-import { site } from '../browser/public-url.svelte.ts';
+import { BASE_PATH, HAS_SERVER } from '../browser/base.ts';
+import { siteConfig } from '../browser/public-url.svelte.ts';
 import { recall, remember } from '../browser/storage.ts';
 
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
@@ -12,11 +12,11 @@ type Here = Pick<Location, 'protocol' | 'host' | 'hostname' | 'port'>;
  * returns the server's addresses in its network (`lan`), with the same port.
  */
 export function addressesFor(lan: readonly string[] | null, here: Here = location): readonly [string, ...string[]] {
-  if (site.publicUrl !== null) return [site.publicUrl];
+  if (siteConfig.publicUrl !== null) return [siteConfig.publicUrl];
   const port = here.port === '' ? '' : `:${here.port}`;
   const inNetwork = LOOPBACK.test(here.hostname) ? (lan ?? []) : [];
   const [first = here.host, ...others] = inNetwork.map((name) => (name.includes(':') ? `[${name}]` : name) + port);
-  const urlOf = (host: string): string => `${here.protocol}//${host}${BASE}`;
+  const urlOf = (host: string): string => `${here.protocol}//${host}${BASE_PATH}`;
   return [urlOf(first), ...others.map(urlOf)];
 }
 
@@ -37,7 +37,7 @@ export function chooseAddress(address: string): void {
 
 /** An address for people to type. A public one keeps its scheme, because a tunnel may answer only to that. */
 export function asTyped(address: string): string {
-  return address === site.publicUrl ? address : address.replace(/^\w+:\/\//, '');
+  return address === siteConfig.publicUrl ? address : address.replace(/^\w+:\/\//, '');
 }
 
 /** Whether only the server's own machine can open this address. */
@@ -45,7 +45,7 @@ export function asTyped(address: string): string {
 export const isLoopback = (address: string): boolean => LOOPBACK.test(new URL(address).hostname);
 
 /** Whether this browser runs on the server's own machine, which is then most likely a laptop. */
-export function isAtServer(): boolean {
+export function isOnServerMachine(): boolean {
   const { ownAddress } = document.documentElement.dataset;
   return HAS_SERVER && (LOOPBACK.test(location.hostname) || location.hostname === ownAddress);
 }

@@ -5,9 +5,9 @@ import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { classCredentials } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
-import { aloneSocket } from './alone-worker-socket.ts';
-import { HERE, rememberHome } from './balancer-key.ts';
-import { askAbout } from './kept-connections.ts';
+import { soloSocket } from './alone-worker-socket.ts';
+import { NEW_BALANCER_KEY, rememberBalancerKey } from './balancer-key.ts';
+import { sharedRequester } from './kept-connections.ts';
 import { openSocket } from './open-socket.ts';
 import { connectSocket } from './socket-interface.ts';
 import { newId } from './new-id.ts';
@@ -18,34 +18,34 @@ import {
   roomCredentials,
   type Credential,
   type CredentialStore,
-  type OwnPlace,
+  type NamedCredential,
 } from './credentials.ts';
 import { isNamesake, nameKey, sameName, withoutNumber } from '../../../shared/engine/room/names.ts';
 import type { Offline, Reply } from './response.ts';
 import type { Refusal } from './retry-when-busy.ts';
 import { wantSeat } from './wanted-seat.ts';
-import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
-import { showWaiting } from '../browser/waiting-button.ts';
+import { forget, recall, remember, tabStorage } from '../browser/storage.ts';
+import { showBusyUntil } from '../browser/waiting-button.ts';
 
 /** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
-export async function once<Result>(
+export async function askOnce<Result>(
   use: (connection: Connection) => Promise<Result>,
-  line = connectSocket(HERE, { brief: true }),
+  line = connectSocket(NEW_BALANCER_KEY, { brief: true }),
 ): Promise<Result> {
   const connection = new Connection(line);
   try {
-    return await showWaiting(use(connection));
+    return await showBusyUntil(use(connection));
   } finally {
     connection.close();
   }
 }
 
 /** `brief`: no other request is going to follow. */
-export async function lookAt(code: string, brief = false): Promise<Reply<'look'>> {
+export async function lookUpCode(code: string, brief = false): Promise<Reply<'look'>> {
   const reply = await (brief
-    ? once(({ request }) => request('look', { code }), openSocket(code, true))
-    : askAbout(code)('look', { code }));
-  if (reply.ok) rememberHome(code, reply.home);
+    ? askOnce(({ request }) => request('look', { code }), openSocket(code, true))
+    : sharedRequester(code)('look', { code }));
+  if (reply.ok) rememberBalancerKey(code, reply.home);
   return reply;
 }
 
@@ -60,11 +60,11 @@ interface Entrance {
   readonly nameOf: (connection: Connection, place: Credential) => Promise<string | null | Refusal>;
 }
 
-export const ENTRANCES: Readonly<Record<'room' | 'class', Entrance>> = {
+export const JOIN_METHODS: Readonly<Record<'room' | 'class', Entrance>> = {
   room: {
     credentials: roomCredentials,
     join: (place, { name, namesake }) =>
-      askAbout(place.code)('join', { ...place, name, ...(namesake === true && { namesake }) }),
+      sharedRequester(place.code)('join', { ...place, name, ...(namesake === true && { namesake }) }),
     nameOf: async (connection, place) => {
       const reply = await connection.request('enter', { ...place, session: null, have: 0 });
       return reply.ok ? reply.room.you.name : reply;
@@ -72,7 +72,7 @@ export const ENTRANCES: Readonly<Record<'room' | 'class', Entrance>> = {
   },
   class: {
     credentials: classCredentials,
-    join: (place, said) => askAbout(place.code)('attend', { ...place, ...said }),
+    join: (place, said) => sharedRequester(place.code)('attend', { ...place, ...said }),
     nameOf: async (connection, place) => {
       const reply = await connection.request('enterClass', { ...place, attended: 0 });
       if (!reply.ok) return reply;
@@ -90,7 +90,7 @@ export async function enterByName(
   code: string,
   said: SelfIdentification,
 ): Promise<Reply<'join'>> {
-  const { credentials, join } = ENTRANCES[of];
+  const { credentials, join } = JOIN_METHODS[of];
   const name = said.name.trim();
   const namesake = said.namesake === true || said.identifier !== undefined;
   const isDoubtful =
@@ -104,7 +104,7 @@ export async function enterByName(
     rememberName(said.name);
     return { ok: true, code, token: own.token };
   }
-  const reply = await asking(code, name, (token) => join({ code, token }, said));
+  const reply = await withJoinToken(code, name, (token) => join({ code, token }, said));
   if (!reply.ok) return reply;
   credentials.remember(reply, reply.name ?? name, namesake);
   if (of === 'room') wantSeat(code);
@@ -113,10 +113,10 @@ export async function enterByName(
 }
 
 /** This browser's credential for the member who has this name, or who joined under it. Invalid ones are deleted. */
-async function ownPlace(of: 'room' | 'class', code: string, name: string): Promise<OwnPlace | Offline | null> {
-  const { credentials, nameOf } = ENTRANCES[of];
+async function ownPlace(of: 'room' | 'class', code: string, name: string): Promise<NamedCredential | Offline | null> {
+  const { credentials, nameOf } = JOIN_METHODS[of];
   const places = credentials.all(code);
-  const find = async (connection: Connection): Promise<OwnPlace | Offline | null> => {
+  const find = async (connection: Connection): Promise<NamedCredential | Offline | null> => {
     for (const place of places) {
       const found = await nameOf(connection, { code, token: place.token });
       const isLost = found !== null && typeof found === 'object';
@@ -126,10 +126,10 @@ async function ownPlace(of: 'room' | 'class', code: string, name: string): Promi
     }
     return null;
   };
-  return places.length === 0 ? null : once(find, openSocket(code, true));
+  return places.length === 0 ? null : askOnce(find, openSocket(code, true));
 }
 
-export async function asking<Answered extends { readonly ok: boolean }>(
+export async function withJoinToken<Answered extends { readonly ok: boolean }>(
   code: string,
   name: string,
   ask: (token: string) => Promise<Answered>,
@@ -146,16 +146,16 @@ const claimKey = (code: string, name: string): string => `claim/${code}/${nameKe
 /** Stores the token across reloads, because the request may have got through, or the instructor may admit a claim meanwhile. */
 function tokenFor(code: string, name: string): string {
   const key = claimKey(code, name);
-  const [sent, sentFor] = tabMemory.recall(`joining/${code}`)?.split('\n') ?? [];
+  const [sent, sentFor] = tabStorage.recall(`joining/${code}`)?.split('\n') ?? [];
   const token = unanswered.get(code) ?? recall(key) ?? (sentFor === key ? sent : undefined) ?? newToken();
   unanswered.set(code, token);
-  tabMemory.remember(`joining/${code}`, `${token}\n${key}`);
+  tabStorage.remember(`joining/${code}`, `${token}\n${key}`);
   return token;
 }
 
 function forgetToken(code: string, name: string): void {
   unanswered.delete(code);
-  tabMemory.forget(`joining/${code}`);
+  tabStorage.forget(`joining/${code}`);
   forget(claimKey(code, name));
 }
 
@@ -163,13 +163,13 @@ function forgetToken(code: string, name: string): void {
  * Asks the instructor or host to restore this name's lost membership, or to grant admission. `again`: this page has
  * asked before. After admission, this browser stores the credential. Nobody is asked if it still has one.
  */
-export async function claimPlace(
+export async function claimMembership(
   of: 'class' | 'room',
   code: string,
   { name, identifier }: SelfIdentification,
   again: boolean,
 ): Promise<Reply<'claim'>> {
-  const { credentials } = ENTRANCES[of];
+  const { credentials } = JOIN_METHODS[of];
   const own = again ? null : await ownPlace(of, code, name);
   if (own !== null && 'ok' in own) return own;
   if (own !== null) {
@@ -178,7 +178,7 @@ export async function claimPlace(
   }
   const token = tokenFor(code, name);
   remember(claimKey(code, name), token);
-  const reply = await askAbout(code)('claim', {
+  const reply = await sharedRequester(code)('claim', {
     code,
     name,
     token,
@@ -199,10 +199,10 @@ export async function openRoom(
   settings: RoomSettings,
   where: 'server' | 'browser' = 'server',
 ): Promise<Reply<'open'>> {
-  const line = where === 'browser' ? aloneSocket() : undefined;
-  const reply = await once((connection) => connection.request('open', { name, settings }), line);
+  const line = where === 'browser' ? soloSocket() : undefined;
+  const reply = await askOnce((connection) => connection.request('open', { name, settings }), line);
   if (!reply.ok) return reply;
-  keep(reply, name);
+  rememberJoinedRoom(reply, name);
   wantSeat(reply.code);
   return reply;
 }
@@ -212,10 +212,10 @@ export async function openRoom(
  * and may play the red army. If only the opening succeeds, the player can do the rest in the lobby.
  */
 export function playWithBots(name: string, seat: Seat | null, settings: RoomSettings): Promise<Reply<'open'>> {
-  return once(async (connection) => {
+  return askOnce(async (connection) => {
     const reply = await connection.request('open', { name, settings });
     if (!reply.ok) return reply;
-    keep(reply, name);
+    rememberJoinedRoom(reply, name);
     const { code, token } = reply;
     const entered = await connection.request('enter', { code, token, session: null, have: 0 });
     const steps: readonly RoomCommand[] = [
@@ -226,10 +226,10 @@ export function playWithBots(name: string, seat: Seat | null, settings: RoomSett
     // The commands are sent together, and carried out in this order.
     if (entered.ok) await Promise.all(steps.map((command) => connection.request('arrange', { id: newId(), command })));
     return reply;
-  }, aloneSocket());
+  }, soloSocket());
 }
 
-export function keep({ code, token }: Credential, name: string): void {
+export function rememberJoinedRoom({ code, token }: Credential, name: string): void {
   rememberPlace({ code, token }, name.trim());
   rememberName(name);
 }

@@ -2,8 +2,8 @@
  * Shares one connection among the requests of a join, because on a slow network a handshake takes longer than any of
  * them. The page of the room or class then takes the connection over.
  */
-import { showWaiting } from '../browser/waiting-button.ts';
-import { homeOf } from './balancer-key.ts';
+import { showBusyUntil } from '../browser/waiting-button.ts';
+import { balancerKeyOf } from './balancer-key.ts';
 import { Connection, type Requester } from './connection.svelte.ts';
 import { openSocket } from './open-socket.ts';
 
@@ -31,14 +31,14 @@ addEventListener('pagehide', () => {
 });
 
 /** Sends requests about a room or a class over the shared connection. Don't use it to enter: the sender would stay present. */
-export function askAbout(code: string): Requester {
+export function sharedRequester(code: string): Requester {
   return async (...request) => {
-    const home = homeOf(code);
+    const home = balancerKeyOf(code);
     const one = kept.get(home) ?? { connection: new Connection(openSocket(code)), requests: 0 };
     kept.set(home, one);
     clearTimeout(one.idle);
     one.requests += 1;
-    const reply = await showWaiting(one.connection.request(...request));
+    const reply = await showBusyUntil(one.connection.request(...request));
     one.requests -= 1;
     if (one.requests === 0 && kept.get(home) === one) one.idle = setTimeout(() => take(home)?.close(), IDLE_MS);
     return reply;
@@ -47,5 +47,5 @@ export function askAbout(code: string): Requester {
 
 /** The connection for the page of a room or a class. The caller closes it. */
 export function connectTo(code: string): Connection {
-  return take(homeOf(code)) ?? new Connection(openSocket(code));
+  return take(balancerKeyOf(code)) ?? new Connection(openSocket(code));
 }

@@ -1,7 +1,7 @@
 /** Holds the secret of a personal or an instructor's link, from reading the URL until the user decides to use it. */
 import { COPY } from '../browser/game-copy.ts';
 import { decodeLink } from '../../../shared/wire/altered-links.ts';
-import { tabMemory } from '../browser/storage.ts';
+import { tabStorage } from '../browser/storage.ts';
 import type { Refusal } from './retry-when-busy.ts';
 
 const TOKEN_LENGTH = 32;
@@ -39,23 +39,23 @@ const keyOf = (kind: 'class' | 'desk', code: string): string => `opened-link/${k
 
 /**
  * The link that this tab was opened with, if any. Its secret leaves the address bar, which others may see, and stays in
- * the tab until `forgetLink`, so that a reload doesn't lose it.
+ * the tab until `forgetOpenedLink`, so that a reload doesn't lose it.
  */
-export function takeLink(kind: 'class' | 'desk', code: string): OpenedLink | null {
+export function takeOpenedLink(kind: 'class' | 'desk', code: string): OpenedLink | null {
   const { hash } = location;
   // `#content` is the target of the skip link, and a replay's fragment begins with its copy or its side lines.
   // Some sites add a fragment without any letters.
   if (hash === '#content' || hash.startsWith('#~') || hash.startsWith(`#${COPY}`) || !/[a-z\d]/i.test(hash)) {
-    const secret = tabMemory.recall(keyOf(kind, code));
+    const secret = tabStorage.recall(keyOf(kind, code));
     return secret === null ? null : { secret };
   }
   const secret = secretIn(hash);
   history.replaceState(history.state, '', location.pathname + location.search);
-  if (secret === null) forgetLink(kind, code);
-  else tabMemory.remember(keyOf(kind, code), secret);
+  if (secret === null) forgetOpenedLink(kind, code);
+  else tabStorage.remember(keyOf(kind, code), secret);
   return { secret };
 }
 
-export function forgetLink(kind: 'class' | 'desk', code: string): void {
-  tabMemory.forget(keyOf(kind, code));
+export function forgetOpenedLink(kind: 'class' | 'desk', code: string): void {
+  tabStorage.forget(keyOf(kind, code));
 }

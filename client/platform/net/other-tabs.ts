@@ -1,5 +1,5 @@
 /** Signing out applies to every tab, including one that is restored later: each has its own copy of its tokens. */
-import { keysUnder, onStored, recall, remember, tabMemory } from '../browser/storage.ts';
+import { keysUnder, onStorageChange, recall, remember, tabStorage } from '../browser/storage.ts';
 import { roomCredentials } from './credentials.ts';
 import { classCredentials } from './student-credentials.ts';
 
@@ -8,17 +8,17 @@ const NEWS = ['signed-out', 'deleted'] as const;
 
 export function tellOtherTabs(news: (typeof NEWS)[number]): void {
   const at = String(Date.now());
-  if (remember(news, at)) tabMemory.remember(news, at);
+  if (remember(news, at)) tabStorage.remember(news, at);
 }
 
 /** Drops this tab's tokens that another tab has deleted. True if the page may still show what they opened. */
 function catchUp(): boolean {
-  const unheard = NEWS.filter((news) => recall(news) !== null && recall(news) !== tabMemory.recall(news));
+  const unheard = NEWS.filter((news) => recall(news) !== null && recall(news) !== tabStorage.recall(news));
   if (unheard.length === 0) return false;
-  for (const news of unheard) tabMemory.remember(news, recall(news) ?? '');
+  for (const news of unheard) tabStorage.remember(news, recall(news) ?? '');
   const hasLost = [classCredentials.dropDeleted(), roomCredentials.dropDeleted()].includes(true);
   if (!hasLost && !unheard.includes('deleted')) return false;
-  for (const key of keysUnder('worksheet/')) tabMemory.forget(key);
+  for (const key of keysUnder('worksheet/')) tabStorage.forget(key);
   return true;
 }
 
@@ -26,7 +26,7 @@ function catchUp(): boolean {
 export function followOtherTabs(): void {
   const follow = (): void => void (catchUp() && location.reload());
   catchUp();
-  for (const news of NEWS) onStored(news, follow);
+  for (const news of NEWS) onStorageChange(news, follow);
   // A page in the back-forward cache receives no events, so it catches up when it is shown again.
   addEventListener('pageshow', follow);
 }

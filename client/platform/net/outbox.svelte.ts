@@ -3,13 +3,13 @@
  * browser's storage. So a command is retried until it is answered, but takes effect at most once.
  */
 import { RETRY_CODES, type Refused } from '../../../shared/wire/refusal.ts';
-import { showWaiting } from '../browser/waiting-button.ts';
+import { showBusyUntil } from '../browser/waiting-button.ts';
 import { newId } from './new-id.ts';
 import type { Offline } from './response.ts';
 import type { Sendable, QueuedCommand } from './queued-command.ts';
 import type { OutboxStorage } from './outbox-storage.ts';
 
-export interface SendQueued<Kind extends Sendable> {
+export interface OutboxTransport<Kind extends Sendable> {
   readonly send: (queued: Kind & QueuedCommand) => Promise<{ readonly ok: true } | Refused | Offline>;
   /** Called when the server requires the page to enter the room or class again first. */
   readonly enterAgain: () => void;
@@ -26,7 +26,7 @@ const PAUSE_S = 1;
 export class Outbox<Kind extends Sendable> {
   waiting = $state.raw<readonly (Kind & QueuedCommand)[]>([]);
   readonly #storage: OutboxStorage<Kind>;
-  readonly #post: SendQueued<Kind>;
+  readonly #post: OutboxTransport<Kind>;
   /** Callers in this page that wait for a response. */
   #askers: readonly Asker[] = [];
   #open = false;
@@ -34,7 +34,7 @@ export class Outbox<Kind extends Sendable> {
   /** Set while the server has asked for a pause. */
   #pause: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(storage: OutboxStorage<Kind>, post: SendQueued<Kind>) {
+  constructor(storage: OutboxStorage<Kind>, post: OutboxTransport<Kind>) {
     this.#storage = storage;
     this.#post = post;
     this.waiting = storage.read();
@@ -47,7 +47,7 @@ export class Outbox<Kind extends Sendable> {
   add(order: Kind, session: string | null): Promise<Refused | null> {
     const last = this.waiting.at(-1);
     const { id } = last !== undefined && isSame(last, order, session) ? last : this.#put(order, session);
-    return showWaiting(
+    return showBusyUntil(
       new Promise((resolve) => {
         this.#askers = [...this.#askers, { id, tell: resolve }];
         void this.#pump();

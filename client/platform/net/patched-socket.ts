@@ -2,11 +2,11 @@
 import { LastViews } from '../../../shared/wire/view-patches.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer, ResponseCallback } from '../../../shared/wire/wire.ts';
-import { homeOf } from './balancer-key.ts';
+import { balancerKeyOf } from './balancer-key.ts';
 import { connectSocket, type ClientSocket, type SocketEvents } from './socket-interface.ts';
 
-export function openDeskSocket(code: string): ClientSocket {
-  return withPatches(connectSocket(homeOf(code), { compress: true }));
+export function openDashboardSocket(code: string): ClientSocket {
+  return withPatches(connectSocket(balancerKeyOf(code), { compress: true }));
 }
 
 /** Wraps a socket so that patches arrive as whole views. It supports only one listener for each event. */

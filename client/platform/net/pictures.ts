@@ -1,7 +1,7 @@
 /** Sends pictures to the class whose dashboard is open, and fetches them for a file. Both are in base64. */
 import { getContext, setContext } from 'svelte';
 import { picturesIn } from '../../../shared/files/picture.ts';
-import { BASE } from '../browser/base.ts';
+import { BASE_PATH } from '../browser/base.ts';
 import { post } from './http.ts';
 import type { Credential } from './credentials.ts';
 
@@ -12,16 +12,16 @@ const UPLOAD = Symbol('upload');
 const CHUNK = 8192;
 const DOWNLOADS_AT_ONCE = 6;
 
-export function uploadTo({ code, token }: Credential): Upload {
+export function pictureUploaderFor({ code, token }: Credential): Upload {
   return (data) => post(`/pictures?home=${code}`, { code, token, data });
 }
 
 export function provideUpload(place: () => Credential): void {
-  setContext<Upload>(UPLOAD, (data) => uploadTo(place())(data));
+  setContext<Upload>(UPLOAD, (data) => pictureUploaderFor(place())(data));
 }
 
 /** Call it during component initialisation. */
-export function uploadHere(): Upload {
+export function providedUpload(): Upload {
   return getContext(UPLOAD);
 }
 
@@ -34,7 +34,7 @@ export async function base64Of(file: Blob): Promise<string> {
 
 /** Null if the picture can't be fetched. */
 function downloadPicture(id: string): Promise<string | null> {
-  return fetch(`${BASE}/pictures/${id}`)
+  return fetch(`${BASE_PATH}/pictures/${id}`)
     .then(async (response) => (response.ok ? base64Of(await response.blob()) : null))
     .catch(() => null);
 }

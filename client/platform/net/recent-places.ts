@@ -52,4 +52,4 @@ export function forgetVisit(code: string): void {
   if (all.some((place) => place.code === code)) store(all.filter((place) => place.code !== code));
 }
 
-export const addressOf = ({ kind, code }: Pick<RecentPlace, 'kind' | 'code'>): string => `/${kind}/${code}`;
+export const recentPlacePath = ({ kind, code }: Pick<RecentPlace, 'kind' | 'code'>): string => `/${kind}/${code}`;

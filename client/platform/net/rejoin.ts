@@ -5,8 +5,8 @@
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
-import { showWaiting } from '../browser/waiting-button.ts';
-import { OFFLINE_MS, type Connection, type Requester } from './connection.svelte.ts';
+import { showBusyUntil } from '../browser/waiting-button.ts';
+import { RECONNECT_WAIT_MS, type Connection, type Requester } from './connection.svelte.ts';
 import { OFFLINE, type Reply } from './response.ts';
 
 type EnterRequest = 'enter' | 'enterClass';
@@ -55,7 +55,7 @@ export class Rejoin<Name extends EnterRequest> {
 
   /** Resends a repeatable request after every lost connection, so the part of the page that needs it always catches up. */
   readonly request: Requester = (name, request, take) =>
-    showWaiting(
+    showBusyUntil(
       new Promise((resolve) => {
         const repeats = REPEATABLE.has(name) && !('command' in request);
         let timeout: ReturnType<typeof setTimeout> | undefined;
@@ -80,7 +80,7 @@ export class Rejoin<Name extends EnterRequest> {
         };
         if (this.#isIn || this.#closed) return held.send();
         this.#held.add(held);
-        if (!repeats) timeout = setTimeout(held.giveUp, OFFLINE_MS);
+        if (!repeats) timeout = setTimeout(held.giveUp, RECONNECT_WAIT_MS);
       }),
     );
 

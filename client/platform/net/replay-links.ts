@@ -2,7 +2,7 @@
 import { decodeLink } from '../../../shared/wire/altered-links.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { ShareOptions, ShareAnswers, ShareRequests } from '../../../shared/wire/shares.ts';
-import { homeOf } from './balancer-key.ts';
+import { balancerKeyOf } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';
 
@@ -27,7 +27,7 @@ export async function askShare<Name extends keyof typeof FRESH_MS>(
   const key = JSON.stringify(request);
   let answer = answers.get(key);
   if (answer === undefined || Date.now() - answer.at > FRESH_MS[name]) {
-    answer = { at: Date.now(), reply: post(`/${name}?home=${homeOf(request.code)}`, request) };
+    answer = { at: Date.now(), reply: post(`/${name}?home=${balancerKeyOf(request.code)}`, request) };
     answers.set(key, answer);
   }
   const reply = await answer.reply;
@@ -36,7 +36,7 @@ export async function askShare<Name extends keyof typeof FRESH_MS>(
 }
 
 /** Ignores punctuation or words that were copied along with the link. */
-export function openLink(fragment: string): Promise<ShareReply<'shared'>> {
+export function openReplayLink(fragment: string): Promise<ShareReply<'shared'>> {
   const link = /^[\w-]+(?:\.[\w-]*[a-z\d])?/i.exec(decodeLink(fragment))?.[0] ?? fragment;
   return post('/shared', { link });
 }

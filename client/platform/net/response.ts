@@ -16,4 +16,4 @@ export type Reply<Name extends RequestName> = Answer<Name> | Offline;
 
 /** Refusal codes that share their texts with record errors. In a room, the two excluded codes mean something else. */
 type FlawRefusal = Exclude<RecordErrorCode, 'unknown-seat' | 'letter-unknown'>;
-export type OwnRefusal = Exclude<WireRefusal, FlawRefusal> | Offline['code'];
+export type ClientRefusalCode = Exclude<WireRefusal, FlawRefusal> | Offline['code'];

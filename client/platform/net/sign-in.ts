@@ -1,32 +1,32 @@
 /** Campus sign-in: redirects to the identity provider, and completes the sign-in when this tab returns. */
 import { forgetClassNote } from './class-notes.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
-import { askToPersist, forget, tabMemory } from '../browser/storage.ts';
+import { askToPersist, forget, tabStorage } from '../browser/storage.ts';
 import {
-  expectSomebodyElse,
-  expectsSomebodyElse,
+  requireFreshSignIn,
+  needsFreshSignIn,
   noteSignedIn,
   recallAccount,
   rememberAccount,
 } from './campus-account.ts';
 import type { Credential } from './credentials.ts';
 import { dropOwnClass, recallOwnClass } from './instructor-credentials.ts';
-import { once } from './join-requests.ts';
-import { askAbout } from './kept-connections.ts';
+import { askOnce } from './join-requests.ts';
+import { sharedRequester } from './kept-connections.ts';
 import { openSocket } from './open-socket.ts';
 import { forgetVisit } from './recent-places.ts';
 import { withRetry, type Refusal } from './retry-when-busy.ts';
 import { signIn } from './student-requests.ts';
 
 /** Why somebody signs in: to enter a class as a student, to tie it to their account, or to teach. */
-export type Purpose =
+export type SignInPurpose =
   | { readonly kind: 'study'; readonly code: string }
   | ({ readonly kind: 'tie' } & Credential)
   | { readonly kind: 'teach' };
 
 /** A sign-in under way. Only the tab that began it has this, so nobody can plant their own sign-in with a link. */
-export interface Visit {
-  readonly purpose: Purpose;
+export interface PendingSignIn {
+  readonly purpose: SignInPurpose;
   /** The page to return to. */
   readonly to: string;
   readonly flow: string;
@@ -38,15 +38,19 @@ export interface Visit {
 }
 
 const KEY = 'sign-in';
-const keep = (visit: Visit): boolean => tabMemory.remember(KEY, JSON.stringify(visit));
-export const recallVisit = (): Visit | null => JSON.parse(tabMemory.recall(KEY) ?? 'null') as Visit | null;
-export const endVisit = (): void => tabMemory.forget(KEY);
+const keep = (visit: PendingSignIn): boolean => tabStorage.remember(KEY, JSON.stringify(visit));
+export const recallVisit = (): PendingSignIn | null =>
+  JSON.parse(tabStorage.recall(KEY) ?? 'null') as PendingSignIn | null;
+export const endVisit = (): void => tabStorage.forget(KEY);
 
 /** Redirects to the provider, or returns the server's refusal. */
-export async function beginSignIn(purpose: Purpose, to = location.href.replace(/#.*/s, '')): Promise<Refusal | null> {
+export async function beginSignIn(
+  purpose: SignInPurpose,
+  to = location.href.replace(/#.*/s, ''),
+): Promise<Refusal | null> {
   // A class must not be tied to whoever has left a session open on this computer.
-  const fresh = purpose.kind === 'tie' || expectsSomebodyElse();
-  const reply = await once(({ request }) => request('beginSignIn', { to, fresh }));
+  const fresh = purpose.kind === 'tie' || needsFreshSignIn();
+  const reply = await askOnce(({ request }) => request('beginSignIn', { to, fresh }));
   if (!reply.ok) return reply;
   keep({ purpose, to, flow: reply.flow });
   location.assign(reply.url);
@@ -54,7 +58,7 @@ export async function beginSignIn(purpose: Purpose, to = location.href.replace(/
 }
 
 /** Takes the provider's response out of the address bar and the history. */
-export function takeResponse(): void {
+export function takeSignInResponse(): void {
   const [visit, response] = [recallVisit(), location.search];
   if (response === '') return;
   history.replaceState(history.state, '', location.pathname);
@@ -68,8 +72,8 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
   const { purpose, flow, response, signedIn, waits = false } = visit;
   if (signedIn === undefined) {
     if (response === undefined) return refused('sign-in-expired');
-    const reply = await withRetry(() => once(({ request }) => request('finishSignIn', { flow, response })));
-    if (!reply.ok && 'signOut' in reply.params) expectSomebodyElse(String(reply.params['signOut']));
+    const reply = await withRetry(() => askOnce(({ request }) => request('finishSignIn', { flow, response })));
+    if (!reply.ok && 'signOut' in reply.params) requireFreshSignIn(String(reply.params['signOut']));
     if (!reply.ok) return reply;
     noteSignedIn(reply.signOut);
     keep({ purpose, flow, to: reply.to, signedIn: { proof: reply.proof, label: reply.label } });
@@ -81,7 +85,7 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
     return refusal ?? (await findClasses(signedIn)) ?? 'done';
   }
   const { code } = purpose;
-  const reply = await withRetry(() => askAbout(code)('accountLink', { code, proof, again: waits }));
+  const reply = await withRetry(() => sharedRequester(code)('accountLink', { code, proof, again: waits }));
   if (!reply.ok) return reply;
   const { link } = reply;
   if (link === null) {
@@ -94,7 +98,7 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
 
 async function tie({ code, token }: Credential, proof: string): Promise<Refusal | null> {
   const reply = await withRetry(() =>
-    once(
+    askOnce(
       async ({ request }) => {
         const entered = await request('enterClass', { code, token, attended: 0 });
         return entered.ok ? request('tieAccount', { proof }) : entered;
@@ -105,8 +109,8 @@ async function tie({ code, token }: Credential, proof: string): Promise<Refusal 
   return reply.ok ? null : reply;
 }
 
-async function findClasses({ proof, label }: NonNullable<Visit['signedIn']>): Promise<Refusal | null> {
-  const reply = await withRetry(() => once(({ request }) => request('accountClasses', { proof })));
+async function findClasses({ proof, label }: NonNullable<PendingSignIn['signedIn']>): Promise<Refusal | null> {
+  const reply = await withRetry(() => askOnce(({ request }) => request('accountClasses', { proof })));
   if (!reply.ok) return reply;
   if (recallAccount()?.label !== label) forgetAccount();
   rememberAccount({ label, proof, classes: reply.classes, started: recallAccount()?.started ?? [] });
@@ -129,6 +133,6 @@ function forgetAccount(): void {
 export function signOutAccount(): void {
   forgetAccount();
   endVisit();
-  expectSomebodyElse();
+  requireFreshSignIn();
   forget('name');
 }

@@ -1,7 +1,7 @@
 /** The socket interface that the connection uses, so that a test can replace the socket. */
 import type { Socket } from 'socket.io-client';
-import { BASE } from '../browser/base.ts';
-import { tabMemory } from '../browser/storage.ts';
+import { BASE_PATH } from '../browser/base.ts';
+import { tabStorage } from '../browser/storage.ts';
 import { reloadIfUpgraded } from '../browser/update.svelte.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { RECONNECTION, WIRE_VERSION, type ResponseCallback, type ServerToClient } from '../../../shared/wire/wire.ts';
@@ -59,7 +59,7 @@ export function connectSocket(home: string, { brief = false, compress = false }:
   const key = `connection/${home}`;
   /** Stores that id for this tab's next page. It isn't stored earlier, because a duplicated tab copies the storage. */
   const handOn = (): void => {
-    if (last !== undefined && !brief) tabMemory.remember(key, last);
+    if (last !== undefined && !brief) tabStorage.remember(key, last);
   };
 
   async function connect(): Promise<void> {
@@ -70,10 +70,10 @@ export function connectSocket(home: string, { brief = false, compress = false }:
       const { io } = await library();
       if (isSettled()) return;
       socket = io({
-        path: `${BASE}/socket.io`,
+        path: `${BASE_PATH}/socket.io`,
         query: { home, version: WIRE_VERSION, ...(compress && { compress: 1 }) },
         upgrade: !brief,
-        auth: (send) => send({ version: WIRE_VERSION, replaces: last ?? tabMemory.recall(key) }),
+        auth: (send) => send({ version: WIRE_VERSION, replaces: last ?? tabStorage.recall(key) }),
         forceNew: true,
         ...RECONNECTION,
       });

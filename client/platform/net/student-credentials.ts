@@ -1,12 +1,12 @@
 /** This browser's student credentials for classes. A personal link's secret is one of them. */
 import { sameName } from '../../../shared/engine/room/names.ts';
-import { forget, keysUnder, recall, remember, tabMemory } from '../browser/storage.ts';
-import { homeOf } from './balancer-key.ts';
+import { forget, keysUnder, recall, remember, tabStorage } from '../browser/storage.ts';
+import { balancerKeyOf } from './balancer-key.ts';
 import {
   credentialsIn,
-  recallPerson,
+  recallHomeworkName,
   rememberName,
-  rememberPerson,
+  rememberHomeworkName,
   roomCredentials,
   type Credential,
 } from './credentials.ts';
@@ -42,12 +42,12 @@ export function signOut(place: Credential): void {
 }
 
 /** Passes the name typed to join a class on to its homework, so that it doesn't continue as an earlier user of this browser. */
-export function bringName(code: string, name: string): void {
+export function carryNameToHomework(code: string, name: string): void {
   rememberName(name);
   if (classCredentials.recall(code) !== null) classCredentials.release(code);
-  if (sameName(recallPerson(code) ?? '', name)) return;
-  for (const key of keysUnder(`worksheet/${code}/`)) tabMemory.forget(key);
-  rememberPerson(code, null);
+  if (sameName(recallHomeworkName(code) ?? '', name)) return;
+  for (const key of keysUnder(`worksheet/${code}/`)) tabStorage.forget(key);
+  rememberHomeworkName(code, null);
 }
 
 /** Deletes a student's worksheets and attempts from this browser, so that the next student can't open them. */
@@ -56,10 +56,10 @@ function forgetHomework(code: string): void {
   // Only the last attempt at each homework is listed. Earlier ones are found by their home, the load balancer's key.
   const earlier = keysUnder('room/')
     .map((key) => key.slice('room/'.length))
-    .filter((room) => homeOf(room) === code);
+    .filter((room) => balancerKeyOf(room) === code);
   for (const room of [...latest.map((key) => recall(key) ?? ''), ...earlier].flatMap(roomCredentials.all))
     roomCredentials.drop(room);
   for (const key of latest) forget(key);
-  for (const key of keysUnder(`worksheet/${code}/`)) tabMemory.forget(key);
-  rememberPerson(code, null);
+  for (const key of keysUnder(`worksheet/${code}/`)) tabStorage.forget(key);
+  rememberHomeworkName(code, null);
 }

@@ -1,6 +1,6 @@
 /** Remembers which ideas this browser's player has met in battles, so that the desk and dawn explain each only once. */
 import type { CoachingHistory } from '../../../shared/protocols/paxos/account/own-move.ts';
-import { recall, remember, tabMemory } from '../../platform/browser/storage.ts';
+import { recall, remember, tabStorage } from '../../platform/browser/storage.ts';
 
 const MET = 'battles/met';
 /** These two keys hold data about the tab's latest game. */
@@ -15,18 +15,18 @@ export function meet(idea: string): void {
 }
 
 function keptFor(game: string, key: string): readonly string[] | null {
-  const [id, ...words] = wordsIn(tabMemory.recall(key));
+  const [id, ...words] = wordsIn(tabStorage.recall(key));
   return id === game ? words : null;
 }
 
 /** Records that the referee has warned the player about this rule. */
 export function slip(game: string, rule: string): void {
-  tabMemory.remember(SLIPS, [game, ...new Set([...(keptFor(game, SLIPS) ?? []), rule])].join(' '));
+  tabStorage.remember(SLIPS, [game, ...new Set([...(keptFor(game, SLIPS) ?? []), rule])].join(' '));
 }
 
 /** The player's experience in this game. It excludes what the game's own dawn has shown, so a reload shows the same text. */
 export function experienceIn(game: string): CoachingHistory {
   const shown = keptFor(game, MET_BEFORE) ?? wordsIn(recall(MET));
-  tabMemory.remember(MET_BEFORE, [game, ...shown].join(' '));
+  tabStorage.remember(MET_BEFORE, [game, ...shown].join(' '));
   return { slips: keptFor(game, SLIPS) ?? [], shown };
 }

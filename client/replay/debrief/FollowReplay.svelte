@@ -10,12 +10,12 @@
   import { storedNames } from '../library/stored-names.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
   import DebriefBar from './DebriefBar.svelte';
-  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+  import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
   import { movePlayhead } from './presented.svelte.ts';
 
   /** Follows the presenter, until the viewer moves the replay. A button returns to the presenter. */
   interface Props {
-    debrief: DebriefFollow;
+    debrief: DebriefFollower;
     session: FullSession;
     name: string;
     /** Announces a change to a screen reader. */

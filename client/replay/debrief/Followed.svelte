@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+  import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
   import FollowReplay from './FollowReplay.svelte';
   import OpenDebrief from './OpenDebrief.svelte';
   import { untrack } from 'svelte';
@@ -9,7 +9,7 @@
 
   /** A follower's debrief: fetches the game, then follows the presenter. */
   interface Props {
-    debrief: DebriefFollow;
+    debrief: DebriefFollower;
     name: string;
     onsay: (words: () => string) => void;
     onleave: () => void;

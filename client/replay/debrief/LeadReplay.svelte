@@ -6,12 +6,12 @@
   import { ReplayedGame } from '../viewer/game.svelte.ts';
   import { storedNames } from '../library/stored-names.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
-  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+  import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
   import { movePlayhead, tellHalts } from './presented.svelte.ts';
 
   /** The presenter's replay: everyone who follows sees the same. */
   interface Props {
-    debrief: DebriefFollow;
+    debrief: DebriefFollower;
     session: FullSession;
     name: string;
     /** Leaves out the players' names, which this browser has if somebody played the game in it. */

@@ -4,13 +4,13 @@
   import FlawNote from '../judge/FlawNote.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { openRecord, type FullSession } from '../viewer/open-session.ts';
-  import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+  import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import { playableProtocols } from '../../protocol.ts';
 
   /** Fetches the presented game. A different game creates a new component. */
   interface Props {
-    debrief: DebriefFollow;
+    debrief: DebriefFollower;
     /** A night shows its road until the presenter picks a fort with this. */
     onfort?: (fort: number) => void;
     /** Shown above a night's row of forts. */

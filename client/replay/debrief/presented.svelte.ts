@@ -1,7 +1,7 @@
 /** Connects a replayed game to its debrief. */
 import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
-import type { DebriefFollow } from '../../platform/net/debrief-follow.svelte.ts';
+import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
 import { seatsIn, type FullSession } from '../viewer/open-session.ts';
 import type { ReplayedGame } from '../viewer/game.svelte.ts';
 import type { Viewpoint } from '../viewer/track.ts';
@@ -15,7 +15,7 @@ export function movePlayhead({ head, session }: ReplayedGame, cursor: DebriefCur
 }
 
 /** Gives the debrief the positions at which the presenter pauses, once the presented game is judged. */
-export function tellHalts(debrief: DebriefFollow, game: ReplayedGame<FullSession>): void {
+export function tellHalts(debrief: DebriefFollower, game: ReplayedGame<FullSession>): void {
   const { index } = game.session;
   $effect(() => {
     if (game.verdict === null && !game.failed) return;

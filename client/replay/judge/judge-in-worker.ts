@@ -1,7 +1,7 @@
 import type { BirpcReturn } from 'birpc';
 import type { JudgeResult } from '../../../shared/engine/judge/judge.ts';
 import { untilReachable } from '../../platform/browser/reachable.ts';
-import { callsToWorker } from '../../platform/browser/worker-calls.ts';
+import { startWorkerRpc } from '../../platform/browser/worker-calls.ts';
 import type { JudgeWorker } from './judge.worker.ts';
 import script from './judge.worker.ts?worker&url';
 
@@ -12,7 +12,7 @@ export function judgeInWorker(): (content: Blob | string) => Promise<JudgeResult
   let current: BirpcReturn<JudgeWorker> | null = null;
   return async (content) => {
     for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
-      if (current === null || current.$closed) current = callsToWorker<JudgeWorker>(script, {});
+      if (current === null || current.$closed) current = startWorkerRpc<JudgeWorker>(script, {});
       const worker = current;
       const judged = await worker.judgeFile(content);
       if (judged === null) break;

@@ -5,7 +5,7 @@ import { judge, readRecordFile, protocolOfRecord, type JudgeResult } from '../..
 import { protocol as paxos } from '../../../shared/protocols/paxos/protocol.ts';
 import { outline as twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/outline.ts';
 import { readText } from '../../platform/browser/read-file.ts';
-import { channelTo } from '../../platform/browser/worker-channel.ts';
+import { rpcChannelTo } from '../../platform/browser/worker-channel.ts';
 import { outline as march } from '../../../shared/protocols/paxos/march/outline.ts';
 
 /** Most records are of Paxos, so it is part of this file, which saves the worker a second request. */
@@ -29,4 +29,4 @@ async function judgeFile(content: Blob | string): Promise<JudgeResult | 'unloade
 const FUNCTIONS = { judgeFile: (content: Blob | string) => judgeFile(content).catch(() => null) };
 export type JudgeWorker = typeof FUNCTIONS;
 
-createBirpc(FUNCTIONS, channelTo(self));
+createBirpc(FUNCTIONS, rpcChannelTo(self));

@@ -2,7 +2,7 @@
 import type { ClassGame, ClassGames } from '../../../shared/wire/shares.ts';
 import { HAS_SERVER } from '../../platform/browser/base.ts';
 import { keysUnder } from '../../platform/browser/storage.ts';
-import { homeOf } from '../../platform/net/balancer-key.ts';
+import { balancerKeyOf } from '../../platform/net/balancer-key.ts';
 import type { Credential } from '../../platform/net/credentials.ts';
 import { post } from '../../platform/net/http.ts';
 import { ownClasses, recallOwnClass } from '../../platform/net/instructor-credentials.ts';
@@ -27,7 +27,7 @@ export async function listClassGames(
 ): Promise<{ readonly games: readonly Game[]; readonly isPartial: boolean }> {
   let isPartial = false;
   const lists = credentials().map(async ({ code, token }) => {
-    const reply = await post<ClassGames>(`/shares/games?home=${homeOf(code)}`, { code, token, describe });
+    const reply = await post<ClassGames>(`/shares/games?home=${balancerKeyOf(code)}`, { code, token, describe });
     if (!reply.ok) isPartial ||= TEMPORARY.has(reply.code);
     if (!reply.ok) return [];
     const { name, rehearsal } = reply;
@@ -53,7 +53,7 @@ export async function fetchClassGame(
 ): Promise<StoredSession | null> {
   let isPartial = false;
   for (const { code, token } of credentials().filter((one) => one.code === (only ?? one.code))) {
-    const reply = await post<ClassGame>(`/shares/game?home=${homeOf(code)}`, { code, token, session });
+    const reply = await post<ClassGame>(`/shares/game?home=${balancerKeyOf(code)}`, { code, token, session });
     if (reply.ok) {
       const body: StoredBody =
         'text' in reply ? { kind: 'record', text: reply.text } : { kind: 'own', log: reply.log, verdict: null };

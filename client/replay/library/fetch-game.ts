@@ -4,7 +4,7 @@ import { download } from '../../platform/browser/download.svelte.ts';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { Connection } from '../../platform/net/connection.svelte.ts';
 import { roomCredentials } from '../../platform/net/credentials.ts';
-import { lookAt, once } from '../../platform/net/join-requests.ts';
+import { lookUpCode, askOnce } from '../../platform/net/join-requests.ts';
 import { openSocket } from '../../platform/net/open-socket.ts';
 import { classCredentials } from '../../platform/net/student-credentials.ts';
 import { awaitedGames, stopAwaiting, type AwaitedGame } from './awaited-games.ts';
@@ -45,7 +45,7 @@ export async function fetchFromRoom(protocols: RoomProtocols, { session, ...from
 
   let lack: Lack = 'gone';
   for (const { token } of places) {
-    const saved = await once((connection) => ask(connection, token), openSocket(code, true));
+    const saved = await askOnce((connection) => ask(connection, token), openSocket(code, true));
     if (saved.ok) return saved;
     if (TEMPORARY.has(saved.code)) return { lack: 'unreachable' };
     if (saved.code === 'record-closed' && ofClass !== undefined) lack = 'withheld';
@@ -56,7 +56,7 @@ export async function fetchFromRoom(protocols: RoomProtocols, { session, ...from
 /** Fetches the games that this browser's players left before the end. */
 export async function fetchAwaited(protocols: RoomProtocols): Promise<void> {
   for (const { isOver = false, ...game } of awaitedGames()) {
-    const looked = await lookAt(game.name, true);
+    const looked = await lookUpCode(game.name, true);
     if (!looked.ok && TEMPORARY.has(looked.code)) return;
     // Entering during a game would show the player as back in their seat.
     if (!isOver && looked.ok && 'room' in looked && looked.room.phase === 'playing') continue;

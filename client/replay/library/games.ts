@@ -3,7 +3,7 @@ import { isMistakeIn, type Outline } from '../../../shared/engine/game/outline.t
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { ClassGames, GameSearchFacts } from '../../../shared/wire/shares.ts';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import { sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
 
@@ -81,7 +81,7 @@ function occasionKey({ origin, name, savedAt, night, listed, about }: Game): rea
   if (night) return [night.campaign];
   const day = new Date(savedAt).toDateString();
   if (origin === 'class') return [day, about?.codes[1]];
-  if (origin === 'puzzle' || isAlone(name)) return [day];
+  if (origin === 'puzzle' || isSoloCode(name)) return [day];
   return [day, origin === 'room' || origin === 'fork' ? name : origin];
 }
 

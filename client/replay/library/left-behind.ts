@@ -1,7 +1,7 @@
 /** What stays in this browser after somebody has signed out. It may be the only copy, so they choose what is deleted. */
 import { clear, createStore } from 'idb-keyval';
-import { forget, keysUnder, tabMemory } from '../../platform/browser/storage.ts';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { forget, keysUnder, tabStorage } from '../../platform/browser/storage.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import { ownClasses } from '../../platform/net/instructor-credentials.ts';
 import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
 import { library } from './library.ts';
@@ -12,7 +12,7 @@ const keysOf = (...names: readonly string[]): readonly string[] =>
 
 const codesUnder = (prefix: string): readonly string[] => keysUnder(prefix).map((key) => key.slice(prefix.length));
 const rooms = (solo: boolean): readonly string[] =>
-  keysOf(...codesUnder('room/').flatMap((code) => (isAlone(code) === solo ? `room/${code}` : [])));
+  keysOf(...codesUnder('room/').flatMap((code) => (isSoloCode(code) === solo ? `room/${code}` : [])));
 
 export const taughtHere = (): readonly string[] => [...new Set([...ownClasses(), ...codesUnder('desk/')])];
 
@@ -43,7 +43,7 @@ export async function leftBehind(): Promise<readonly Kind[]> {
 export async function deleteLeftBehind(kinds: readonly Kind[]): Promise<boolean> {
   for (const key of [...kinds.flatMap((kind) => KINDS[kind]().flat()), 'name']) {
     forget(key);
-    tabMemory.forget(key);
+    tabStorage.forget(key);
   }
   if (kinds.includes('places') || kinds.includes('classes')) forget('recent');
   const games = kinds.includes('games') ? await library.list() : [];

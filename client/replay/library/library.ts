@@ -4,7 +4,7 @@
  */
 import { createStore, del, entries, get, set } from 'idb-keyval';
 import { saveFile } from '../../platform/browser/save-file.ts';
-import { unsaved } from '../../platform/browser/unsaved.svelte.ts';
+import { failedSaves } from '../../platform/browser/unsaved.svelte.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
 import type { StoredBody, SessionSummary, StoredSession } from './stored-session.ts';
 
@@ -67,11 +67,11 @@ export function browserLibrary(): Library {
         spare.set(card.id, { card, body });
       }
       const download = (): void => downloadSession({ card, body });
-      unsaved.report(idOf(card.id), !spare.has(card.id), { kind: 'game', download });
+      failedSaves.report(idOf(card.id), !spare.has(card.id), { kind: 'game', download });
     },
     remove: async (id) => {
       const wasSpare = spare.delete(id);
-      unsaved.report(idOf(id), true);
+      failedSaves.report(idOf(id), true);
       return orElse(async () => {
         await del(id, shelves.cards);
         await del(id, shelves.bodies);

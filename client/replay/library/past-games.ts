@@ -5,7 +5,7 @@ import { plainKey } from '../../../shared/engine/room/names.ts';
 import { plainText } from '../../../shared/engine/room/typed-text.ts';
 import { language } from '../../platform/i18n/language.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 import type { Offered, Playable } from '../../protocol.ts';
 import { listed } from '../../ui/words/text.ts';
@@ -68,7 +68,7 @@ function companyWords(games: Occasion): readonly (string | undefined)[] {
   if (origin === 'class') return [ofClass];
   if (origin === 'example') return [m.library_examples()];
   if (origin === 'file' || origin === 'link') return [m.library_imported()];
-  if (origin === 'puzzle' || isAlone(name)) return [m.library_alone()];
+  if (origin === 'puzzle' || isSoloCode(name)) return [m.library_alone()];
   const others = games.flatMap(({ players = [], place }) => players.filter((player) => player.place !== place));
   const names = [...new Set(others.flatMap((player) => player.name ?? []))];
   return [names.length > 0 ? m.library_with({ names: listed(names) }) : m.room_title({ code: formatCode(name) })];

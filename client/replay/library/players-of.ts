@@ -3,14 +3,14 @@ import { personSeated } from '../../../shared/engine/game/events.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import type { Names } from '../../ui/words/named-cast.ts';
 
 const nightIn = ({ campaign, game }: RoomView) => campaign?.nights.find(({ session }) => session === game?.session);
 
 /** The names of everyone who is in the room or played its last night, by pseudonym. Empty in a solo game. */
 export function peopleIn(view: RoomView): ReadonlyMap<string, string> {
-  if (isAlone(view.code)) return new Map();
+  if (isSoloCode(view.code)) return new Map();
   const { seats, watchers, red } = view;
   const people = [
     ...seats,
@@ -29,7 +29,7 @@ export function playersOf(
   index: Pick<SessionIndex, 'events'> | undefined,
 ): Names {
   // Alone among bots, a player is better known by their seat.
-  if (isAlone(view.code)) return new Map();
+  if (isSoloCode(view.code)) return new Map();
   const players = nightIn(view)?.players;
   if (players !== undefined) {
     return new Map(

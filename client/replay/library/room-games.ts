@@ -11,7 +11,7 @@ import type { SessionIndex } from '../../../shared/engine/replay/session-index.t
 import { replayableEvents } from '../../../shared/engine/replay/tolerant-reader.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { awaitGame, stopAwaiting } from './awaited-games.ts';
 import { titlePlayed } from './lesson-title.ts';
@@ -82,7 +82,7 @@ export class RoomGames {
     if (session === undefined || !watches || nights.some((night) => night.session === session)) return;
     const isNew = view.phase === 'playing' && !this.#seen.has(session);
     const isOver = view.record && this.#seen.get(session) === 'playing';
-    if ((isNew || isOver) && place !== null && !isAlone(view.code)) {
+    if ((isNew || isOver) && place !== null && !isSoloCode(view.code)) {
       this.#seen.set(session, 'playing');
       awaitGame({ session, isOver, ...sourceOf(view), place, ...among(view, playersIn(seated)), savedAt: Date.now() });
     }
@@ -155,7 +155,7 @@ export class RoomGames {
   keepOwn(view: RoomView, seated: RoomView['seats'], log: PlayerLog, verdict: VerdictFrame | null): Promise<string> {
     return this.#inTurn(async () => {
       const night = view.campaign?.nights.find(({ session }) => session === view.game?.session);
-      const known = seated.length > 0 || isAlone(view.code);
+      const known = seated.length > 0 || isSoloCode(view.code);
       const company = night
         ? companyOf(protocolIn(this.#protocols, view).outline, view, night)
         : { place: log.seat, ...(known && among(view, playersIn(seated))) };
@@ -181,7 +181,7 @@ function sourceOf({ code, class: ofClass }: RoomView): From {
  */
 function among(view: RoomView, players: readonly Player[]): Pick<Company, 'players'> {
   if (view.class !== null && view.you.host) return {};
-  return { players: isAlone(view.code) ? [] : players };
+  return { players: isSoloCode(view.code) ? [] : players };
 }
 
 function companyOf(

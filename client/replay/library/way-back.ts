@@ -1,5 +1,5 @@
-import { tabMemory } from '../../platform/browser/storage.ts';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { tabStorage } from '../../platform/browser/storage.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import { roomCredentials, type Credential } from '../../platform/net/credentials.ts';
 import { notedDetour } from '../../platform/net/detour-note.ts';
 import { recallOwnClass } from '../../platform/net/instructor-credentials.ts';
@@ -16,7 +16,7 @@ export function deskOf({ origin, about }: SessionSummary): Credential | null {
 
 /** Called on the dashboard, so that a replay leads back to the tab that opened it. */
 export function noteDeskPlace(code: string): void {
-  tabMemory.remember(`desk-place/${code}`, location.search);
+  tabStorage.remember(`desk-place/${code}`, location.search);
 }
 
 /** The room or class of these games that this browser visited last, if the visit was recent and it is still a member. */
@@ -29,8 +29,8 @@ export function wayBack(games: readonly SessionSummary[]): WayBack | null {
 export function wayBackFromReplay(card: SessionSummary): WayBack | null {
   const desk = deskOf(card);
   if (desk !== null)
-    return { kind: 'desk', code: desk.code, search: tabMemory.recall(`desk-place/${desk.code}`) ?? '' };
+    return { kind: 'desk', code: desk.code, search: tabStorage.recall(`desk-place/${desk.code}`) ?? '' };
   const { night, name: code } = card;
-  const isSolo = night !== undefined && isAlone(code) && roomCredentials.all(code).length > 0;
+  const isSolo = night !== undefined && isSoloCode(code) && roomCredentials.all(code).length > 0;
   return isSolo ? { kind: 'room', code } : wayBack([card]);
 }

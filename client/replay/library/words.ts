@@ -3,7 +3,7 @@ import { examples } from '../judge/examples.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { formatCode } from '../../platform/net/credentials.ts';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import type { Offered } from '../../protocol.ts';
 import { isFirstEdition, nightTitle } from '../../ui/words/nights.ts';
 import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
@@ -23,7 +23,7 @@ export function nameOf(protocols: readonly Offered[], card: SessionSummary): str
   const { origin, name, about } = card;
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
   if (origin === 'file') return name;
-  const room = isAlone(name) ? m.library_solo() : m.room_title({ code: formatCode(name) });
+  const room = isSoloCode(name) ? m.library_solo() : m.room_title({ code: formatCode(name) });
   return subjectOf(protocols, card) ?? (about?.codes.includes(name) === true ? room : name);
 }
 

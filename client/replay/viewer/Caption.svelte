@@ -1,13 +1,13 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import { sentences } from '../../ui/words/text.ts';
   import type { Position } from './position.svelte.ts';
 
   /** Says what happens at the playhead, and why it matters. `quiet`: somebody else moves the playhead. */
   let { position, quiet }: { position: Position; quiet: boolean } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const { head, here, line, caption } = $derived(position);
   const why = $derived(here.length === 1 || line?.fault ? here[0]?.reason?.(cast) : null);
   /** Lists the letters that arrive together. They count as one move, whose caption doesn't name them. */

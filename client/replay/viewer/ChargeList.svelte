@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { goToOffered, momentNames } from '../../ui/parts/event-target.ts';
+  import { useGoToEvent, useEventNamer } from '../../ui/parts/event-target.ts';
   import EventLink from '../../ui/parts/EventLink.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import RuleMark from '../../ui/parts/RuleMark.svelte';
   import type { Charge } from './story.ts';
   import { ruleWords } from '../../ui/words/by-id.ts';
-  import { eventsWords, SHOWN } from '../../ui/words/events.ts';
+  import { eventNumbersWords, SHOWN } from '../../ui/words/events.ts';
   import { listed } from '../../ui/words/text.ts';
 
   /** Mistakes, what the rain did, and safe moves that differ from the textbook's. A safe move gets no warning sign. */
@@ -17,8 +17,8 @@
   }
   let { charges, showsId = true }: Props = $props();
 
-  const goTo = goToOffered();
-  const moment = momentNames();
+  const goTo = useGoToEvent();
+  const moment = useEventNamer();
   const mistakes = $derived(charges.filter(({ kind }) => kind === 'mistake'));
   const others = $derived(charges.filter(({ kind }) => kind !== 'mistake'));
   const SEVERITIES = {
@@ -42,7 +42,7 @@
             {#if !showsId}
               {#if seqs.length > 1}<span>{m.verdict_repeated({ count: seqs.length })}</span>{/if}
             {:else if goTo === null}
-              <span>{eventsWords(seqs)}</span>
+              <span>{eventNumbersWords(seqs)}</span>
             {:else}
               {#each seqs.slice(0, SHOWN) as seq (seq)}<EventLink {seq} words={moment(seq)} />{/each}
               {#if seqs.length > SHOWN}<span>{m.and_more({ count: seqs.length - SHOWN })}</span>{/if}

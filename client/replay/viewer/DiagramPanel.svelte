@@ -7,7 +7,7 @@
   import DiagramFilter from '../../ui/diagram/DiagramFilter.svelte';
   import RecordDiagram from '../../ui/diagram/RecordDiagram.svelte';
   import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { seatsIn, type FullSession } from './open-session.ts';
   import type { Playhead } from './playhead.svelte.ts';
@@ -26,7 +26,7 @@
   let { session, head, veiled, name, exports = $bindable() }: Props = $props();
 
   const id = $props.id();
-  const cast = castHere();
+  const cast = useCast();
   const printed = new MediaQuery('print');
   const { index } = $derived(session);
   let diagram = $state<{ inView: () => Viewport }>();

@@ -5,11 +5,11 @@
   import type { Letter } from '../../../shared/engine/game/message-log.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Battle, Order } from '../../ui/board/battle.ts';
+  import type { DawnBattle, ArmyAtDawn } from '../../ui/board/battle.ts';
   import Board from '../../ui/board/Board.svelte';
   import Charge from '../../ui/board/Charge.svelte';
-  import { fieldOf, sidesOf } from '../../ui/board/layout.ts';
-  import { castHere, ownSeatHere } from '../../ui/parts/cast.ts';
+  import { chargeGroundOf, sidesOf } from '../../ui/board/layout.ts';
+  import { useCast, useOwnSeat } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { keyOf, type RoadLetter } from './letters-on-roads.ts';
   import LetterSlip from './LetterSlip.svelte';
@@ -22,7 +22,7 @@
     standing?: (seat: Seat) => Standing | null;
     letters?: readonly RoadLetter[];
     down?: readonly Seat[];
-    battle?: Battle | null;
+    battle?: DawnBattle | null;
     /** The armies are still on their way, so the battle's outcome isn't shown yet. */
     charging?: boolean;
     /** The seats that stand in the spotlight. */
@@ -58,8 +58,8 @@
   /** The most letters in a lane. */
   const DEEPEST = 6;
 
-  const cast = castHere();
-  const ownSeat = ownSeatHere();
+  const cast = useCast();
+  const ownSeat = useOwnSeat();
   /** The seat to mark as "you". Only a game without names, such as a solo game, needs the mark. */
   const you = $derived(cast.names.size === 0 ? ownSeat() : null);
   const laptop = new MediaQuery('(min-width: 62rem)');
@@ -94,7 +94,7 @@
   const commanderOf = (general: Seat): Seat =>
     sides.near.find((one) => cast.army(one) === cast.army(general)) ?? general;
   /** In a film, an order is shown under both general and officer, or at a glance one of them would seem to stay behind. */
-  const placesOf = ({ seat, by }: Order): readonly Seat[] =>
+  const placesOf = ({ seat, by }: ArmyAtDawn): readonly Seat[] =>
     filmed ? [seat, commanderOf(seat)] : [(table ? undefined : by) ?? commanderOf(seat)];
   const orderOf = (seat: Seat) => battle?.orders.find((one) => placesOf(one).includes(seat))?.words;
   const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
@@ -138,7 +138,7 @@
       <SeatStanding standing={standing?.(seat)} order={orderOf(seat)} brief={!!table && sides.near.includes(seat)} />
     {/snippet}
     {#snippet ground(layout)}
-      {#if charge !== null}<Charge battle={charge} field={fieldOf(layout)} {charging} />{/if}
+      {#if charge !== null}<Charge battle={charge} field={chargeGroundOf(layout)} {charging} />{/if}
     {/snippet}
     <div class="road" bind:this={box} bind:clientWidth={width} bind:clientHeight={height}>
       <div class="lanes">

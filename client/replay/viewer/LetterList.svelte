@@ -2,7 +2,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../protocol.ts';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import { partiesTo } from '../../ui/words/vanguard.ts';
   import { keyOf, type RoadLetter } from './letters-on-roads.ts';
 
@@ -10,7 +10,7 @@
   let { letters, onpick }: { letters: readonly RoadLetter[]; onpick: ((letter: RoadLetter) => void) | undefined } =
     $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const { words } = viewerProtocol();
 </script>
 

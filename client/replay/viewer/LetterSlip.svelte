@@ -2,7 +2,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../protocol.ts';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import { partiesTo } from '../../ui/words/vanguard.ts';
   import type { RoadLetter } from './letters-on-roads.ts';
 
@@ -15,7 +15,7 @@
   }
   let { letter, fate, copies = 1, isUp, picked, onpress }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const { words } = viewerProtocol();
   const { from, to } = $derived(partiesTo(letter, words, cast));
 </script>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import type { Analysis } from './analysis.svelte.ts';
 
   /** Switches between a game's lines, once it has several. */
   let { analysis }: { analysis: Analysis } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const games = $derived(analysis.isEmptyBoard ? analysis.lines : [analysis.played, ...analysis.lines]);
 </script>
 

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import type { Analysis } from './analysis.svelte.ts';
@@ -25,7 +25,7 @@
   /** A list of more than `WHOLE` lines shows only those near the playhead, and grows on request. */
   const [WHOLE, NEAR] = [160, 20];
 
-  const cast = castHere();
+  const cast = useCast();
   const { game, head, as, lines } = $derived(position);
   const isLong = $derived(lines.length > WHOLE);
 
@@ -63,7 +63,7 @@
   }
 
   function press(event: KeyboardEvent): void {
-    const by = { ArrowUp: -1, ArrowDown: 1 }[keyOf(event)];
+    const by = { ArrowUp: -1, ArrowDown: 1 }[pressedKey(event)];
     const line = by === undefined ? undefined : lines[current + by];
     if (line === undefined) return;
     event.preventDefault();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Controls from './Controls.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
   import type { Viewpoint } from './track.ts';
@@ -24,7 +24,7 @@
   }
   let { game, as = 'all', led = false, controls = true, picture, children }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const position = new Position(() => ({ game, as, cast }));
 </script>
 

@@ -4,7 +4,7 @@
   import { valueAt } from '../../../shared/engine/replay/value-timeline.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../protocol.ts';
-  import { castHere, provideCast } from '../../ui/parts/cast.ts';
+  import { useCast, provideCast } from '../../ui/parts/cast.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import type { Analysis } from './analysis.svelte.ts';
@@ -47,7 +47,7 @@
       .findLast((one) => one?.from === seat);
     return !!letter && game.session.protocol.words.vanguard?.wrote(letter) === true;
   }
-  const players = castHere();
+  const players = useCast();
   const { Table } = viewerProtocol().replay ?? {};
   const names = $derived.by(() => {
     if (!('fort' in game.setting)) return players.names;

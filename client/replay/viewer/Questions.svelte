@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import type { Analysis } from './analysis.svelte.ts';
   import type { Position } from './position.svelte.ts';
   import { letterQuestion, questionOf, type Fate } from './questions.ts';
@@ -21,7 +21,7 @@
   const REST = 80;
   const FATES = { deliver: m.line_deliver, capture: m.line_lose, copy: m.line_copy };
 
-  const cast = castHere();
+  const cast = useCast();
   const { game, head, move, track } = $derived(position);
   const { letter, hidesFuture } = $derived(analysis);
   const { played, analyser } = untrack(() => analysis);

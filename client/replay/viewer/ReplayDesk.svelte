@@ -5,8 +5,8 @@
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
   import { recall, remember } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere, provideCast } from '../../ui/parts/cast.ts';
-  import { nameMoments, offerGoTo } from '../../ui/parts/event-target.ts';
+  import { useCast, provideCast } from '../../ui/parts/cast.ts';
+  import { provideEventNamer, provideGoToEvent } from '../../ui/parts/event-target.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import Later from '../../ui/parts/Later.svelte';
   import Soon from '../../ui/parts/Soon.svelte';
@@ -107,7 +107,7 @@
       hidesFuture: analysis.hidesFuture,
     };
   });
-  const cast = castHere();
+  const cast = useCast();
   const wide = new MediaQuery('(min-width: 62rem)');
   const roomy = new MediaQuery(ROOM_FOR_BOTH);
   const phone = new MediaQuery('(max-width: 36rem), (max-height: 500px)');
@@ -118,7 +118,7 @@
   const veiled = $derived(led || analysis.hidesFuture);
   const position = new Position(() => ({ game, as, cast }));
   const withheld = $derived(veiled && position.move < position.moves);
-  nameMoments((seq) => game.momentWords(seq));
+  provideEventNamer((seq) => game.momentWords(seq));
   const whole = $derived(game.session.kind === 'record' && position.track.log === null ? game.session : null);
   const analyser = $derived(led || whole === null ? undefined : analysis.analyser);
   const asking = $derived(analyser !== undefined && analysis.isAsking);
@@ -147,7 +147,7 @@
   let tab = $derived.by((): View => (game.isOpen && game.side === null ? 'questions' : 'board'));
   const view = $derived((analysis.letter ?? analysis.seat) ? 'questions' : views.includes(tab) ? tab : 'board');
 
-  offerGoTo((seq) => {
+  provideGoToEvent((seq) => {
     dialog = null;
     head.go(seq);
   });

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { isFramed } from '../../platform/browser/base.ts';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { pseudocode } from '../../platform/browser/pseudocode.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { Analysis } from './analysis.svelte.ts';
@@ -30,7 +30,7 @@
   let { analysis, as = $bindable(), wide, led, onverdict, onexport, hasPseudocode, onkeys, actions }: Props = $props();
 
   const id = $props.id();
-  const cast = castHere();
+  const cast = useCast();
   const { game, head, lines, isEmptyBoard } = $derived(analysis);
   const absent = $derived(game.followsPlan ? cast.offstage(game.setting) : []);
 
@@ -48,7 +48,7 @@
   }
 
   function press(event: KeyboardEvent): void {
-    if (open && keyOf(event) === 'Escape' && root.querySelector('dialog[open]') === null) close();
+    if (open && pressedKey(event) === 'Escape' && root.querySelector('dialog[open]') === null) close();
   }
 
   function hide(hides: boolean): void {

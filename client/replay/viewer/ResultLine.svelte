@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import { sentenceGap, sentences } from '../../ui/words/text.ts';
   import type { Position } from './position.svelte.ts';
   import { questionOf } from './questions.ts';
@@ -8,7 +8,7 @@
   /** How the game ended, or a side line's question and its answer. `withheld`: the reader mustn't know the result yet. */
   let { position, withheld, isEmptyBoard }: { position: Position; withheld: boolean; isEmptyBoard: boolean } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const { game, story, track } = $derived(position);
   const side = $derived(isEmptyBoard ? null : game.side);
   const isBroken = $derived(story?.upset === 'broken' && (side === null || !game.isOpen));

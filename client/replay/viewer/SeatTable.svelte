@@ -2,7 +2,7 @@
   import { CheckpointedFold } from '../../../shared/engine/replay/checkpointed-fold.ts';
   import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
   import type { Perspective } from '../../../shared/engine/replay/perspective.ts';
-  import { turnPage, type PlayerGame } from '../../ui/board/player-game.ts';
+  import { appendNotebook, type PlayerGame } from '../../ui/board/player-game.ts';
   import { tableProtocol } from '../../protocol.ts';
 
   /** A read-only view of a player's table at a past moment, with only that player's letters and notebook. */
@@ -20,7 +20,7 @@
     start: () => ({ view: protocol.newView(header, seat), notebooks: [] as object[] }),
     step: ({ view, notebooks }, event) => {
       protocol.viewEvent(view, event);
-      turnPage(notebooks, event);
+      appendNotebook(notebooks, event);
     },
     copy: (state) => structuredClone(state),
   });

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { saveText } from '../../platform/browser/save-file.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../ui/parts/cast.ts';
+  import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { sentences } from '../../ui/words/text.ts';
   import ChargeList from './ChargeList.svelte';
@@ -12,7 +12,7 @@
   /** The verdict in full: the result's cause, the facts and the mistakes. */
   let { game }: { game: ReplayedGame } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const { verdict, followsPlan } = $derived(game);
   const story = $derived(game.story(cast));
 </script>

@@ -1,5 +1,5 @@
 /** Keyboard shortcuts for the replay, like those of video players. */
-import { keyOf } from '../../platform/browser/keyboard.ts';
+import { pressedKey } from '../../platform/browser/keyboard.ts';
 import type { Position } from './position.svelte.ts';
 
 type Shortcut =
@@ -42,7 +42,7 @@ const OF_INPUTS = new Set([' ', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 /** The shortcut for a key press. Null if the key is meant for something else. `fits`: the page needs no scrolling. */
 export function shortcutOf(event: KeyboardEvent, fits = false): Shortcut | null {
   const { target } = event;
-  const key = (fits && CLICKER[keyOf(event)]) || keyOf(event);
+  const key = (fits && CLICKER[pressedKey(event)]) || pressedKey(event);
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return null;
   const element = target instanceof Element ? target : null;
   if (isElsewhere(element, key)) return null;

@@ -10,8 +10,8 @@ import { indexRecord, type SessionIndex } from '../../../shared/engine/replay/se
 import type { Reader, Story } from './story.ts';
 import { plainStory } from './voice.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
-import type { Face } from '../../ui/words/protocol-words.ts';
-import { diagramOf, type DiagramProtocol } from '../../ui/diagram/diagram-part.ts';
+import type { LetterFace } from '../../ui/words/protocol-words.ts';
+import { diagramPartOf, type DiagramProtocol } from '../../ui/diagram/diagram-part.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { RoadPart } from './road-part.ts';
@@ -40,7 +40,7 @@ export interface Phase {
 }
 
 /** What the board shows under a seat's name: its notebook, or how far its round has come. */
-export interface Standing extends Face {
+export interface Standing extends LetterFace {
   /** Says what the detail is, if the title doesn't. */
   readonly label?: string;
   /** `chosen`: a majority has accepted the detail under one number. `conflict`: so has another value. `blank`: nothing written. */
@@ -100,7 +100,7 @@ export interface ReplayProtocol extends Protocol, DiagramProtocol {
 /** A protocol's part, with plain defaults for whatever it leaves out. */
 export function replayOf(protocol: ReplayProtocol): ReplayPart {
   return {
-    index: (record) => indexRecord(protocol, record, diagramOf(protocol).notation),
+    index: (record) => indexRecord(protocol, record, diagramPartOf(protocol).notation),
     account: (verdict, index) => defaultAccount(verdict, protocol.stars(verdict), index),
     story: (account, reader) => plainStory(account, reader, protocol.words),
     stops: (_, { mistakes }) => mistakes.map(mistakeStop),

@@ -3,7 +3,7 @@ import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { RuleId, Severity, Stars, Violation } from '../../../shared/engine/game/verdict.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
-import type { Battle } from '../../ui/board/battle.ts';
+import type { DawnBattle } from '../../ui/board/battle.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { Headline } from '../../ui/words/protocol-words.ts';
@@ -75,7 +75,7 @@ export interface Story {
   readonly beats: readonly Beat[];
   /** What the armies do at dawn, as a caption and on the board. Both are null if the game stopped before that. */
   readonly charge: string | null;
-  readonly battle: Battle | null;
+  readonly battle: DawnBattle | null;
   readonly stars: Readonly<Record<keyof Stars, Star>>;
   readonly credits: readonly Credit[];
   readonly facts: readonly Fact[];

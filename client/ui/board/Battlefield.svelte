@@ -1,17 +1,17 @@
 <script lang="ts">
   import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { castHere } from '../parts/cast.ts';
-  import { wavesOf, type Battle } from './battle.ts';
+  import { useCast } from '../parts/cast.ts';
+  import { attackWaves, type DawnBattle } from './battle.ts';
   import Camp from './Camp.svelte';
   import Charge from './Charge.svelte';
   import Hill from './Hill.svelte';
-  import { wood, type Point } from './hill.ts';
+  import { pineWoodPath, type Point } from './hill.ts';
   import RedCamp from './RedCamp.svelte';
   import Troops from './Troops.svelte';
 
   /** The map on which a battle is fought: each army on its own hill, around the red camp. It fills its container. */
   interface Props {
-    battle: Battle;
+    battle: DawnBattle;
     /** The wave of the attack that is under way, counted from 0. Without it, all the armies set out at once. */
     wave?: number | undefined;
     charging: boolean;
@@ -29,7 +29,7 @@
     [0.33, 0.02],
   ] as const;
 
-  const cast = castHere();
+  const cast = useCast();
 
   let [width, height] = $state([0, 0]);
 
@@ -73,7 +73,7 @@
     size: armies > 3 ? 0.7 : 0.88,
   });
 
-  const waves = $derived(wave === undefined ? [wavesOf(battle).flat()] : wavesOf(battle));
+  const waves = $derived(wave === undefined ? [attackWaves(battle).flat()] : attackWaves(battle));
   const current = $derived(wave ?? 0);
   const isOver = $derived(!charging && current >= waves.length - 1);
   const waiting = $derived(
@@ -94,7 +94,7 @@
       <path class="river" d={river} />
       {#each WOODS as [x, y], i (x)}<path
           class="wood"
-          d={wood({ x: 2 * x * right, y: 2 * y * bottom }, 12, i)}
+          d={pineWoodPath({ x: 2 * x * right, y: 2 * y * bottom }, 12, i)}
         />{/each}
       {#each hills as { corners, camp }, i (i)}
         <Hill {corners} seed={7 + 14 * i} />

@@ -1,10 +1,10 @@
 <script lang="ts" generics="F extends Flight">
   import type { Snippet } from 'svelte';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { castHere } from '../parts/cast.ts';
-  import Camps, { CROWDED, NARROW } from './Camps.svelte';
+  import { useCast } from '../parts/cast.ts';
+  import Camps, { CROWDED_CAMP_WIDTH, NARROW_CAMP_WIDTH } from './Camps.svelte';
   import Landscape from './Landscape.svelte';
-  import { pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
+  import { pointOnRoad, hillDepthOf, roadPath, type Flight, type Layout } from './layout.ts';
 
   /**
    * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what
@@ -72,11 +72,11 @@
   const PACKED = 64;
 
   const uid = $props.id();
-  const cast = castHere();
+  const cast = useCast();
 
   let [width, tableHeight] = $state([0, 0]);
   const gutter = $derived(table && (grand ? 104 : 68));
-  const ridge = $derived(ridgeOf({ height: height || 240, grand, gutter }));
+  const ridge = $derived(hillDepthOf({ height: height || 240, grand, gutter }));
   // Compare the seats as a string, because callers rebuild equal lists, and a new layout would redraw the scenery. Svelte
   // also reruns a computation that gave the same result whenever any of its sources is written, as a clock is on every
   // tick.
@@ -117,8 +117,8 @@
       compact,
       grand,
       tabled: table,
-      narrow: compact || room < NARROW,
-      crowded: room < CROWDED,
+      narrow: compact || room < NARROW_CAMP_WIDTH,
+      crowded: room < CROWDED_CAMP_WIDTH,
       packed: room < PACKED,
     },
   ]}
@@ -134,14 +134,14 @@
       </linearGradient>
       <g class="roads" stroke={fog ? `url(#${uid}-fog)` : 'currentColor'}>
         {#each table && !fog ? [] : near as from (from)}
-          {#each far as to (to)}<path d={roadOf(layout, from, to)} />{/each}
+          {#each far as to (to)}<path d={roadPath(layout, from, to)} />{/each}
         {/each}
       </g>
       {@render ground?.(layout)}
     </Landscape>
     {#each reach < 0 ? [] : letters as flight (flight.key)}
-      {@const { x, y } = pointOn(layout, flight.from, flight.to, Math.min(reach, flight.progress))}
-      {@const start = pointOn(layout, flight.from, flight.to, 0)}
+      {@const { x, y } = pointOnRoad(layout, flight.from, flight.to, Math.min(reach, flight.progress))}
+      {@const start = pointOnRoad(layout, flight.from, flight.to, 0)}
       <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
       <div
         class="letter"

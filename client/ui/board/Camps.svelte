@@ -4,8 +4,8 @@
    * moves under the badge.
    */
   const WIDE = 240;
-  export const NARROW = 170;
-  export const CROWDED = 110;
+  export const NARROW_CAMP_WIDTH = 170;
+  export const CROWDED_CAMP_WIDTH = 110;
 </script>
 
 <script lang="ts">
@@ -13,10 +13,10 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
-  import { castHere } from '../parts/cast.ts';
+  import { useCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import Term from '../parts/Term.svelte';
-  import { absenceHere } from './absence.ts';
+  import { useAbsence } from './absence.ts';
 
   /** The names along one edge of a board, which lays out their columns. */
   interface Props {
@@ -33,10 +33,10 @@
   }
   let { seats, down, you, camp, compact, width, room, isHeading }: Props = $props();
 
-  const cast = castHere();
-  const absenceOf = absenceHere();
+  const cast = useCast();
+  const absenceOf = useAbsence();
 
-  const many = $derived((isHeading ? room * 1.25 : width / seats.length) < CROWDED);
+  const many = $derived((isHeading ? room * 1.25 : width / seats.length) < CROWDED_CAMP_WIDTH);
 </script>
 
 <ul
@@ -44,7 +44,7 @@
   class:many
   class:compact
   class:wide={room >= WIDE}
-  class:narrow={compact || room < NARROW}
+  class:narrow={compact || room < NARROW_CAMP_WIDTH}
   class:named={!isHeading && seats.some((seat) => cast.player(seat) !== null)}
 >
   {#each seats as seat (seat)}

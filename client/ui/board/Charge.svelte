@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Seat } from '../../../shared/engine/game/seats.ts';
-  import { castHere } from '../parts/cast.ts';
-  import type { Battle } from './battle.ts';
-  import type { Field } from './layout.ts';
+  import { useCast } from '../parts/cast.ts';
+  import type { DawnBattle } from './battle.ts';
+  import type { ChargeGround } from './layout.ts';
   import Troops from './Troops.svelte';
 
   /**
@@ -10,8 +10,8 @@
    * sun's rays shine over a victory.
    */
   interface Props {
-    battle: Battle;
-    field: Field;
+    battle: DawnBattle;
+    field: ChargeGround;
     charging: boolean;
     /** There is room for whole armies, their hours and the red army's defenders. */
     massed?: boolean;
@@ -23,7 +23,7 @@
   const [HEAD, BROAD, NECK] = [22, 13, 7];
 
   const uid = $props.id();
-  const cast = castHere();
+  const cast = useCast();
 
   const { red, size, horizon } = $derived(field);
   const rays = $derived.by(() => {

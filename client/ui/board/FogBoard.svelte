@@ -2,20 +2,20 @@
   import type { Snippet } from 'svelte';
   import { armyOf, proposerOf, type Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../parts/cast.ts';
+  import { useCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import Board from './Board.svelte';
   import Card from './Card.svelte';
   import Messenger from './Messenger.svelte';
   import Pickets from './Pickets.svelte';
-  import type { Pin, Walker } from './pieces.ts';
+  import type { PinnedCard, Walker } from './pieces.ts';
 
   /** The board as one seat sees it. Under each name is what that player's letters have said, and nothing else. */
   interface Props {
     seat: Seat;
     far: readonly Seat[];
     /** A seat's letters, newest first. The newest is under the name, and the others hang in the fog below it. */
-    pins?: ((from: Seat) => readonly Pin[]) | undefined;
+    pins?: ((from: Seat) => readonly PinnedCard[]) | undefined;
     /** Takes the place of the pins. */
     table?: Snippet<[room: number, slack: number]> | undefined;
     walkers?: readonly Walker[];
@@ -44,7 +44,7 @@
     children,
   }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   /** On a large board, the red camp stands between two roads, clear of the letters and messengers on them. */
   const redAt = $derived(grand && !table && far.length % 2 === 1 ? 0.5 + 0.5 / Math.max(3, far.length) : 0.5);
@@ -68,7 +68,7 @@
   );
 </script>
 
-{#snippet cards(some: readonly Pin[])}
+{#snippet cards(some: readonly PinnedCard[])}
   {#each some as { key, ...card } (key)}<Card {...card} />{/each}
 {/snippet}
 

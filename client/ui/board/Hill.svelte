@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { contour, foot, HACHURE_SCALE, hachures, outline, type Point } from './hill.ts';
+  import { contourPath, hillFootPath, HACHURE_SCALE, hachures, outline, type Point } from './hill.ts';
 
   /** Draws a hill. Corners run clockwise. `low`: the hill is too flat for a contour line. */
   let { corners, seed, low = false }: { corners: readonly Point[]; seed: number; low?: boolean } = $props();
@@ -22,12 +22,12 @@
 </script>
 
 {#if rows > 0}<path class="around" {transform} d={hachures(around, -26, 24, 0.9, seed)} />{/if}
-<path class="hill" d={foot(corners)} />
+<path class="hill" d={hillFootPath(corners)} />
 {#if rows > 1}<path class="hachures" {transform} d={hachures(around, 3, 20, 1.4, seed + 1)} />{/if}
 {#if rows > 2}<path class="hachures" {transform} d={hachures(slope, 27, 19, 1.4, seed + 2)} />{/if}
 {#if rows > 3}
   <path class="hachures" {transform} d={hachures(slope, 50, 15, 1.2, seed + 3)} />
-  {#if !low}<path class="contour" d={contour(around, 84)} />{/if}
+  {#if !low}<path class="contour" d={contourPath(around, 84)} />{/if}
 {/if}
 
 <style>

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../parts/cast.ts';
+  import { useCast } from '../parts/cast.ts';
   import Camp from './Camp.svelte';
   import Hill from './Hill.svelte';
-  import { wood, type Point } from './hill.ts';
-  import { floorOf, gateOf, ridgeOf, type Layout } from './layout.ts';
+  import { pineWoodPath, type Point } from './hill.ts';
+  import { valleyFloorOf, gateOf, hillDepthOf, type Layout } from './layout.ts';
   import RedCamp from './RedCamp.svelte';
 
   /** The river, the red camp, and the two hills with their camps. */
@@ -33,17 +33,17 @@
   ] as const;
 
   const uid = $props.id();
-  const cast = castHere();
+  const cast = useCast();
 
   // Separate derived values, so that the hills are redrawn only when their shape changes.
   const width = $derived(layout.width);
   const height = $derived(layout.height);
   const farCamps = $derived(layout.far.length);
-  const ridge = $derived(ridgeOf(layout));
+  const ridge = $derived(hillDepthOf(layout));
   /** The number of near hills to draw: none if the table fills the valley. */
   const nearCamps = $derived((layout.foot ?? 0) > height - 1.6 * ridge + 2 ? 0 : layout.near.length);
   const gutter = $derived(layout.gutter ?? 0);
-  const floor = $derived(floorOf(layout));
+  const floor = $derived(valleyFloorOf(layout));
   const isLabelled = $derived(layout.grand === true && height >= 280 && gutter === 0);
   const scale = $derived(ridge / DEPTH);
 
@@ -91,7 +91,7 @@
         <path
           class="wood"
           transform="scale({size})"
-          d={wood({ x: (x * width) / size, y: down(y) / size }, layout.grand ? 19 : 5, i)}
+          d={pineWoodPath({ x: (x * width) / size, y: down(y) / size }, layout.grand ? 19 : 5, i)}
         />
       {/each}
       {#if isLabelled}<text x={0.86 * width} y={height - ridge - 4}>{m.map_valley()}</text>{/if}

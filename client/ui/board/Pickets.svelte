@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { floorOf, ridgeOf, type Layout } from './layout.ts';
+  import { valleyFloorOf, hillDepthOf, type Layout } from './layout.ts';
 
   /** A cunning red army's line of watchtowers, which every road has to cross. It looks the same whatever they hold. */
   let { layout, redAt }: { layout: Layout; redAt: number } = $props();
 
   const { width } = $derived(layout);
-  const floor = $derived(floorOf(layout));
-  const scale = $derived((floor.zoom * ridgeOf(layout)) / 48);
+  const floor = $derived(valleyFloorOf(layout));
+  const scale = $derived((floor.zoom * hillDepthOf(layout)) / 48);
   const y = $derived(floor.y + 16 * scale);
   const towers = $derived([0.06, 0.22, 0.38, 0.78, 0.94].filter((at) => Math.abs(at - redAt) > 0.15));
 </script>

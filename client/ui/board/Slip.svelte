@@ -3,7 +3,7 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
-  import { castHere } from '../parts/cast.ts';
+  import { useCast } from '../parts/cast.ts';
 
   /** The letter that lies open on a desk. `words` are what it says, and `kind` names it as the protocol does. */
   interface Props {
@@ -16,7 +16,7 @@
   }
   let { from, kind, words, sender, children }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 </script>
 
 <article

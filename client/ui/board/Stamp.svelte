@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { HTMLButtonAttributes } from 'svelte/elements';
-  import type { Face } from '../words/protocol-words.ts';
+  import type { LetterFace } from '../words/protocol-words.ts';
 
   /** A button for a move on a desk. All stamps look alike, so that none hints at the right move. */
-  interface Props extends Face, Omit<HTMLButtonAttributes, 'title'> {
+  interface Props extends LetterFace, Omit<HTMLButtonAttributes, 'title'> {
     /** For screen readers, if the face doesn't say enough. */
     label?: string | undefined;
     /** Set for a stamp that stays down once it is pressed. */

@@ -12,7 +12,7 @@ export function providePresence(seats: Seats): void {
 }
 
 /** Call it during component initialisation. `bot`: a bot plays for the seat's player, who may be away as well. */
-export function absenceHere(): (seat: Seat) => 'away' | 'bot' | null {
+export function useAbsence(): (seat: Seat) => 'away' | 'bot' | null {
   const seats = getContext<Seats | undefined>(SEATS);
   return (seat) => {
     const found = seats?.().find((one) => one.seat === seat);

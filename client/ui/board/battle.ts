@@ -1,7 +1,7 @@
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 
 /** What one army did at dawn. */
-export interface Order {
+export interface ArmyAtDawn {
   readonly seat: Seat;
   /** The player who gave the order, if that is known. */
   readonly by?: Seat | undefined;
@@ -12,13 +12,13 @@ export interface Order {
 }
 
 /** What the armies did at dawn. */
-export interface Battle {
+export interface DawnBattle {
   readonly won: boolean;
-  readonly orders: readonly Order[];
+  readonly orders: readonly ArmyAtDawn[];
 }
 
 /** The attacks, with those of one hour together, the earliest first. */
-export function wavesOf({ orders }: Pick<Battle, 'orders'>): readonly (readonly Order[])[] {
+export function attackWaves({ orders }: Pick<DawnBattle, 'orders'>): readonly (readonly ArmyAtDawn[])[] {
   const attacks = orders.filter(({ fate }) => fate !== 'stays');
   const hours = [...new Set(attacks.map(({ hour = '' }) => hour))].sort();
   return hours.map((one) => attacks.filter(({ hour = '' }) => hour === one));

@@ -48,7 +48,7 @@ export function outline(corners: readonly Point[], gap: number): readonly Step[]
 }
 
 /** The curve of `outline` as an SVG path. Its text is an eighth as long, because it needs no intermediate points. */
-export function foot(corners: readonly Point[]): string {
+export function hillFootPath(corners: readonly Point[]): string {
   const at = (i: number) => corners[(i + corners.length) % corners.length] ?? { x: 0, y: 0 };
   const arcs = corners.map((b, i) => {
     const [a, c, d] = [at(i - 1), at(i + 1), at(i + 2)];
@@ -67,12 +67,12 @@ function pathOf(points: readonly Point[]): string {
 }
 
 /** The line that runs `height` above the foot of the hill. */
-export function contour(steps: readonly Step[], height: number): string {
+export function contourPath(steps: readonly Step[], height: number): string {
   return pathOf(steps.filter((_, i) => i % 4 === 0).map((step) => moved(step, height)));
 }
 
 /** A wood of pines around a point, as an SVG path. They stand in a spiral, so that none hides another. */
-export function wood({ x, y }: Point, trees: number, seed: number): string {
+export function pineWoodPath({ x, y }: Point, trees: number, seed: number): string {
   const next = chance(seed);
   return Array.from({ length: trees }, (_, i) => {
     const [angle, far] = [2.4 * i + seed, Math.sqrt(i + next())];

@@ -26,17 +26,17 @@ export interface Layout {
 }
 
 /** Where the river and the red camp are. Below a table, the scenery shrinks by `zoom`, which is 0 once it has no room. */
-export function floorOf(layout: Layout): { readonly y: number; readonly depth: number; readonly zoom: number } {
+export function valleyFloorOf(layout: Layout): { readonly y: number; readonly depth: number; readonly zoom: number } {
   const { height, grand, gutter, foot = 0 } = layout;
   if (gutter === undefined) return { y: height / 2, depth: height, zoom: 1 };
-  const ridge = ridgeOf(layout);
+  const ridge = hillDepthOf(layout);
   const depth = Math.min(grand === true ? Math.max(160, height / 2) : 120, (height - ridge - foot) / 0.92);
   const zoom = Math.min(1, depth / (2.7 * ridge));
   return { y: height - ridge - 0.42 * depth, depth, zoom: zoom < 0.6 ? 0 : zoom };
 }
 
 /** The ground over which the armies charge. */
-export interface Field {
+export interface ChargeGround {
   readonly red: Point;
   readonly gateOf: (seat: Seat) => Point;
   /** How far from the red camp's middle an attack ends, and how far the sun's rays reach. */
@@ -46,9 +46,9 @@ export interface Field {
   readonly size: number;
 }
 
-export function fieldOf(layout: Layout): Field {
+export function chargeGroundOf(layout: Layout): ChargeGround {
   const { width, height } = layout;
-  const { y, depth, zoom } = floorOf(layout);
+  const { y, depth, zoom } = valleyFloorOf(layout);
   return {
     red: { x: width / 2, y },
     gateOf: (seat) => gateOf(layout, seat),
@@ -70,12 +70,12 @@ const LANE = 44;
 const LETTER = 78;
 
 /** The fraction of a road over which it fans out, before it runs straight in its lane. A short valley needs longer lanes. */
-export function fanOf({ near, height }: Pick<Layout, 'near' | 'height'>): number {
+export function fanOutFraction({ near, height }: Pick<Layout, 'near' | 'height'>): number {
   return near.length > 1 && height < 270 ? 0.2 : 0.3;
 }
 
 /** How far a camp's hill reaches into the picture. It changes in steps, because hills are slow to draw. */
-export function ridgeOf({ height, grand, gutter }: Pick<Layout, 'height' | 'grand' | 'gutter'>): number {
+export function hillDepthOf({ height, grand, gutter }: Pick<Layout, 'height' | 'grand' | 'gutter'>): number {
   if (gutter !== undefined) return grand === true && height >= 420 ? 44 : 26;
   if (grand === true && height >= 170) return height < 240 ? 38 : height < 380 ? 54 : 72;
   return height < 110 ? 14 : height < 270 ? 26 : height < 380 ? 38 : 54;
@@ -84,7 +84,9 @@ export function ridgeOf({ height, grand, gutter }: Pick<Layout, 'height' | 'gran
 /** Where a seat's messengers leave and arrive. */
 export function gateOf(layout: Layout, seat: Seat): Point {
   const { far, near, width, height, gutter = 0 } = layout;
-  const [row, left, y] = far.includes(seat) ? [far, gutter, ridgeOf(layout)] : [near, 0, height - ridgeOf(layout)];
+  const [row, left, y] = far.includes(seat)
+    ? [far, gutter, hillDepthOf(layout)]
+    : [near, 0, height - hillDepthOf(layout)];
   return { x: left + ((width - left) * (row.indexOf(seat) + 0.5)) / row.length, y };
 }
 
@@ -92,22 +94,22 @@ export function gateOf(layout: Layout, seat: Seat): Point {
  * The point at fraction `t` of the road between two seats. Roads fan out from a near camp, and then run side by side in
  * lanes up to a far camp, so a letter's lane shows both ends of its way. A road along one edge dips into the valley.
  */
-export function pointOn(layout: Layout, from: Seat, to: Seat, t: number): Point {
+export function pointOnRoad(layout: Layout, from: Seat, to: Seat, t: number): Point {
   const { far, near, width, height } = layout;
   const [a, b] = [gateOf(layout, from), gateOf(layout, to)];
   if (a.y === b.y) return { x: mix(a.x, b.x, t), y: mix(a.y, height / 2, 2.4 * t * (1 - t)) };
-  if (far.includes(from)) return pointOn(layout, to, from, 1 - t);
+  if (far.includes(from)) return pointOnRoad(layout, to, from, 1 - t);
   const side = near.length === 1 ? 0 : (2 * near.indexOf(from)) / (near.length - 1) - 1;
   const room = width / far.length;
   const lane = b.x + side * Math.max(0, Math.min(LANE, room / 7, (room - LETTER) / 2));
-  const fan = fanOf(layout);
+  const fan = fanOutFraction(layout);
   const x = t < fan ? mix(a.x, lane, ease(t / fan)) : mix(lane, b.x, ease(Math.max(0, t - 0.8) / 0.2));
   return { x, y: mix(a.y, b.y, t) };
 }
 
 /** The road between two seats, as an SVG path. */
-export function roadOf(layout: Layout, from: Seat, to: Seat): string {
-  const points = Array.from({ length: 31 }, (_, i) => pointOn(layout, from, to, i / 30));
+export function roadPath(layout: Layout, from: Seat, to: Seat): string {
+  const points = Array.from({ length: 31 }, (_, i) => pointOnRoad(layout, from, to, i / 30));
   return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
 }
 

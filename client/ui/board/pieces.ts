@@ -1,9 +1,9 @@
 /** What a seat can put on its board. */
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { IconName } from '../parts/drawings.ts';
-import type { Face } from '../words/protocol-words.ts';
+import type { LetterFace } from '../words/protocol-words.ts';
 
-export interface CardProps extends Face {
+export interface CardProps extends LetterFace {
   /** For screen readers, if the face doesn't say enough. */
   label?: string | undefined;
   /** `blank`: a place where no letter has arrived. `burnt`: lost in a raid. `old`: it leads nowhere, or nobody waits for its answer. `rival`: it competes with another. */
@@ -21,7 +21,7 @@ export interface CardProps extends Face {
   onpress?: (() => void) | undefined;
 }
 
-export type Pin = CardProps & { readonly key: string };
+export type PinnedCard = CardProps & { readonly key: string };
 
 /** A messenger, as the viewer imagines them: setting out for a far seat, or running in from it with a letter that has arrived. */
 export interface Walker {

@@ -10,7 +10,7 @@ import type { Protocol } from '../../../shared/engine/game/protocol.ts';
 import type { ScreenReport } from '../../../shared/wire/class-view.ts';
 
 /** Folds a player's own log into their view. It is all of the protocol that a seated player's page needs. */
-export type PlayerFold = Pick<Protocol, 'newView' | 'viewEvent'>;
+export type PlayerViewReducer = Pick<Protocol, 'newView' | 'viewEvent'>;
 
 /** Sends a player's command. Resolves to null once it is in the log, or to the refusal. */
 export type SendCommand<Command extends Move = Move> = (command: Command) => Promise<Refused | null>;
@@ -35,13 +35,13 @@ export interface PlayerGame<View extends PlayerView = PlayerView, Command extend
 }
 
 /** A replayed game is read-only. Nothing can be written or sent. */
-export interface Past {
+export interface ReplayedDesk {
   /** The letter at the replay's current position. It is shown open. */
   readonly letter: string | null;
 }
 
 /** Appends an event's notebook to a player's history of notebooks. Rain erases the earlier ones. */
-export function turnPage(notebooks: object[], event: { readonly type: string }): void {
+export function appendNotebook(notebooks: object[], event: { readonly type: string }): void {
   if (isRain(event)) notebooks.length = 0;
   if ('notebook' in event) notebooks.push(event.notebook as object);
 }

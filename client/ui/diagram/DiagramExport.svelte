@@ -8,7 +8,7 @@
   import { language } from '../../platform/i18n/language.svelte.ts';
   import { saveFile } from '../../platform/browser/save-file.ts';
   import { viewerProtocol } from '../../protocol.ts';
-  import { diagramOf } from './diagram-part.ts';
+  import { diagramPartOf } from './diagram-part.ts';
   import { mermaidWords, pictureWords, summaryWords } from './picture-words.ts';
   import { pngOf } from './png.ts';
   import { svgText } from './svg-text.ts';
@@ -27,7 +27,7 @@
 
   const protocol = viewerProtocol();
   /** A file may be passed on, so it names seats and not players. */
-  const part = $derived(diagramOf(protocol));
+  const part = $derived(diagramPartOf(protocol));
   let range = $state<'whole' | 'stretch'>('whole');
   let failed = $state(false);
 

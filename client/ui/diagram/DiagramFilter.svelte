@@ -2,7 +2,7 @@
   import { EMPTY_FILTER, type Filter } from '../../../shared/engine/diagram/filter.ts';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { castHere } from '../parts/cast.ts';
+  import { useCast } from '../parts/cast.ts';
 
   interface Props {
     seats: readonly Seat[];
@@ -13,7 +13,7 @@
   /** Filters the diagram by ballot number and seat. Everything else turns pale. */
   let { seats, numbers, filter = $bindable(EMPTY_FILTER) }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 </script>
 
 <div class="row-2">

@@ -8,7 +8,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../protocol.ts';
   import type { Names } from '../words/named-cast.ts';
-  import { diagramOf } from './diagram-part.ts';
+  import { diagramPartOf } from './diagram-part.ts';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
 
@@ -31,7 +31,7 @@
 
   const id = $props.id();
   const protocol = viewerProtocol();
-  const part = $derived(diagramOf(protocol, names));
+  const part = $derived(diagramPartOf(protocol, names));
   let width = $state(0);
   let svg = $state<SVGSVGElement>();
 

@@ -10,9 +10,9 @@
   import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { viewerProtocol } from '../../protocol.ts';
-  import { castHere } from '../parts/cast.ts';
-  import { diagramOf } from './diagram-part.ts';
-  import { itemNear, itemsOf } from './items.ts';
+  import { useCast } from '../parts/cast.ts';
+  import { diagramPartOf } from './diagram-part.ts';
+  import { nearestItem, diagramItemsOf } from './items.ts';
   import LaneHeads from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords, summaryWords } from './picture-words.ts';
@@ -57,7 +57,7 @@
 
   const id = $props.id();
   const protocol = viewerProtocol();
-  const here = castHere();
+  const here = useCast();
   let box = $state<HTMLElement>();
   /** Rendered only once the box is measured, so that it has its real height when the box first scrolls. */
   let content = $state<HTMLElement>();
@@ -73,7 +73,7 @@
   let followedZoom = 0;
 
   const isLive = $derived(seq === Infinity);
-  const part = $derived(diagramOf(protocol, here.names));
+  const part = $derived(diagramPartOf(protocol, here.names));
   const seen = $derived(veiled ? index.seen.filter(({ event }) => event.seq <= seq) : index.seen);
   const rows = $derived(layOutInRows(index.drawing, index.header, seen));
   const most = $derived(Math.max(ZOOM.most, veiled ? height / AUDIENCE_SEES : 0));
@@ -90,7 +90,7 @@
   const length = $derived(total <= SHORT ? total : Math.min(total - from, visible + 3 * page));
   const look = $derived({ ...rowPictureOptions(rows, breadth, from, length), filter });
   const picture = $derived(pictureOf(rows, rough ? { ...look, detail: 'least' } : look, pictureWords(part)));
-  const items = $derived(itemsOf(part, picture));
+  const items = $derived(diagramItemsOf(part, picture));
   const playhead = $derived(sheet.frame.start + playheadTime(rows, seq, moment) / MS_PER_UNIT);
 
   $effect(() => {
@@ -140,7 +140,7 @@
       const hit = target instanceof Element ? target.closest('[data-seq]') : null;
       if (hit !== null) return onpick?.(Number(hit.getAttribute('data-seq')));
       const { x, y } = svg.getBoundingClientRect();
-      const near = itemNear(items, { x: (clientX - x) / zoom, y: (clientY - y) / zoom }, REACH);
+      const near = nearestItem(items, { x: (clientX - x) / zoom, y: (clientY - y) / zoom }, REACH);
       if (near !== null) onpick?.(near.seq);
     };
     svg.addEventListener('click', pick);

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
-  import type { Item } from './items.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
+  import type { DiagramItem } from './items.ts';
 
   /** Keyboard navigation through letters and marks in time order. Three are in the DOM, and one takes the focus. */
   interface Props {
     /** In the order in which they happened. */
-    items: readonly Item[];
+    items: readonly DiagramItem[];
     /** The event that the keys start from. */
     from: number;
     onpick: ((seq: number) => void) | undefined;
@@ -17,7 +17,7 @@
   let { items, from, onpick, turnpage }: Props = $props();
 
   const nodes = $state<Record<string, SVGGElement | null>>({});
-  let at = $state.raw<Item | null>(null);
+  let at = $state.raw<DiagramItem | null>(null);
 
   const index = $derived.by(() => {
     const same = items.findIndex(({ key }) => key === at?.key);
@@ -51,11 +51,11 @@
     End: (_, last) => last,
   };
 
-  function press(event: KeyboardEvent, { seq }: Item): void {
+  function press(event: KeyboardEvent, { seq }: DiagramItem): void {
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-    const step = STEPS[keyOf(event)];
+    const step = STEPS[pressedKey(event)];
     if (step !== undefined) void go(step(index, items.length - 1));
-    else if (keyOf(event) === 'Enter' || keyOf(event) === ' ') onpick?.(seq);
+    else if (pressedKey(event) === 'Enter' || pressedKey(event) === ' ') onpick?.(seq);
     else return;
     event.preventDefault();
     event.stopPropagation();

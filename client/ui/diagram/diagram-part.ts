@@ -37,6 +37,6 @@ const PLAIN: DiagramPart = {
 };
 
 /** A protocol's part or the plain one, with texts that call the players by their `names`. */
-export function diagramOf({ diagram = PLAIN, words }: DiagramProtocol, names?: Names): DiagramWithWords {
+export function diagramPartOf({ diagram = PLAIN, words }: DiagramProtocol, names?: Names): DiagramWithWords {
   return { ...diagram, words: { ...words, cast: namedCast(words.cast, names) } };
 }

@@ -2,9 +2,9 @@
 import { drawEvent, newSpaceTime, type SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
 import type { Setting } from '../../../shared/engine/game/header.ts';
 import type { JudgedEvent } from '../../../shared/engine/game/verdict.ts';
-import { diagramOf, type DiagramProtocol } from './diagram-part.ts';
+import { diagramPartOf, type DiagramProtocol } from './diagram-part.ts';
 
-export class Drawing {
+export class LiveDiagram {
   readonly #protocol: DiagramProtocol;
   #session: string | null = null;
   #state: SpaceTime | null = null;
@@ -18,7 +18,7 @@ export class Drawing {
   upTo(session: string, setting: Setting, seen: readonly JudgedEvent[]): SpaceTime {
     if (session !== this.#session || setting.armies !== this.#state?.armies || seen.length < this.#drawn) {
       this.#session = session;
-      this.#state = newSpaceTime(this.#protocol.outline, diagramOf(this.#protocol).notation, setting);
+      this.#state = newSpaceTime(this.#protocol.outline, diagramPartOf(this.#protocol).notation, setting);
       this.#drawn = 0;
     }
     for (; this.#drawn < seen.length; this.#drawn += 1) {

@@ -4,7 +4,7 @@ import type { Picture } from '../../../shared/engine/diagram/picture.ts';
 import type { DiagramWithWords } from './diagram-part.ts';
 import { letterTitle, markTitle } from './picture-words.ts';
 
-export interface Item {
+export interface DiagramItem {
   readonly key: string;
   /** The event that it stands for. */
   readonly seq: number;
@@ -15,18 +15,18 @@ export interface Item {
 }
 
 /** The items that pass the filter and begin within the picture, in which time runs down. */
-export function itemsOf(part: DiagramWithWords, { letters, marks, edge }: Picture): readonly Item[] {
+export function diagramItemsOf(part: DiagramWithWords, { letters, marks, edge }: Picture): readonly DiagramItem[] {
   const inside = (point: Point) => point.y >= edge;
   const items = [
     ...letters
       .filter(({ pale, start }) => !pale && inside(start))
-      .map((each): Item => {
+      .map((each): DiagramItem => {
         const { key, sent: seq, start, end } = each;
         return { key: `letter ${key}`, seq, start, end, words: () => letterTitle(part, each) };
       }),
     ...marks
       .filter(({ pale, point }) => !pale && inside(point))
-      .map(({ key, mark, centre }): Item => {
+      .map(({ key, mark, centre }): DiagramItem => {
         return { key, seq: mark.seq, start: centre, end: centre, words: () => markTitle(part, mark) };
       }),
   ];
@@ -34,8 +34,8 @@ export function itemsOf(part: DiagramWithWords, { letters, marks, edge }: Pictur
 }
 
 /** The nearest item within `reach`. */
-export function itemNear(items: readonly Item[], point: Point, reach: number): Item | null {
-  let best: Item | null = null;
+export function nearestItem(items: readonly DiagramItem[], point: Point, reach: number): DiagramItem | null {
+  let best: DiagramItem | null = null;
   let least = reach;
   for (const item of items) {
     const far = distance(point, item);
@@ -46,7 +46,7 @@ export function itemNear(items: readonly Item[], point: Point, reach: number): I
   return best;
 }
 
-function distance({ x, y }: Point, { start, end }: Item): number {
+function distance({ x, y }: Point, { start, end }: DiagramItem): number {
   const [dx, dy] = [end.x - start.x, end.y - start.y];
   const part = ((x - start.x) * dx + (y - start.y) * dy) / (dx * dx + dy * dy || 1);
   const on = Math.min(1, Math.max(0, part));

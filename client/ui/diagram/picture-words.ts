@@ -4,7 +4,7 @@ import type { PictureLetter } from '../../../shared/engine/diagram/picture.ts';
 import type { Words } from '../../../shared/engine/diagram/picture-labels.ts';
 import type { Mark, SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { namedRules, ruleWords } from '../words/by-id.ts';
+import { ruleListWords, ruleWords } from '../words/by-id.ts';
 import { mishapWords } from '../words/events.ts';
 import { partiesTo, vanguardCast } from '../words/vanguard.ts';
 import type { DiagramWithWords } from './diagram-part.ts';
@@ -34,7 +34,7 @@ export function markTitle(part: DiagramWithWords, mark: Mark): string {
   if (mark.shape === 'badge') return mishapWords(mark, part.words.cast);
   if (mark.shape !== 'triangle')
     return part.title(mark, mark.isPrelude ? vanguardCast(part.words.cast) : part.words.cast);
-  return m.diagram_mark_violation({ who: part.words.cast.label(mark.seat), rules: namedRules(mark.rules) });
+  return m.diagram_mark_violation({ who: part.words.cast.label(mark.seat), rules: ruleListWords(mark.rules) });
 }
 
 export function mermaidWords(part: DiagramWithWords): MermaidWords {

@@ -10,7 +10,7 @@ export interface Size {
 }
 
 /** Pixels per unit: two, or fewer if the image would be too large. */
-export function scaleOf({ width, height }: Size): number {
+export function pngScaleOf({ width, height }: Size): number {
   return Math.min(2, SIDE / Math.max(width, height), Math.sqrt(AREA / (width * height)));
 }
 
@@ -22,7 +22,7 @@ export async function pngOf(svg: string, size: Size): Promise<Blob | null> {
     image.src = url;
     await image.decode();
     const canvas = document.createElement('canvas');
-    const scale = scaleOf(size);
+    const scale = pngScaleOf(size);
     canvas.width = Math.round(size.width * scale);
     canvas.height = Math.round(size.height * scale);
     const context = canvas.getContext('2d');

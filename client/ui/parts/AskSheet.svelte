@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick, type Snippet } from 'svelte';
-  import { keyOf } from '../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from './Icon.svelte';
 
@@ -40,7 +40,7 @@
   tabindex="-1"
   bind:this={sheet}
   onkeydown={(event) => {
-    if (keyOf(event) === 'Escape') folded = true;
+    if (pressedKey(event) === 'Escape') folded = true;
   }}
 >
   {#if eyebrow !== undefined}<p class="about" id="{uid}-about">{eyebrow}</p>{/if}

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
-  import { castHere } from './cast.ts';
+  import { useCast } from './cast.ts';
 
   /** A general's shield or an officer's round seal, in the army's colour and with its emblem. A lone officer has a pen. */
   let { seat, size }: { seat: Seat; size?: string } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const army = $derived(cast.army(seat));
 </script>
 

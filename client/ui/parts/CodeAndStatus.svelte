@@ -1,13 +1,13 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Status } from '../../platform/net/connection.svelte.ts';
+  import type { ConnectionStatus } from '../../platform/net/connection.svelte.ts';
   import { formatCode } from '../../platform/net/credentials.ts';
   import Icon from './Icon.svelte';
 
   /** Shows the code and the connection status in the header bar. `crowded`: hides the code on a narrow screen. */
   interface Props {
     code: string;
-    model: { readonly status: Status; readonly isSlow: boolean };
+    model: { readonly status: ConnectionStatus; readonly isSlow: boolean };
     crowded?: boolean;
     /** A good connection shows only as an icon. */
     terse?: boolean;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { rememberPlace } from '../../platform/browser/keep-focus.ts';
+  import { rememberFocus } from '../../platform/browser/keep-focus.ts';
   import { stayOpenWhileComposing } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from './Icon.svelte';
@@ -24,7 +24,7 @@
 
   onMount(() => {
     // The browser returns the focus only after `close()`, and only if the button that opened the dialog is still there.
-    const restoreFocus = rememberPlace(document.activeElement);
+    const restoreFocus = rememberFocus(document.activeElement);
     dialog?.showModal();
     return restoreFocus;
   });

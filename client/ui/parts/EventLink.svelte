@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { goToOffered } from './event-target.ts';
+  import { useGoToEvent } from './event-target.ts';
 
   let { seq, words }: { seq: number; words: string } = $props();
 
-  const goTo = goToOffered();
+  const goTo = useGoToEvent();
 </script>
 
 {#if goTo === null}<span>{words}</span>{:else}<button class="bare-button" type="button" onclick={() => goTo(seq)}>

@@ -6,7 +6,7 @@
   const EDITOR = Symbol('editor');
 
   /** Turns on error messages for formulas. An editor calls it during initialisation, as nobody else could correct them. */
-  export function explainFormulaFaults(): void {
+  export function showFormulaErrors(): void {
     setContext(EDITOR, true);
   }
 </script>

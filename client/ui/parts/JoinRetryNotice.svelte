@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { NextTry } from '../../platform/net/join-backoff.svelte.ts';
-  import { Ticking } from './ticking.svelte.ts';
+  import { PolledValue } from './ticking.svelte.ts';
 
   /** Says why joining takes longer, and that the page retries by itself. */
   let { again }: { again: NextTry } = $props();
 
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const seconds = $derived(Math.max(0, Math.ceil((again.at - clock.now) / 1000)));
 </script>
 

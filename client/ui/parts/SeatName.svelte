@@ -2,12 +2,12 @@
   import { type Seat } from '../../../shared/engine/game/seats.ts';
   import Badge from './Badge.svelte';
   import Emblem from './Emblem.svelte';
-  import { castHere } from './cast.ts';
+  import { useCast } from './cast.ts';
 
   /** A seat as the game shows it, or a whole army. */
   let { who }: { who: Seat | `army ${number}` } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 </script>
 
 <span class="seat">

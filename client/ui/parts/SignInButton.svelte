@@ -1,9 +1,9 @@
 <script lang="ts">
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { campusSignOut, expectSomebodyElse } from '../../platform/net/campus-account.ts';
+  import { campusSignOutUrl, requireFreshSignIn } from '../../platform/net/campus-account.ts';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
-  import type { Purpose } from '../../platform/net/sign-in.ts';
+  import type { SignInPurpose } from '../../platform/net/sign-in.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /**
@@ -11,7 +11,7 @@
    * without campus sign-in shows nothing.
    */
   interface Props {
-    purpose: Purpose;
+    purpose: SignInPurpose;
     label?: string;
     /** The page to return to, if not this one. */
     to?: string;
@@ -21,14 +21,14 @@
   }
   let { purpose, label, to, another = false, primary = false }: Props = $props();
 
-  const signOut = campusSignOut();
+  const signOut = campusSignOutUrl();
   let isBusy = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
 
   async function begin(): Promise<void> {
     if (isBusy) return;
     [isBusy, refusal] = [true, null];
-    if (another) expectSomebodyElse();
+    if (another) requireFreshSignIn();
     const { beginSignIn } = await import('../../platform/net/sign-in.ts');
     refusal = await beginSignIn(purpose, to);
     isBusy = false;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { STAR } from './drawings.ts';
+  import { STAR_PATH } from './drawings.ts';
 
   /** One star, `--star` wide. With an `order`, an earned star flies in after those before it. */
   let { earned, order }: { earned: boolean; order?: number | undefined } = $props();
@@ -13,7 +13,7 @@
   role="img"
   aria-label={earned ? m.dawn_star_earned() : m.dawn_star_missed()}
 >
-  <path d={STAR} />
+  <path d={STAR_PATH} />
 </svg>
 
 <style>

@@ -18,7 +18,7 @@ export function provideCast(named: () => Named, names?: () => Names): void {
 }
 
 /** Call it during component initialisation. It follows a change of protocol or of players, and defaults to Paxos. */
-export function castHere(): NamedCast {
+export function useCast(): NamedCast {
   const current = getContext<(() => NamedCast) | undefined>(CAST) ?? castGetter(() => ({}));
   return new Proxy({} as NamedCast, { get: (_, key: keyof NamedCast) => current()[key] });
 }
@@ -30,5 +30,5 @@ export function provideOwnSeat(seat: () => Seat | null): void {
   setContext(OWN_SEAT, seat);
 }
 
-export const ownSeatHere = (): (() => Seat | null) =>
+export const useOwnSeat = (): (() => Seat | null) =>
   getContext<(() => Seat | null) | undefined>(OWN_SEAT) ?? (() => null);

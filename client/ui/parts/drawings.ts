@@ -1,6 +1,6 @@
 /** The drawings of icons and emblems, in a square of 24. */
 
-export interface Drawing {
+export interface IconDrawing {
   readonly line?: string;
   /** A path that is also filled. */
   readonly solid?: string;
@@ -83,7 +83,7 @@ export const ICONS = {
   store: {
     line: 'M4 6a8 3 0 1 0 16 0a8 3 0 1 0 -16 0zM4 6v12c0 1.7 3.6 3 8 3s8-1.3 8-3V6M4 12c0 1.7 3.6 3 8 3s8-1.3 8-3',
   },
-} as const satisfies Readonly<Record<string, Drawing>>;
+} as const satisfies Readonly<Record<string, IconDrawing>>;
 
 export type IconName = keyof typeof ICONS;
 
@@ -130,4 +130,4 @@ export const EMBLEMS: readonly EmblemDrawing[] = [
 /** The emblem of every army that has no drawing of its own. */
 export const SHIELD: EmblemDrawing = { shape: 'M3 2.5h18v10.5c0 5-4 8.5-9 10.5c-5-2-9-5.5-9-10.5z', y: 16, size: 11.5 };
 
-export const STAR = 'M12 1.8l3 6.7 7.3.8-5.4 4.9 1.5 7.2L12 17.7l-6.4 3.7 1.5-7.2-5.4-4.9L9 8.5z';
+export const STAR_PATH = 'M12 1.8l3 6.7 7.3.8-5.4 4.9 1.5 7.2L12 17.7l-6.4 3.7 1.5-7.2-5.4-4.9L9 8.5z';

@@ -4,23 +4,23 @@ import { m } from '../../platform/i18n/generated/messages.js';
 
 const KEY = Symbol('go to an event');
 
-export type GoTo = (seq: number) => void;
+export type GoToEvent = (seq: number) => void;
 
-export function offerGoTo(goTo: GoTo): void {
+export function provideGoToEvent(goTo: GoToEvent): void {
   setContext(KEY, goTo);
 }
 
-export function goToOffered(): GoTo | null {
-  return getContext<GoTo | undefined>(KEY) ?? null;
+export function useGoToEvent(): GoToEvent | null {
+  return getContext<GoToEvent | undefined>(KEY) ?? null;
 }
 
 const MOMENT = Symbol('the name of a moment');
 
 /** Sets how events are named, for a page that numbers a game's moves. Other pages use the record's event numbers. */
-export function nameMoments(name: (seq: number) => string): void {
+export function provideEventNamer(name: (seq: number) => string): void {
   setContext(MOMENT, name);
 }
 
-export function momentNames(): (seq: number) => string {
+export function useEventNamer(): (seq: number) => string {
   return getContext<((seq: number) => string) | undefined>(MOMENT) ?? ((seq) => m.at_event({ seq }));
 }

@@ -31,7 +31,7 @@ export function withGap(sentence: (params: { gap: string }) => string, words: st
 }
 
 /** The ids of the lines of `plan` that read differently in `before`, or aren't in it. */
-export function changedLines(before: readonly PlanSection[], plan: readonly PlanSection[]): readonly string[] {
+export function changedPlanLines(before: readonly PlanSection[], plan: readonly PlanSection[]): readonly string[] {
   const old = new Set(before.flatMap(({ lines }) => lines.map(({ text }) => text)));
   return plan.flatMap(({ lines }) => lines.flatMap(({ id, text }) => (old.has(text) ? [] : [id])));
 }

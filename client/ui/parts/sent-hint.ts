@@ -19,6 +19,6 @@ export function provideSentHint(hint: SentHint): void {
 }
 
 /** Call it during component initialisation. Outside a meeting, no hint ever comes. */
-export function sentHintHere(): SentHint {
+export function useSentHint(): SentHint {
   return getContext<SentHint | undefined>(SENT_HINT) ?? { id: null, note: '', noteOnly: false, heed: () => {} };
 }

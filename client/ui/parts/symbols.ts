@@ -1,6 +1,6 @@
 /** SVG symbols, defined once and used by <use href="#…">. They are one string, which a browser builds ten times faster. */
 import { armiesOf, MAX_ARMIES } from '../../../shared/engine/game/seats.ts';
-import { EMBLEMS, ICONS, SHIELD, type Drawing } from './drawings.ts';
+import { EMBLEMS, ICONS, SHIELD, type IconDrawing } from './drawings.ts';
 
 const SEAL =
   'M45.2 28.8Q44.1 33.7 41.5 38.2Q38.9 42.7 34 44.7Q29.2 46.8 24 46.7Q18.9 46.5 14.3 44.2Q9.7 41.9 6.5 37.9Q3.3 34 2.3 29Q1.4 24 2.3 19Q3.2 14 6.3 9.8Q9.4 5.7 14.2 3.8Q19 1.9 24 2Q29 2.1 33.8 3.9Q38.7 5.6 41.7 9.8Q44.8 14 45.5 19Q46.2 24 45.2 28.8Z';
@@ -18,7 +18,7 @@ function emblem(army: number): string {
   return symbol(`emblem-${army}`, 24, `<path d="${shape}" fill="currentColor"/>${number}`);
 }
 
-function icon([name, { line, solid, thick }]: readonly [string, Drawing]): string {
+function icon([name, { line, solid, thick }]: readonly [string, IconDrawing]): string {
   const paths = [
     line === undefined ? '' : `<path d="${line}"/>`,
     solid === undefined ? '' : `<path d="${solid}" fill="currentColor"/>`,
@@ -36,4 +36,4 @@ const ALL = [
   ...Object.entries(ICONS).map(icon),
 ];
 
-export const SYMBOLS = `<svg class="symbols" aria-hidden="true">${ALL.join('')}</svg>`;
+export const SVG_SYMBOLS = `<svg class="symbols" aria-hidden="true">${ALL.join('')}</svg>`;

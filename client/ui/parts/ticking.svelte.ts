@@ -1,5 +1,5 @@
 /** A value that is polled, by default four times a second, while the component that created it is mounted. */
-export class Ticking {
+export class PolledValue {
   now = $state(0);
 
   constructor(read: () => number, everyMs = 250) {

@@ -18,7 +18,7 @@ export function messageFor(name: string, params: object = {}): string | undefine
 }
 
 /** A setting's label, or a message whose key begins with it. The build finds these keys in the tables of settings. */
-export function labelWords(label: string, ...suffixes: readonly string[]): string | undefined {
+export function settingLabelWords(label: string, ...suffixes: readonly string[]): string | undefined {
   return messageFor([label, ...suffixes].join('_'));
 }
 
@@ -28,7 +28,7 @@ export function ruleWords(rule: RuleId, aspect: 'name' | 'done' | 'right' | 'why
 }
 
 /** Each of these rules once, by its code and its name. A code alone tells a reader nothing. */
-export function namedRules(rules: readonly RuleId[]): string {
+export function ruleListWords(rules: readonly RuleId[]): string {
   return listed([...new Set(rules)].map((id) => m.rule_named({ id, name: ruleWords(id) })));
 }
 
@@ -36,7 +36,7 @@ export const conceptWords = (concept: string): string => messageFor(`concept_${c
 
 export const puzzleTitle = (id: string): string => messageFor(`puzzle_${id}_title`) ?? id;
 
-export const stepName = (kind: string): string => messageFor(`plan_${kind}`) ?? kind;
+export const agendaStepName = (kind: string): string => messageFor(`plan_${kind}`) ?? kind;
 
 export function hintWords({ sentence, facts }: { readonly sentence: string; readonly facts: Params }): string {
   return messageFor(`remark_${sentence}`, facts) ?? sentence;

@@ -19,7 +19,7 @@ const KIND_NAMES = {
   sandbox: m.course_kind_sandbox,
 };
 
-export function itemKind({ kind }: Item): string {
+export function itemKindWords({ kind }: Item): string {
   return KIND_NAMES[kind]();
 }
 

@@ -93,7 +93,7 @@ export function formatGameTime(milliseconds: number): string {
 export const SHOWN = 12;
 
 /** "event 9", or "events 9, 14, 20", the first dozen of a long list. */
-export function eventsWords(seqs: readonly number[]): string {
+export function eventNumbersWords(seqs: readonly number[]): string {
   if (seqs.length === 1) return m.at_event({ seq: seqs[0] ?? 0 });
   const shown = m.at_events({ list: seqs.slice(0, SHOWN).join(m.list_comma()) });
   return seqs.length > SHOWN ? `${shown} ${m.and_more({ count: seqs.length - SHOWN })}` : shown;

@@ -1,15 +1,15 @@
-import { linesOf, outsideFormulas, withoutPictures } from './formulas.ts';
+import { splitTextLines, maskFormulas, withoutPictures } from './formulas.ts';
 
 /** Code or emphasis, with the character before it. */
 const MARKED = /`[^`]+`|(^|[^\w)])(\*\*)[^*]+\*\*|(^|\s)\*[^\s*][^*]*\*/g;
 
 /** Names a slide or a question in a list by its first line, without the markup. It avoids the lexer, so phones needn't load it. */
 export function firstLine(markdown: string): string {
-  const first = linesOf(withoutPictures(markdown)).find((one) => !/^\s*(```|~~~|[\s*_-]*$)/.test(one)) ?? '';
+  const first = splitTextLines(withoutPictures(markdown)).find((one) => !/^\s*(```|~~~|[\s*_-]*$)/.test(one)) ?? '';
   const line = first.replaceAll(/^\s*>/.test(first) ? /\n[\s>]*/g : /\n\s*/g, ' ').replace(/^\s*(#+|>|[-*+])\s+/, '');
   let plain = '';
   let from = 0;
-  for (const found of outsideFormulas(line).matchAll(MARKED)) {
+  for (const found of maskFormulas(line).matchAll(MARKED)) {
     const [whole, beforeStrong, mark = '*', beforeEmphasis = ''] = found;
     const start = found.index + (beforeStrong ?? beforeEmphasis).length;
     const end = found.index + whole.length;

@@ -79,7 +79,7 @@ export function splitFormulas(
  * Masks each formula with a word of the same length, so that the positions of other markup can be found. The word's
  * letter isn't ASCII, so that a star beside it doesn't look like a product.
  */
-export function outsideFormulas(text: string, counts?: (formula: string, before: string) => boolean): string {
+export function maskFormulas(text: string, counts?: (formula: string, before: string) => boolean): string {
   return splitFormulas(text, counts)
     .map((part, i) => (i % 2 === 0 ? part : 'é'.repeat(part.length)))
     .join('');
@@ -92,8 +92,8 @@ function isTwoPrices(formula: string, before: string): boolean {
 }
 
 /** The text's lines. Those that a formula spans count as one. */
-export function linesOf(text: string): readonly string[] {
-  const outside = outsideFormulas(text, (formula, before) => !isTwoPrices(formula, before));
+export function splitTextLines(text: string): readonly string[] {
+  const outside = maskFormulas(text, (formula, before) => !isTwoPrices(formula, before));
   return Array.from(`${outside}\n`.matchAll(/([^\n]*)\n/g), ({ 1: line = '', index }) =>
     text.slice(index, index + line.length),
   );

@@ -6,7 +6,7 @@ import { chapterTitle } from './course.ts';
 import { localized } from './lesson-texts.ts';
 import { sentences } from './text.ts';
 
-export function taskWords(task: Task): string {
+export function homeworkTaskWords(task: Task): string {
   if (task.kind === 'puzzles') return m.homework_puzzles({ count: task.puzzles.length });
   if ('inARow' in task) return m.homework_concepts({ count: task.concepts.length });
   if (task.kind !== 'course') return m.homework_questions({ count: task.count });
@@ -16,7 +16,7 @@ export function taskWords(task: Task): string {
 }
 
 /** How a task is done and marked, for a student who is about to begin. */
-export function taskRules(task: Task): string {
+export function taskRulesWords(task: Task): string {
   if ('inARow' in task) return m.homework_mastery_how({ inARow: task.inARow });
   if (task.kind === 'own')
     return task.sealed ? sentences([m.quiz_first_counts(), m.homework_sealed()]) : m.homework_own_how();
@@ -27,7 +27,7 @@ export function taskRules(task: Task): string {
 
 /** What is assigned, regardless of the instructor's title. */
 export function homeworkWords(homework: HomeworkSummary): string {
-  return 'task' in homework ? taskWords(homework.task) : localized(homework.lesson.title);
+  return 'task' in homework ? homeworkTaskWords(homework.task) : localized(homework.lesson.title);
 }
 
 export function homeworkTitle(homework: HomeworkSummary): string {

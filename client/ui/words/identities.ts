@@ -16,7 +16,7 @@ export function withIdentifier(name: string, entry: Identifiers | undefined): st
   return [name, ...(entry === undefined ? [] : identifiersOf(entry).slice(0, 1))].join(' · ');
 }
 
-export function recordLabel(record: RecordView): string {
+export function studentRecordLabel(record: RecordView): string {
   return withIdentifier(record.name ?? m.room_nameless(), record);
 }
 

@@ -2,8 +2,8 @@
 import type { GoalResult } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal, Lesson } from '../../../shared/learning/lessons/lesson.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { saidIn } from './lesson-texts.ts';
-import { factsOfGoal, goalWords } from './lessons.ts';
+import { withLang } from './lesson-texts.ts';
+import { goalTextParams, lessonGoalWords } from './lessons.ts';
 import type { Headline } from './protocol-words.ts';
 import { capitalised } from './text.ts';
 import { messageFor } from './by-id.ts';
@@ -24,7 +24,7 @@ export function goalsHeadline({ lesson, goals, acted }: Played, success: string,
   if (missed.length > 0)
     return { words: acted ? (failure ?? failureWords(missed) ?? success) : m.headline_idle(), won: false };
   if (goals.some(({ reached }) => reached === null)) return { words: m.lesson_over(), won: null };
-  return { ...(lesson.headline === undefined ? { words: success } : saidIn(lesson.headline)), won: true };
+  return { ...(lesson.headline === undefined ? { words: success } : withLang(lesson.headline)), won: true };
 }
 
 /** Null if only a closing question was missed, which says nothing about the game. */
@@ -35,8 +35,8 @@ function failureWords(missed: readonly Goal['kind'][]): string | null {
 }
 
 /** Names a goal, or says how it was missed. A player who made no move gets only the name. */
-export function reachedWords({ goal, reached }: GoalResult, acted: boolean): string {
-  if (reached !== false || !acted) return capitalised(goalWords(goal));
-  const facts = factsOfGoal(goal);
+export function goalResultWords({ goal, reached }: GoalResult, acted: boolean): string {
+  if (reached !== false || !acted) return capitalised(lessonGoalWords(goal));
+  const facts = goalTextParams(goal);
   return messageFor(`goal_${facts.kind}_missed`, facts);
 }

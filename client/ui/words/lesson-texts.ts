@@ -17,7 +17,7 @@ function textbookWording(text: Text): string | undefined {
   return isBuiltIn ? terms.wording(language.locale)?.lessons[text[language.locale] ?? ''] : undefined;
 }
 
-export function saidIn(text: Text): Said {
+export function withLang(text: Text): Said {
   const { en, zh } = text;
   const [own, other, tag] = language.locale === 'zh' ? [zh, en, 'en'] : [en, zh, 'zh-CN'];
   return own === undefined
@@ -26,5 +26,5 @@ export function saidIn(text: Text): Said {
 }
 
 export function localized(text: Text): string {
-  return saidIn(text).words;
+  return withLang(text).words;
 }

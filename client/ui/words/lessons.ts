@@ -9,19 +9,19 @@ export function roleWords(role: Role, cast: Cast): string {
 }
 
 /** The parameters of a goal's messages. A delay with a budget has messages of its own. */
-export function factsOfGoal(goal: Goal) {
+export function goalTextParams(goal: Goal) {
   if (goal.kind === 'break') return { ...goal, name: ruleWords(goal.rule) };
   if (goal.kind !== 'delay') return goal;
   const kind = goal.budget === undefined ? 'delay' : 'budget';
   return { ...goal, kind, seconds: Math.round(goal.for / 1000) } as const;
 }
 
-export function goalWords(goal: Goal): string {
-  const facts = factsOfGoal(goal);
+export function lessonGoalWords(goal: Goal): string {
+  const facts = goalTextParams(goal);
   return messageFor(`lesson_goal_${facts.kind}`, facts);
 }
 
 /** A goal's text before the game ends. It hides the time to be chosen, which the players must find out. */
-export function aimWords(goal: Goal): string {
-  return goal.kind === 'chosen' ? m.lesson_goal_consensus() : goalWords(goal);
+export function openGoalWords(goal: Goal): string {
+  return goal.kind === 'chosen' ? m.lesson_goal_consensus() : lessonGoalWords(goal);
 }

@@ -2,16 +2,16 @@ import type { AttemptOutcome } from '../../../shared/class/marks/marks.ts';
 import type { MarkKind, SchemeField } from '../../../shared/class/model/marks.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 
-export function markWords(kind: MarkKind): string {
+export function markKindWords(kind: MarkKind): string {
   return kind === 'understanding' ? m.marks_understanding() : m.grades_part();
 }
 
 /** How a set of questions is marked. */
-export function schemeWords({ scheme }: SchemeField): string {
+export function markingSchemeWords({ scheme }: SchemeField): string {
   return scheme ? m.marks_blanks_free() : m.marks_graded_rule();
 }
 
-export function outcomeWords(outcome: AttemptOutcome): string {
+export function attemptOutcomeWords(outcome: AttemptOutcome): string {
   return {
     right: m.marks_outcome_right,
     wrong: m.marks_outcome_wrong,

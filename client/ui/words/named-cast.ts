@@ -18,7 +18,7 @@ export interface NamedCast extends Cast {
   readonly sentence: (text: string) => string;
 }
 
-export function namesAt({ seats }: Pick<RoomView, 'seats'>): Names {
+export function seatNamesOf({ seats }: Pick<RoomView, 'seats'>): Names {
   return new Map(
     seats.flatMap(({ seat, name, program }) =>
       name === null ? [] : [[seat, program ? m.lobby_program() : name] as const],
@@ -34,6 +34,6 @@ export function namedCast(cast: Cast, names: Names = new Map()): NamedCast {
 }
 
 /** "general 2 to officer 1". */
-export function wayWords({ from, to }: Pick<Letter, 'from' | 'to'>, { label }: Cast): string {
+export function fromToWords({ from, to }: Pick<Letter, 'from' | 'to'>, { label }: Cast): string {
   return m.letter_way({ from: label(from), to: label(to) });
 }

@@ -1,10 +1,10 @@
 import { m } from '../../platform/i18n/generated/messages.js';
-import { isAlone } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 import type { RecentPlace } from '../../platform/net/recent-places.ts';
 
 /** The text of a link back to a room or a class. A solo room's code means nothing to its player. */
-export function backWords({ kind, code }: Pick<RecentPlace, 'kind' | 'code'>): string {
-  if (isAlone(code)) return m.back_to_campaign();
+export function backLinkWords({ kind, code }: Pick<RecentPlace, 'kind' | 'code'>): string {
+  if (isSoloCode(code)) return m.back_to_campaign();
   return (kind === 'room' ? m.back_to_room : m.desk_back_to)({ code: formatCode(code) });
 }

@@ -24,7 +24,7 @@ const ENTRIES = new Map<unknown, (params: { number: number }) => string>([
 ]);
 const LONGEST_FIELD = 40;
 
-export function planFaultWords(fault: AgendaFault | FileFault): string {
+export function agendaFaultWords(fault: AgendaFault | FileFault): string {
   if (!('path' in fault)) return fileFaultWords(fault);
   return placed(fault.path, sentenceOf(fault));
 }
@@ -39,7 +39,7 @@ const IN_FORM: Partial<Record<AgendaFault['code'], () => string>> = {
 };
 
 /** Describes a fault for the editor. It omits the file's field names, which the editor's fields don't use. */
-export function formFaultWords(fault: AgendaFault): string {
+export function agendaFormFaultWords(fault: AgendaFault): string {
   const { code, path } = fault;
   const entries = path.filter((key, i) => typeof key === 'number' || (ENTRIES.has(key) && i + 1 < path.length));
   return placed(entries, IN_FORM[code]?.() ?? sentenceOf(fault));

@@ -86,7 +86,7 @@ export function defineCast(own: Pick<Cast, 'outline' | 'title'> & Partial<Cast>)
 }
 
 /** What a letter says, short enough for a card: "promise #4" over "reports #2 07:00". */
-export interface Face {
+export interface LetterFace {
   readonly title: string;
   readonly detail?: string | undefined;
 }
@@ -95,7 +95,7 @@ export interface Face {
 export interface Words {
   readonly cast: Cast;
   readonly letter: (letter: Letter) => string;
-  readonly face: (letter: Letter) => Face;
+  readonly face: (letter: Letter) => LetterFace;
   readonly kind: (letter: Letter) => string;
   readonly notebook: (notebook: object) => string;
   /** Describes an event that the default wording would attribute to the wrong player. Null for any other. */

@@ -1,7 +1,7 @@
 /** A balancer finds the server of a page by the address of its socket. */
 import { Manager } from 'socket.io-client';
 import { expect, test, vi } from 'vitest';
-import { lookAt } from '../../../client/platform/net/join-requests.ts';
+import { lookUpCode } from '../../../client/platform/net/join-requests.ts';
 import { openSocket } from '../../../client/platform/net/open-socket.ts';
 import * as socket from '../../../client/platform/net/socket-interface.ts';
 import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
@@ -24,7 +24,7 @@ test('a room’s socket sends the room’s code as `home`, or its class’s code
   expect(await queryFor(code)).toEqual({ home: code, version: WIRE_VERSION });
   const line = new FakeLine();
   vi.spyOn(socket, 'connectSocket').mockReturnValueOnce(line);
-  const looked = lookAt(code);
+  const looked = lookUpCode(code);
   line.open();
   await line.flush();
   line.take('look').answer({ ok: true, room: { code, phase: 'lobby', armies: 3, free: 6 }, home: 'CCCC33' });

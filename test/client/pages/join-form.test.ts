@@ -8,12 +8,12 @@ import JoinForm from '../../../client/pages/home/JoinForm.svelte';
 import {
   forgetPlace,
   recallName,
-  recallPerson,
-  rememberPerson,
+  recallHomeworkName,
+  rememberHomeworkName,
   roomCredentials,
 } from '../../../client/platform/net/credentials.ts';
 import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
-import { tabMemory } from '../../../client/platform/browser/storage.ts';
+import { tabStorage } from '../../../client/platform/browser/storage.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
 const lines = fakeLines();
@@ -196,12 +196,16 @@ test.each([
   ['Bo', null, null],
   ['Ann', 'Ann', 'sheet'],
 ])('homework opens under the typed name in a browser that %s last used', async (last, person, sheet) => {
-  rememberPerson(CODE, last);
-  tabMemory.remember(`worksheet/${CODE}/1`, 'sheet');
+  rememberHomeworkName(CODE, last);
+  tabStorage.remember(`worksheet/${CODE}/1`, 'sheet');
   await turnedAway({ homework: HOMEWORK }, 'name-taken');
   classCredentials.remember({ code: CODE, token: TOKEN }, 'Cy');
   addEventListener('click', (event) => event.preventDefault(), { once: true });
   await fireEvent.click(screen.getByRole('link', { name: 'Week 1' }));
-  expect([recallName(), recallPerson(CODE), tabMemory.recall(`worksheet/${CODE}/1`)]).toEqual(['Ann', person, sheet]);
+  expect([recallName(), recallHomeworkName(CODE), tabStorage.recall(`worksheet/${CODE}/1`)]).toEqual([
+    'Ann',
+    person,
+    sheet,
+  ]);
   expect(classCredentials.recall(CODE)).toBeNull();
 });

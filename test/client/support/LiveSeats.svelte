@@ -1,7 +1,7 @@
 <script lang="ts">
   import { providePresence } from '../../../client/ui/board/absence.ts';
   import Board from '../../../client/ui/board/Board.svelte';
-  import { namesAt } from '../../../client/ui/words/named-cast.ts';
+  import { seatNamesOf } from '../../../client/ui/words/named-cast.ts';
   import { provideCast } from '../../../client/ui/parts/cast.ts';
   import Absences from '../../../client/game/seat/Absences.svelte';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
@@ -11,7 +11,7 @@
 
   provideCast(
     () => view,
-    () => namesAt(view),
+    () => seatNamesOf(view),
   );
   providePresence(() => view.seats);
 </script>

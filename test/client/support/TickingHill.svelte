@@ -1,10 +1,10 @@
 <script lang="ts">
   // Without a query, tests get an empty stand-in for the hill.
   import Hill from '../../../client/ui/board/Hill.svelte?drawn';
-  import { Ticking } from '../../../client/ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../client/ui/parts/ticking.svelte.ts';
 
   /** As on a seat, the hill's shape is derived from a clock, but no tick changes it. */
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const size = $derived(clock.now < Infinity ? 200 : 0);
 </script>
 

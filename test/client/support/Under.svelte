@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import DebriefPages from '../../../client/pages/DebriefPages.svelte';
-  import type { DebriefFollow } from '../../../client/platform/net/debrief-follow.svelte.ts';
+  import type { DebriefFollower } from '../../../client/platform/net/debrief-follow.svelte.ts';
 
   /** A debrief, and under it the offer and a field to write into. */
   interface Props {
-    debrief: DebriefFollow;
+    debrief: DebriefFollower;
     name: string;
     playing: boolean | null;
     offered: () => string;

@@ -2,7 +2,7 @@
 import { cleanup, render, OFFERED } from './render.ts';
 import { tick } from 'svelte';
 import { onTestFinished, vi } from 'vitest';
-import { AloneSession, type AloneDeps } from '../../../client/platform/net/alone/alone-request-handlers.ts';
+import { SoloSession, type SoloDeps } from '../../../client/platform/net/alone/alone-request-handlers.ts';
 import type { WorkerMessage } from '../../../client/platform/net/alone-worker-messages.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
 import type { ClientSocket } from '../../../client/platform/net/socket-interface.ts';
@@ -50,7 +50,7 @@ export async function soloLesson(
     clock,
     `seed of ${played.id}`,
   );
-  const deps: AloneDeps = { host, tokenHash: (token) => `hash of ${token}` };
+  const deps: SoloDeps = { host, tokenHash: (token) => `hash of ${token}` };
   const settings = { ...lessonRoomSettings(protocolIn(PROTOCOLS, played), played, isOwn), ...further };
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });
   if (!opened.ok) throw new Error(opened.code);
@@ -102,7 +102,7 @@ export async function quiet(): Promise<void> {
 }
 
 /** Stands in for the channel between a page and the worker that runs its solo games. */
-export function socketTo(deps: AloneDeps): ClientSocket {
+export function socketTo(deps: SoloDeps): ClientSocket {
   const listeners = new Map<string, (...args: readonly unknown[]) => void>();
   const answers: ((answer: never) => void)[] = [];
   const receive = (message: WorkerMessage): void => {
@@ -114,7 +114,7 @@ export function socketTo(deps: AloneDeps): ClientSocket {
     postMessage: (message: WorkerMessage) => void Promise.resolve(structuredClone(message)).then(receive),
     close: () => undefined,
   };
-  new AloneSession(port as unknown as MessagePort, deps);
+  new SoloSession(port as unknown as MessagePort, deps);
   const socket = {
     connected: false,
     active: false,

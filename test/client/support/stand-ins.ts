@@ -27,7 +27,7 @@ export function fakeLines(): readonly FakeLine[] {
   return lines;
 }
 
-type WayTo = Exclude<keyof typeof navigation, 'route' | 'searchOf' | 'startRouter'>;
+type WayTo = Exclude<keyof typeof navigation, 'route' | 'queryParam' | 'startRouter'>;
 
 const isWay = (name: string): name is WayTo => /^(go|show)/.test(name);
 
@@ -37,7 +37,7 @@ export function fakeWays(params: Readonly<Record<string, string>> = {}): Readonl
   const ways = Object.fromEntries(names.map((name) => [name, vi.fn()])) as Record<WayTo, Mock>;
   beforeEach(() => {
     vi.spyOn(navigation.route, 'params', 'get').mockReturnValue(params);
-    vi.spyOn(navigation, 'searchOf').mockImplementation((name) => new URLSearchParams(location.search).get(name));
+    vi.spyOn(navigation, 'queryParam').mockImplementation((name) => new URLSearchParams(location.search).get(name));
     for (const name of names)
       vi.spyOn(navigation, name).mockImplementation(ways[name].mockReset().mockResolvedValue(null));
   });

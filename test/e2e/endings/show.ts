@@ -9,7 +9,7 @@ import { language } from '../../../client/platform/i18n/language.svelte.ts';
 import BattleDawn from '../../../client/protocols/paxos/judge/BattleDawn.svelte';
 import { revealOf } from '../../../client/protocols/paxos/judge/reveal.ts';
 import { storyOf } from '../../../client/protocols/paxos/judge/story.ts';
-import { SYMBOLS } from '../../../client/ui/parts/symbols.ts';
+import { SVG_SYMBOLS } from '../../../client/ui/parts/symbols.ts';
 import { namedCast } from '../../../client/ui/words/named-cast.ts';
 import { accountOf } from '../../../shared/protocols/paxos/account/account.ts';
 import { analyseGame } from '../../../shared/protocols/paxos/account/ballots.ts';
@@ -42,5 +42,5 @@ function showDawn({ record, people, red = null, predictions = [], locale }) {
   return revealOf(dawnSummaryOf(analyseGame(index, verdict), account).table, story.battle).scenes;
 }
 
-document.body.insertAdjacentHTML('beforeend', SYMBOLS);
+document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
 Object.assign(globalThis, { showDawn, goTo: (time) => (now = time) });

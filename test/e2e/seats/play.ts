@@ -10,7 +10,7 @@ import { RedGame } from '../../../client/game/model/red-army-game.svelte.ts';
 import RedTable from '../../../client/game/red-army/RedTable.svelte';
 import { language } from '../../../client/platform/i18n/language.svelte.ts';
 import MarchSeat from '../../../client/protocols/paxos/march/seat/Seat.svelte';
-import { SYMBOLS } from '../../../client/ui/parts/symbols.ts';
+import { SVG_SYMBOLS } from '../../../client/ui/parts/symbols.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { newRedactor } from '../../../shared/engine/game/evolve.ts';
 import { nextMarchMove, DEFAULT_STRATEGY } from '../../../shared/protocols/paxos/march/bots.ts';
@@ -212,5 +212,5 @@ async function lateReports({ armies, reports, locale }) {
   return [...document.querySelectorAll('.stamp')].map(({ dataset }) => dataset.move);
 }
 
-document.body.insertAdjacentHTML('beforeend', SYMBOLS);
+document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
 Object.assign(globalThis, { playSeat, lateReports });

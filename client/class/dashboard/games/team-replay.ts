@@ -5,7 +5,7 @@
 import type { BlockedMove } from '../../../../shared/class/marks/blocked-moves.ts';
 import type { Connection } from '../../../platform/net/connection.svelte.ts';
 import type { Credential } from '../../../platform/net/credentials.ts';
-import { once } from '../../../platform/net/join-requests.ts';
+import { askOnce } from '../../../platform/net/join-requests.ts';
 import { openSocket } from '../../../platform/net/open-socket.ts';
 import { withRetry } from '../../../platform/net/retry-when-busy.ts';
 import { TEMPORARY } from '../../../replay/library/room-games.ts';
@@ -48,7 +48,7 @@ export function fetchTeamReplay(desk: Credential, session: string): Promise<Fetc
   }
 
   return Promise.race([
-    once(ask, openSocket(desk.code, true)),
+    askOnce(ask, openSocket(desk.code, true)),
     new Promise<Fetched>((resolve) => void setTimeout(resolve, PATIENCE_MS, 'unreachable')),
   ]);
 }

@@ -26,7 +26,7 @@
   import TextField from '../../../ui/parts/TextField.svelte';
   import { deadlineWords } from '../../../ui/words/dates.ts';
   import { cellWordsInFull, columnWords } from '../../../ui/words/gradebook.ts';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markKindWords } from '../../../ui/words/marks.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import DeadlineField from '../../meetings/DeadlineField.svelte';
   import { markIn } from '../uploaded-marks/marks-sheet.ts';
@@ -192,7 +192,7 @@
 <form class="stack-2" novalidate bind:this={form} onsubmit={submit} oninput={() => (isEdited = true)}>
   <div class="marks side-by-side">
     {#each hasOneMark ? MARK_KINDS.slice(0, 1) : MARK_KINDS as kind (kind)}
-      {@const title = hasOneMark ? m.upload_mark() : markWords(kind)}
+      {@const title = hasOneMark ? m.upload_mark() : markKindWords(kind)}
       <div class="stack-1">
         <p id="{uid}-{kind}-computed">
           <b>{title}</b><br />{(hasOneMark ? m.upload_computed : m.book_computed)({ mark: computedWords(kind) })}

@@ -16,19 +16,19 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Fold from '../../../ui/parts/Fold.svelte';
-  import { conceptWords, namedRules } from '../../../ui/words/by-id.ts';
+  import { conceptWords, ruleListWords } from '../../../ui/words/by-id.ts';
   import { dateWords } from '../../../ui/words/dates.ts';
   import { withIdentifier } from '../../../ui/words/identities.ts';
   import RestartHomework from '../students/RestartHomework.svelte';
   import AdjustmentForm from './AdjustmentForm.svelte';
   import CorrectKey from '../../results/CorrectKey.svelte';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { cellWordsInFull, columnWords } from '../../../ui/words/gradebook.ts';
   import ItemResults from './ItemResults.svelte';
   import MarkFigures from './MarkFigures.svelte';
   import MarkHistory from './MarkHistory.svelte';
   import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markKindWords } from '../../../ui/words/marks.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One student's meeting or homework: the marks, the instructor's adjustments, and the evidence. */
@@ -40,7 +40,7 @@
   let { model, view, book, row, column, concept, isGone, refresh, onclose }: Props = $props();
 
   const { scope, part, hasOneMark } = $derived(traitsOf(column));
-  const work = new Fetched(
+  const work = new LiveQuery(
     () => model.request('evidence', { scope: scope ?? { meeting: 0 }, who: row.record }),
     () => scope && `${row.record} ${view.marking.changes} ${view.records.changes}`,
     { pause: () => 1000 },
@@ -48,7 +48,7 @@
 
   const assignment = $derived(view.assignments.find((one) => homeworkColumnId(one.assignment) === column.id));
   const lesson = $derived(assignment && 'lesson' in assignment ? assignment.assignment : null);
-  const results = new Fetched(
+  const results = new LiveQuery(
     () => model.request('results', { assignment: lesson ?? 0 }),
     () => (lesson === null ? null : view.marking.changes),
     { pause: () => 1000 },
@@ -66,7 +66,7 @@
     const markOf = (kind: MarkKind) => cellWordsInFull(cellOf(book, row, book.columns.indexOf(column), kind), column);
     if (hasOneMark) return [[m.upload_mark(), markOf(book.gradeBy)]];
     const weakest = work.answer?.marks.weakest[0];
-    const marks = MARK_KINDS.map((kind) => [markWords(kind), markOf(kind)] as const);
+    const marks = MARK_KINDS.map((kind) => [markKindWords(kind), markOf(kind)] as const);
     return weakest === undefined ? marks : [...marks, [m.book_weakest(), conceptWords(weakest)]];
   });
 
@@ -112,7 +112,7 @@
                 {@const rules = result.broken.flatMap(({ rule }) => (isMistakeIn(outline, rule) ? [rule] : []))}
                 {m.assign_goals({ count: result.goals.filter(Boolean).length, all: result.goals.length })} ·
                 {dashboard?.outcomes[result.outcome]?.()} ·
-                {rules.length === 0 ? m.dawn_star_clean() : m.board_slips({ rules: namedRules(rules) })}
+                {rules.length === 0 ? m.dawn_star_clean() : m.board_slips({ rules: ruleListWords(rules) })}
               {/if}
             </p>
             {#if replay !== null}

@@ -13,9 +13,9 @@
   import ConceptCells, { conceptColumns } from '../../results/ConceptCells.svelte';
   import OwnResults from '../../results/OwnResults.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
-  import { markWords, schemeWords } from '../../../ui/words/marks.ts';
+  import { markKindWords, markingSchemeWords } from '../../../ui/words/marks.ts';
   import { marksFor } from './column-details.ts';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from '../../results/MarksGrid.svelte';
   import { columnWords } from '../../../ui/words/gradebook.ts';
@@ -40,7 +40,7 @@
   const protocols = offeredProtocols();
 
   /** The results by concept are refetched whenever the gradebook is, so the two stay in step. */
-  const fetched = new Fetched(
+  const fetched = new LiveQuery(
     () => model.request('marks', { scope: traitsOf(column).scope }),
     () => book,
   );
@@ -58,7 +58,7 @@
   const columns = $derived([
     ...MARK_KINDS.map((kind): GridColumn => ({
       id: kind,
-      name: markWords(kind),
+      name: markKindWords(kind),
       value: (row) => cellOf(book, row, index, kind).grade,
     })),
     ...conceptColumns(concepts, diagnosis),
@@ -67,7 +67,7 @@
   function understandingRule(): string {
     if (isMastery) return m.assign_rule_mastery();
     const some = everyone.find(({ graded }) => graded !== undefined);
-    if (some) return sentences([homework === undefined ? m.book_ticket_rule() : '', schemeWords(some)]);
+    if (some) return sentences([homework === undefined ? m.book_ticket_rule() : '', markingSchemeWords(some)]);
     if (homework === undefined) return m.marks_understanding_rule();
     if ('lesson' in homework) return sentences([m.marks_understanding_rule(), m.marks_first_attempt()]);
     if (homework.task.kind === 'course') return m.assign_rule_course();

@@ -11,7 +11,7 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
   import { withIdentifier } from '../../../ui/words/identities.ts';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markKindWords } from '../../../ui/words/marks.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { fetchDetails } from './column-details.ts';
   import { canvasTitle, columnTitle, gradeFile, type FileOptions, type Omission } from './grade-files.ts';
@@ -155,7 +155,7 @@
   {:else}
     <Choice
       legend={m.book_export_mark()}
-      options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
+      options={MARK_KINDS.map((mark) => [mark, markKindWords(mark)])}
       value={gradeBy}
       onchange={(mark: MarkKind) => ([gradeBy, isSaved] = [mark, false])}
     />

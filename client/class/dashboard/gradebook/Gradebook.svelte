@@ -14,7 +14,7 @@
   import type { ClassModel, DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markKindWords } from '../../../ui/words/marks.ts';
   import { fitsSearch } from '../students/search.ts';
   import StudentDialog from '../students/StudentDialog.svelte';
   import UploadDialog from '../uploaded-marks/UploadDialog.svelte';
@@ -110,7 +110,7 @@
     return [
       ...averaged.map((mark): GridColumn => ({
         id: mark,
-        name: mark === gradeBy ? m.term_average() : markWords(mark),
+        name: mark === gradeBy ? m.term_average() : markKindWords(mark),
         value: (row) => averageOf(shown, row, mark),
       })),
       ...shown.columns.map((column, i): GridColumn => ({
@@ -172,7 +172,7 @@
         <Choice
           inline
           legend={m.book_show()}
-          options={MARK_KINDS.map((mark) => [mark, markWords(mark)])}
+          options={MARK_KINDS.map((mark) => [mark, markKindWords(mark)])}
           value={kind}
           onchange={(mark: MarkKind) => (lookedAt = mark)}
         />

@@ -3,7 +3,7 @@
   import { COURSE_ITEMS } from '../../../../shared/learning/course/course.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { itemTitle } from '../../../ui/words/course.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
@@ -18,7 +18,7 @@
   }
   let { model, book, rows, assignment, items }: Props = $props();
 
-  const results = new Fetched(
+  const results = new LiveQuery(
     () => model.request('results', { assignment }),
     () => book,
   );

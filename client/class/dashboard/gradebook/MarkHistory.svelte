@@ -14,7 +14,7 @@
     if (uploaded !== undefined)
       words.push(uploaded === null ? m.history_no_upload() : m.upload_computed({ mark: uploaded }));
     for (const field of MARK_KINDS) {
-      const [kind, mark] = [traitsOf(column).hasOneMark ? m.history_one_mark() : markWords(field), change[field]];
+      const [kind, mark] = [traitsOf(column).hasOneMark ? m.history_one_mark() : markKindWords(field), change[field]];
       if (mark !== undefined) words.push(mark === null ? m.history_no_mark({ kind }) : m.history_mark({ kind, mark }));
     }
     if (excused !== undefined) words.push(excused ? m.book_excused() : m.history_no_excuse());
@@ -33,16 +33,16 @@
   import type { MarkChange } from '../../../../shared/class/students/mark-history.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { deadlineWords } from '../../../ui/words/dates.ts';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markKindWords } from '../../../ui/words/marks.ts';
   import { teacherName } from '../team/team-words.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Who has changed one cell of the gradebook, and when. The latest change is first. */
   let { model, view, record, column }: DeskProps & { record: RecordId; column: GradebookColumn } = $props();
 
-  const history = new Fetched(
+  const history = new LiveQuery(
     () => model.request('markHistory', { record, column: column.id }),
     () => `${record} ${view.marking.changes} ${view.records.changes}`,
     { pause: () => 1000 },

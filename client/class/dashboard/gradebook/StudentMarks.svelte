@@ -3,11 +3,11 @@
   import { averageOf, cellOf, isCounted, weightedTotalOf, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import { cellWords, columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markKindWords } from '../../../ui/words/marks.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { attendanceOver } from './attendance.ts';
   import { fetchWeakest } from './column-details.ts';
@@ -30,7 +30,7 @@
   const row = $derived(book?.rows.find((one) => [one, ...one.merged].some((part) => part.record === record)));
 
   const scopes = $derived(book?.columns.flatMap((column, i) => (row?.marks[i] && traitsOf(column).scope) ?? []) ?? []);
-  const weakest = new Fetched(
+  const weakest = new LiveQuery(
     () => fetchWeakest(model.request, scopes, row?.record ?? record),
     () => JSON.stringify(row?.marks),
   );
@@ -74,7 +74,7 @@
     <thead class="small muted">
       <tr>
         <td></td>
-        {#each MARK_KINDS as kind (kind)}<th scope="col">{markWords(kind)}</th>{/each}
+        {#each MARK_KINDS as kind (kind)}<th scope="col">{markKindWords(kind)}</th>{/each}
       </tr>
     </thead>
     <tbody>

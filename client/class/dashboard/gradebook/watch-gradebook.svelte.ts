@@ -1,12 +1,12 @@
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { isRunning } from './running-meeting.ts';
 
 /** The class's gradebook, which stays current while the calling component is mounted. */
 export function watchGradebook(of: () => { readonly model: ClassModel; readonly view: DashboardView }) {
   const { model, view } = $derived(of());
-  return new Fetched(
+  return new LiveQuery(
     () => model.request('gradebook', {}),
     // The refetch key is a single string, because the view is replaced much more often than any of these values changes.
     () => {

@@ -4,7 +4,7 @@
   import { rootClass } from '../../../platform/browser/root-class.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { currentKey } from '../../meetings/meeting-list.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
@@ -42,7 +42,7 @@
 
   // svelte-ignore state_referenced_locally (another class makes another page)
   const pace = new Pace(model, () => meeting, showStep);
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const since = $derived(Math.max(0, clock.now - model.seenAt));
   const { steps, at, elapsed } = $derived(view.agenda);
   const title = $derived(steps[at] === undefined ? '' : titleOf(steps[at]));

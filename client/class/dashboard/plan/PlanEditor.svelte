@@ -13,9 +13,9 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import MoveButtons from '../../../ui/parts/MoveButtons.svelte';
   import { OFFERED_KINDS, titleOf, viewsOf } from '../../steps/table.ts';
-  import { stepName } from '../../../ui/words/by-id.ts';
+  import { agendaStepName } from '../../../ui/words/by-id.ts';
   import { localized } from '../../../ui/words/lesson-texts.ts';
-  import { formFaultWords } from '../../../ui/words/plan-faults.ts';
+  import { agendaFormFaultWords } from '../../../ui/words/plan-faults.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { listed } from '../../../ui/words/text.ts';
   import { storedEdits, type Edits } from '../../model/unsaved-plan.ts';
@@ -107,7 +107,7 @@
     if (fault === null) return true;
     const step = steps[Number(fault.path[0])];
     if (step !== undefined) open = checked = stepKeyOf(step);
-    said = { words: formFaultWords(fault), kind: 'fault', step: step?.id };
+    said = { words: agendaFormFaultWords(fault), kind: 'fault', step: step?.id };
     await focus(step === undefined ? '.said' : '.fields > [role=alert]');
     // If a field shows its own error, focus it and drop the general message.
     if (step !== undefined && root?.querySelector(INVALID)) await focus(INVALID).then(() => (said = null));
@@ -155,7 +155,7 @@
         </label>
         {#each kinds as kind (kind)}
           <button class="button entry" type="button" onclick={({ detail }) => detail > 1 || add(kind)}>
-            {stepName(kind)} <small class="small muted">{viewsOf({ kind }).about()}</small>
+            {agendaStepName(kind)} <small class="small muted">{viewsOf({ kind }).about()}</small>
           </button>
         {/each}
       </div>

@@ -6,10 +6,10 @@
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { planFaultWords } from '../../../ui/words/plan-faults.ts';
+  import { agendaFaultWords } from '../../../ui/words/plan-faults.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import type { draftOf } from './plan-draft.ts';
-  import { downloadPictures, uploadHere } from '../../../platform/net/pictures.ts';
+  import { downloadPictures, providedUpload } from '../../../platform/net/pictures.ts';
   import FileButton from '../../material/FileButton.svelte';
 
   interface Props extends DeskProps {
@@ -22,7 +22,7 @@
   let { model, view, draft, check, onload, say }: Props = $props();
 
   const protocols = classProtocols();
-  const upload = uploadHere();
+  const upload = providedUpload();
 
   async function save(): Promise<void> {
     if (!(await check())) return;
@@ -46,9 +46,9 @@
     const refuse = (reason: string): void => say(m.plan_file_refused({ name: file.name, reason }), 'fault');
     try {
       const tooLarge = sizeFault('plan', file.size);
-      if (tooLarge !== null) return refuse(planFaultWords(tooLarge));
+      if (tooLarge !== null) return refuse(agendaFaultWords(tooLarge));
       const read = readAgendaFile(protocols, new Uint8Array(await file.arrayBuffer()));
-      if (!read.ok) return refuse(planFaultWords(read.fault));
+      if (!read.ok) return refuse(agendaFaultWords(read.fault));
       const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
       if (isLate) return refuse(m.plan_file_begun({ protocol: protocolIn(protocols, read.plan).cast.title() }));
       for (const data of Object.values(read.pictures)) {

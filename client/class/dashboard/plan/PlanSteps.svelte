@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { keyOf } from '../../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../../platform/browser/keyboard.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { timeWords } from '../../../ui/words/dates.ts';
@@ -56,7 +56,7 @@
 <svelte:window
   onpointerdown={closeOutside}
   onfocusin={closeOutside}
-  onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && close()}
+  onkeydown={(event: KeyboardEvent) => pressedKey(event) === 'Escape' && close()}
 />
 
 <ol>

@@ -7,7 +7,7 @@
   import { textOf } from '../../steps/step-notes.ts';
   import type { EditorProps } from '../../steps/step-views.ts';
   import { notesOf, viewsOf } from '../../steps/table.ts';
-  import { stepName } from '../../../ui/words/by-id.ts';
+  import { agendaStepName } from '../../../ui/words/by-id.ts';
   import NotesField from './NotesField.svelte';
 
   /** The fields of one step: those that every step has, and its kind's own. */
@@ -34,7 +34,7 @@
   <LimitedField
     label={m.plan_edit_title()}
     most={AGENDA_LIMITS.title}
-    placeholder={stepName(step.kind)}
+    placeholder={agendaStepName(step.kind)}
     value={step.title ?? ''}
     oninput={setTitle}
   />

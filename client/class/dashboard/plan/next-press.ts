@@ -5,7 +5,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { endCommand } from '../../meetings/term.ts';
 import type { Press, AtStep } from '../../steps/step-views.ts';
 import { titleOf, viewsOf } from '../../steps/table.ts';
-import { stepName } from '../../../ui/words/by-id.ts';
+import { agendaStepName } from '../../../ui/words/by-id.ts';
 import { sentences } from '../../../ui/words/text.ts';
 import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
@@ -75,7 +75,7 @@ export function pressTo(meeting: Meeting, to: number): Press | null {
   return {
     name: resumes
       ? m.plan_next_resume()
-      : isNew && titleOf(target) === stepName(target.kind)
+      : isNew && titleOf(target) === agendaStepName(target.kind)
         ? viewsOf(target).start()
         : titleOf(target),
     about: target,

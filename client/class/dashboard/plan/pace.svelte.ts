@@ -1,7 +1,7 @@
 /** Carries out the presses of Next and Back for the dashboard and the projector, from a pointer or from a clicker. */
 import { onDestroy } from 'svelte';
 import { on } from 'svelte/events';
-import { keyOf } from '../../../platform/browser/keyboard.ts';
+import { pressedKey } from '../../../platform/browser/keyboard.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Press } from '../../steps/step-views.ts';
@@ -105,7 +105,7 @@ export class Pace {
 
   /** Handles a key from a presentation clicker if it is in `keys`, which maps each key to a direction. */
   click(event: KeyboardEvent, keys: Readonly<Record<string, 'next' | 'back'>>): void {
-    const way = keys[keyOf(event)];
+    const way = keys[pressedKey(event)];
     if (way === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     if (!event.repeat) this.take(this[way]);

@@ -4,7 +4,7 @@
   import { isTeachable } from '../../../../shared/class/protocol.ts';
   import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
   import { SimulatedStudent } from '../../../../shared/simulation/student.ts';
-  import { goHome, goToDesk } from '../../../platform/browser/navigation.ts';
+  import { goHome, goToDashboard } from '../../../platform/browser/navigation.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { meetingProtocol, classProtocols, playedProtocols } from '../../model/class-protocols.ts';
   import RehearsalBadge from '../../student/RehearsalBadge.svelte';
@@ -69,7 +69,7 @@
 
   async function leave(): Promise<void> {
     await end();
-    await (real === null ? goHome() : goToDesk(real));
+    await (real === null ? goHome() : goToDashboard(real));
   }
 
   // Reruns if the instructor changes the protocol, and the same simulated students then rejoin.

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { goToDesk } from '../../../platform/browser/navigation.ts';
+  import { goToDashboard } from '../../../platform/browser/navigation.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { markAsDemo } from '../../../platform/net/demo-class.ts';
   import type { Reply } from '../../../platform/net/response.ts';
@@ -30,7 +30,7 @@
     const reply = await openRehearsal(protocolIn(protocols, view.settings.room).outline, view, password);
     isOpening = false;
     if (reply.ok && wantsDemo) markAsDemo(reply.code);
-    if (reply.ok) await goToDesk(reply.code);
+    if (reply.ok) await goToDashboard(reply.code);
     else refusal = reply;
   }
 </script>

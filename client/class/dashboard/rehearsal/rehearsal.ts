@@ -11,7 +11,7 @@ import { forget, recall, remember } from '../../../platform/browser/storage.ts';
 import { rehearsedMeeting, rehearsedSteps } from '../../model/unsaved-plan.ts';
 import type { Credential } from '../../../platform/net/credentials.ts';
 import { forgetOwnClass, openClass, recallOwnClass } from '../../../platform/net/instructor-credentials.ts';
-import { once } from '../../../platform/net/join-requests.ts';
+import { askOnce } from '../../../platform/net/join-requests.ts';
 import { newToken } from '../../../platform/net/new-token.ts';
 import { openSocket } from '../../../platform/net/open-socket.ts';
 import type { Reply } from '../../../platform/net/response.ts';
@@ -68,8 +68,8 @@ export async function openRehearsal(
 }
 
 async function copyLesson(id: string, from: Credential, to: Credential): Promise<Reply<'teach'>> {
-  const asInstructor = <Result>({ code, token }: Credential, use: Parameters<typeof once<Result>>[0]) =>
-    once(
+  const asInstructor = <Result>({ code, token }: Credential, use: Parameters<typeof askOnce<Result>>[0]) =>
+    askOnce(
       async (connection) => {
         const entered = await connection.request('enterClass', { code, token });
         return entered.ok ? use(connection) : entered;

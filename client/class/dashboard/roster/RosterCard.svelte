@@ -5,7 +5,7 @@
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { ROLES, type Role } from './roster-columns.ts';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { groupingOf, NO_CHOICES } from './roster-groups.ts';
@@ -68,7 +68,7 @@
   const isComplete = $derived(upload.students.length > 0 && !isTooLarge);
 
   // Only the server knows who has been moved by hand, and whose earlier work an entry would get.
-  const fetched = new Fetched(
+  const fetched = new LiveQuery(
     async () => {
       const [of, request] = [uploadText, { ...upload, only, preview: true }];
       const reply = isComplete ? await withRetry(() => model.request('roster', request)) : null;

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { noteUntied, recallAccount } from '../../../platform/net/campus-account.ts';
+  import { removeAccountClass, recallAccount } from '../../../platform/net/campus-account.ts';
   import type { Credential } from '../../../platform/net/credentials.ts';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import SignInButton from '../../../ui/parts/SignInButton.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { listed } from '../../../ui/words/text.ts';
@@ -12,7 +12,7 @@
   /** Ties the class to the campus account of this member of the team. */
   let { model, place }: { model: ClassModel; place: Credential } = $props();
 
-  const tied = new Fetched(
+  const tied = new LiveQuery(
     () => model.request('tieAccount', {}),
     () => (model.status.state === 'online' ? place.token : null),
   );
@@ -20,7 +20,7 @@
 
   // The link may have been replaced from another device, or by the operator.
   $effect(() => {
-    if (labels?.length === 0 && model.may('owner')) noteUntied(place.code);
+    if (labels?.length === 0 && model.may('owner')) removeAccountClass(place.code);
   });
 </script>
 

@@ -3,15 +3,15 @@
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
-  import { isTiedHere, noteUntied } from '../../../platform/net/campus-account.ts';
+  import { isTiedHere, removeAccountClass } from '../../../platform/net/campus-account.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import {
-    downloadLink,
+    saveInstructorLink,
     isLinkSaved,
     linkOf,
-    nextToken,
+    replacementToken,
     noteLinkSaved,
-    takeNext,
+    useReplacementToken,
   } from '../../../platform/net/instructor-credentials.ts';
   import { asTyped, inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
   import QrCode from '../../../ui/parts/QrCode.svelte';
@@ -39,7 +39,7 @@
   let status = $state<(() => string) | null>(null);
 
   function download(): void {
-    downloadLink(place, home);
+    saveInstructorLink(place, home);
     noteLinkSaved(place);
     isSaved = true;
     status = m.desk_link_downloaded;
@@ -55,10 +55,10 @@
   }
 
   async function replace(): Promise<void> {
-    const done = (await model.ask('relink', { token: nextToken(place.code) })) === null;
-    const next = done ? takeNext(place.code) : null;
+    const done = (await model.ask('relink', { token: replacementToken(place.code) })) === null;
+    const next = done ? useReplacementToken(place.code) : null;
     if (next === null) return;
-    noteUntied(next.code);
+    removeAccountClass(next.code);
     onplace(next);
   }
 </script>

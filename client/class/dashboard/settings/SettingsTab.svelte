@@ -5,7 +5,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markKindWords } from '../../../ui/words/marks.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { rehearsalOf } from '../rehearsal/rehearsal.ts';
   import { positionWords, teacherName } from '../team/team-words.ts';
@@ -49,7 +49,7 @@
 {#snippet grading()}
   <Choice
     legend={m.marks_grade_by()}
-    options={MARK_KINDS.map((mark) => [mark, markWords(mark), m.settings_grade_by_words()])}
+    options={MARK_KINDS.map((mark) => [mark, markKindWords(mark), m.settings_grade_by_words()])}
     value={view.marking.gradeBy}
     onchange={(mark: MarkKind) => void model.teach({ type: 'grade-by', mark })}
   />

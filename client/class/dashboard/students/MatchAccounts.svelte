@@ -4,7 +4,7 @@
   import type { RecordView } from '../../../../shared/class/students/records.ts';
   import type { Requests } from '../../../../shared/wire/schemas.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import { listed } from '../../../ui/words/text.ts';
@@ -18,7 +18,7 @@
   let { model, view, onclose }: DeskProps & { onclose: () => void } = $props();
 
   const records = untrack(() => watchRecords(model));
-  const waiting = new Fetched(
+  const waiting = new LiveQuery(
     () => model.request('waitingAccounts', {}),
     () => (model.status.state === 'online' ? view.records.changes : null),
   );

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RecordView } from '../../../../shared/class/students/records.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { recordLabel } from '../../../ui/words/identities.ts';
+  import { studentRecordLabel } from '../../../ui/words/identities.ts';
 
   /** A button for each roster entry that a student may be. */
   interface Props {
@@ -17,6 +17,6 @@
   {@const hasNamesake = candidates.some((other) => other !== into && other.name === into.name)}
   <!-- The second click of a double click would land on whichever button has taken the first one's place. -->
   <button class="button breaks" aria-describedby={describedby} onclick={({ detail }) => detail <= 1 && onmerge(into)}>
-    {m.student_merge_into({ name: hasNamesake ? recordLabel(into) : (into.name ?? '') })}
+    {m.student_merge_into({ name: hasNamesake ? studentRecordLabel(into) : (into.name ?? '') })}
   </button>
 {/each}

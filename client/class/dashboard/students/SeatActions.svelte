@@ -6,7 +6,7 @@
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
   import PickForm from './PickForm.svelte';
@@ -22,7 +22,7 @@
   }
   let { model, view, one, typed, run }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   let name = $state(untrack(() => typed));
 

@@ -13,7 +13,7 @@
   import PersonName from '../../../game/room/PersonName.svelte';
   import { deadlineWords } from '../../../ui/words/dates.ts';
   import { homeworkTitle } from '../../../ui/words/homework.ts';
-  import { markWords } from '../../../ui/words/marks.ts';
+  import { markKindWords } from '../../../ui/words/marks.ts';
   import { listed } from '../../../ui/words/text.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import SeatActions from './SeatActions.svelte';
@@ -89,7 +89,7 @@
     if (field === 'uploaded') return m.student_clash_uploaded({ column, counts, other });
     if (field === 'until')
       return m.student_clash_until({ column, counts: deadlineWords(Number(counts)), other: deadlineWords(other) });
-    const words = { column, kind: markWords(field), other };
+    const words = { column, kind: markKindWords(field), other };
     return counts === 'excused' ? m.student_clash_excused(words) : m.student_clash_mark({ ...words, counts });
   }
 

@@ -4,7 +4,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { inviteAddress, personalLink } from '../../../platform/net/invite-address.svelte.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import CopyLink from '../CopyLink.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
@@ -12,7 +12,7 @@
   let { model, view, record, replace }: DeskProps & { record: RecordId; replace: () => Promise<boolean> } = $props();
 
   /** Safari copies only during a press, so the link is fetched beforehand. */
-  const links = new Fetched(
+  const links = new LiveQuery(
     () => model.request('links', {}),
     () => model.status.state,
   );

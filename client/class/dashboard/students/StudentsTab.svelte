@@ -10,7 +10,7 @@
   import Fold from '../../../ui/parts/Fold.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { peopleOf } from '../../rooms/people.ts';
   import { watchRooms } from '../../rooms/room-card-model.svelte.ts';
@@ -43,7 +43,7 @@
   const subjects = classProtocols();
   const records = untrack(() => watchRecords(model));
   const cardsNow = watchRooms(protocols, () => ({ model, view }));
-  const clock = new Ticking(() => Math.floor(performance.now() / 1000));
+  const clock = new PolledValue(() => Math.floor(performance.now() / 1000));
 
   let section = $state<string | null>(null);
   let search = $state('');

@@ -3,7 +3,7 @@ import type { RecordCommand, RecordView } from '../../../../shared/class/student
 import { identifiersOf } from '../../../../shared/class/students/roster.ts';
 import { plainKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { recordLabel } from '../../../ui/words/identities.ts';
+import { studentRecordLabel } from '../../../ui/words/identities.ts';
 import { byName } from '../../model/by-name.ts';
 
 export type Merge = Extract<RecordCommand, { type: 'merge' }>;
@@ -58,7 +58,7 @@ export function mergesFor(own: RecordView, all: readonly RecordView[]) {
   const likely = likelyMatches(own, others);
   const option = (other: RecordView): { readonly label: string; readonly value: Merge } => {
     const [from, into] = other.key === undefined ? [other, own] : [own, other];
-    return { label: recordLabel(other), value: { type: 'merge', from: from.record, into: into.record } };
+    return { label: studentRecordLabel(other), value: { type: 'merge', from: from.record, into: into.record } };
   };
   const rest = others.filter((one) => !likely.includes(one)).sort(byName);
   return [

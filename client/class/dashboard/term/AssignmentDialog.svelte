@@ -22,7 +22,7 @@
   import LaptopNote from '../../homework/LaptopNote.svelte';
   import MeetingSelect from '../../homework/MeetingSelect.svelte';
   import SectionDeadlines from '../../meetings/SectionDeadlines.svelte';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import CopyLink from '../CopyLink.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
@@ -35,7 +35,7 @@
   let { model, view, assignment, onresults, onclose }: Props = $props();
 
   /** The server sends no update when a deadline passes, so a local clock is needed. */
-  const clock = new Ticking(() => Date.now());
+  const clock = new PolledValue(() => Date.now());
 
   let deadline = $state<DeadlineField>();
   let section = $state<string | null>(null);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import Meter from '../../results/Meter.svelte';
@@ -15,7 +15,7 @@
   }
   let { model, view, meeting, understanding, inTurn }: Props = $props();
 
-  const fetched = new Fetched(
+  const fetched = new LiveQuery(
     () => inTurn(() => model.request('marks', { scope: { meeting } })),
     () => [understanding?.mean, meeting === view.meeting && view.agenda.at, model.status.state].join(),
     { pause: () => 5000 },

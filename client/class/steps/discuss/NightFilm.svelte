@@ -7,8 +7,8 @@
   import { fetchSession } from '../../model/replays.ts';
   import DawnFilm from '../../../game/dawn/DawnFilm.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Battle } from '../../../ui/board/battle.ts';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import type { DawnBattle } from '../../../ui/board/battle.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import Later from '../../../ui/parts/Later.svelte';
   import { pageProtocol, playableProtocols } from '../../../protocol.ts';
   import { openRecord, type FullSession } from '../../../replay/viewer/open-session.ts';
@@ -28,7 +28,7 @@
   /** The film is laid out at this height and then scaled up, so that it can be read from the back of the room. */
   const HEIGHT = 600;
 
-  const cast = castHere();
+  const cast = useCast();
   const size = $state({ width: 0, height: 0 });
   const scale = $derived(size.height / HEIGHT || 1);
   const held = $derived((film.shot ?? 0) - firstShot(film));
@@ -51,7 +51,7 @@
       {@const part = replayOf(protocol)}
       {@const account = part.account(verdict, index)}
       {@const whole = part.story(account, { cast })}
-      {#snippet board(until: number, battle: Battle | null)}
+      {#snippet board(until: number, battle: DawnBattle | null)}
         {#if dawn && origin === null}<dawn.Seat {index} seat={film.seat} {until} />
         {:else if dawn}<dawn.Board {index} {verdict} {account} reader={{ cast }} {until} {battle} />{/if}
       {/snippet}

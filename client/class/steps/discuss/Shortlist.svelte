@@ -23,7 +23,7 @@
   import { hidden } from '../../model/hidden.svelte.ts';
   import AnswerSwitches from '../../results/AnswerSwitches.svelte';
   import StepLayout from '../../rooms/StepLayout.svelte';
-  import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+  import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
@@ -38,7 +38,7 @@
   let showsAnswers = $state(false);
 
   const games = $derived(view.played.filter(({ gone, assignment }) => !gone && assignment === undefined).length);
-  const fetched = new Fetched(
+  const fetched = new LiveQuery(
     () => model.request('shortlist', {}),
     () => (model.status.state === 'online' ? games : null),
   );

@@ -5,7 +5,7 @@
 import type { DashboardDiscussion, DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
 import { votingRoundOf } from '../../../../shared/class/state/discussion.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { Fetched } from '../../../platform/net/fetched.svelte.ts';
+import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 
 const PAUSE_MS = 2000;
@@ -18,12 +18,12 @@ export function watchVotes(model: ClassModel, viewOf: () => DashboardView, discu
   /** An edit of the plan may correct the key. */
   const step = $derived(JSON.stringify(viewOf().agenda.steps[viewOf().agenda.at]));
 
-  const current = new Fetched(
+  const current = new LiveQuery(
     () => model.request('discussion', {}),
     () => (isOnline ? [number, stage, voted.first, voted.second, step].join() : null),
     { pause: () => PAUSE_MS, staleIn: () => (votingRoundOf(stage) === null ? null : QUIET_MS) },
   );
-  const others = new Fetched(
+  const others = new LiveQuery(
     () => model.request('discussion', { others: true }),
     () => (isOnline ? number : null),
   );

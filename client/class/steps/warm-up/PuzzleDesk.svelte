@@ -4,7 +4,7 @@
   import type { Kit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { Search } from '../../../learning/puzzles/search.svelte.ts';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { puzzleTitle } from '../../../ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
@@ -42,7 +42,7 @@
       })
       .sort(byName),
   );
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const isLate = $derived((view.agenda.elapsed ?? 0) + clock.now - model.seenAt >= BEGIN_MS);
   const people = $derived(
     peopleOf({ students, claims: view.claims }, []).map((one): Person => {

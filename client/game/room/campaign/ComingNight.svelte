@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { CampaignView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import NightCard from '../../../ui/parts/NightCard.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PinnedBar from '../PinnedBar.svelte';
@@ -22,7 +22,7 @@
   /** With this many seconds left, the page shows the picture automatically. */
   const LAST_CALL = 10;
 
-  const cast = castHere();
+  const cast = useCast();
 
   const isRepeat = $derived(campaign.again === 'chosen');
   const number = $derived(isRepeat ? campaign.night : (campaign.night % campaign.length) + 1);

@@ -9,7 +9,7 @@
   import PinnedBar from '../PinnedBar.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { provideCast } from '../../../ui/parts/cast.ts';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
 
   /** What follows a night's result. A room that an older client opened plays missions without a campaign. */
@@ -18,7 +18,7 @@
   // Name the seats after their current players. The result above provides a cast with last night's players.
   provideCast(() => view);
 
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
   const { campaign } = $derived(view);
   const kept = $derived(view.seats.find(({ member, bot }) => bot && member === view.you.member));

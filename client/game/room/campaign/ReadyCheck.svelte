@@ -2,8 +2,8 @@
   import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
   import type { CampaignView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isAlone } from '../../../platform/net/alone-room-code.ts';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { firstNightOf } from '../../model/room-view.ts';
@@ -24,11 +24,11 @@
   }
   let { model, view, campaign, seconds, unseen }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const editor = roomEditor(playableProtocols(), () => model);
 
   const people = $derived(peopleIn(view));
-  const isSolo = $derived(isAlone(view.code) || people.length === 1);
+  const isSolo = $derived(isSoloCode(view.code) || people.length === 1);
   const plays = $derived(people.some(({ member, place }) => member === view.you.member && place !== null));
   const isReady = $derived(campaign.ready.includes(view.you.member));
   const players = $derived(people.filter(({ place, here }) => place !== null && here));

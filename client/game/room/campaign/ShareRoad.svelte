@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RoomView } from '../../../../shared/wire/room-view.ts';
-  import { canShare, Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import { canShare, CopyToClipboard } from '../../../platform/browser/clipboard.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -8,7 +8,7 @@
   /** The road's code, and a link with which friends can race it. */
   let { road, lan }: { road: string; lan: RoomView['lan'] } = $props();
 
-  const copying = new Copying();
+  const copying = new CopyToClipboard();
   let field = $state<HTMLInputElement>();
   const address = $derived(`${inviteAddress(lan)}/?road=${road}`);
 </script>

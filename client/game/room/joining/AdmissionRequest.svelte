@@ -5,7 +5,7 @@
   import { CLAIM_EXPIRY_MS } from '../../../../shared/wire/wire.ts';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { claimPlace, enterByName } from '../../../platform/net/join-requests.ts';
+  import { claimMembership, enterByName } from '../../../platform/net/join-requests.ts';
   import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
@@ -50,7 +50,7 @@
 
   /** Null while nobody has answered. */
   async function ask(said: SelfIdentification, again: boolean): Promise<{ readonly ok: true } | Refusal | null> {
-    const reply = await claimPlace(of, code, said, again);
+    const reply = await claimMembership(of, code, said, again);
     if (reply.ok) isPersonal = reply.personal === true;
     if (reply.ok) return reply.in ? reply : null;
     // The name is now free, or approval is no longer needed.

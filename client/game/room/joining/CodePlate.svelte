@@ -2,14 +2,14 @@
   import {
     asTyped,
     inviteAddress,
-    isAtServer,
+    isOnServerMachine,
     isLoopback,
     joinLink,
   } from '../../../platform/net/invite-address.svelte.ts';
   import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../../platform/net/credentials.ts';
-  import { canShare, Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import { canShare, CopyToClipboard } from '../../../platform/browser/clipboard.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import QrCode from '../../../ui/parts/QrCode.svelte';
   import PhonesHelpButton from './PhonesHelpButton.svelte';
@@ -30,7 +30,7 @@
     class: { about: m.desk_join, title: m.class_title, onlyHere: m.desk_only_here },
   };
   const words = $derived(WORDS[of]);
-  const copying = new Copying();
+  const copying = new CopyToClipboard();
   let link = $state<HTMLInputElement>();
 
   const home = $derived(inviteAddress(lan));
@@ -68,7 +68,7 @@
         </button>
       </div>
     {/if}
-    {#if isAtServer()}
+    {#if isOnServerMachine()}
       <div class="line-1-2 below">
         <AddressChoice {lan} class="line-1-2" />
         <PhonesHelpButton />

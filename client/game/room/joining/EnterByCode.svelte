@@ -4,13 +4,13 @@
   import type { ClassCard, OpenHomework } from '../../../../shared/wire/class-view.ts';
   import type { RoomCard } from '../../../../shared/wire/room-view.ts';
   import { HAS_SIGN_IN } from '../../../platform/browser/base.ts';
-  import { openCopy } from '../../../platform/browser/game-copy.ts';
+  import { openGameCopy } from '../../../platform/browser/game-copy.ts';
   import { goToClass, goToRoom } from '../../../platform/browser/navigation.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { recallName, formatCode, type OwnPlace } from '../../../platform/net/credentials.ts';
+  import { recallName, formatCode, type NamedCredential } from '../../../platform/net/credentials.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import type { Reply } from '../../../platform/net/response.ts';
-  import { enterByName, ENTRANCES, lookAt } from '../../../platform/net/join-requests.ts';
+  import { enterByName, JOIN_METHODS, lookUpCode } from '../../../platform/net/join-requests.ts';
   import { JoinBackoff } from '../../../platform/net/join-backoff.svelte.ts';
   import JoinRetryNotice from '../../../ui/parts/JoinRetryNotice.svelte';
   import Page from '../../../ui/parts/Page.svelte';
@@ -21,7 +21,7 @@
   import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
   import AdmissionRequest from './AdmissionRequest.svelte';
   import RoomNote from '../../../ui/parts/RoomNote.svelte';
-  import { isAlone } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
 
   /** The page on which somebody without a credential joins a room or a class. */
   interface Props {
@@ -62,7 +62,7 @@
   const UNKNOWN: ReadonlySet<string> = new Set(['unknown-room', 'unknown-class']);
 
   const protocols = offeredProtocols();
-  const { credentials } = untrack(() => ENTRANCES[of]);
+  const { credentials } = untrack(() => JOIN_METHODS[of]);
   /** The people who have joined from this browser before, most recent first. */
   const earlier = untrack(() => credentials.all(code).toReversed());
 
@@ -82,7 +82,7 @@
 
   async function look(): Promise<void> {
     looked = null;
-    const reply = await backoff.ask(() => lookAt(code));
+    const reply = await backoff.ask(() => lookUpCode(code));
     if (reply === null) return;
     // The code may be a class's instead of a room's, or the reverse, and each kind has its own page.
     if (!reply.ok || of in reply) looked = reply;
@@ -108,7 +108,7 @@
     void enter();
   }
 
-  function resume(place: OwnPlace): void {
+  function resume(place: NamedCredential): void {
     credentials.resume(place);
     credentials.confirm(code);
     onentered();
@@ -123,7 +123,7 @@
   }
 
   // Somebody who was sent a replay's address wants the replay, and not a seat.
-  onMount(() => void (openCopy() || look()));
+  onMount(() => void (openGameCopy() || look()));
 
   $effect(() => {
     if (looked?.ok === true) untrack(() => onform?.());
@@ -192,7 +192,7 @@
       {/each}
       {#if !leadsWithHomework}{@render offer()}{/if}
     </section>
-  {:else if looked.code === 'unknown-room' && isAlone(code)}
+  {:else if looked.code === 'unknown-room' && isSoloCode(code)}
     <RoomNote heading={m.alone_elsewhere()} words={m.alone_elsewhere_words()} />
   {:else if UNKNOWN.has(looked.code)}
     <RoomNote heading={words.unknown(shown)} words={words.unknownWords()} />

@@ -2,7 +2,7 @@
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NightCard from '../../../ui/parts/NightCard.svelte';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { awaitsFirstNight } from '../../model/room-view.ts';
   import { offeredProtocols } from '../../../protocol.ts';
@@ -12,7 +12,7 @@
 
   const protocols = offeredProtocols();
   const { cast } = $derived(protocolIn(protocols, view));
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
 
   /** A friend goes on reading about the last game until the host starts the night. */
   const isReading = $derived(view.nextGame?.nextIn === null && !view.you.host);

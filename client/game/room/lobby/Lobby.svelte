@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import Fold from '../../../ui/parts/Fold.svelte';
   import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
   import NightTrack from '../NightTrack.svelte';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isAlone } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
   import { formatCode } from '../../../platform/net/credentials.ts';
   import BestMarch from '../BestMarch.svelte';
   import CodePlate from '../joining/CodePlate.svelte';
@@ -27,7 +27,7 @@
   }
   let { model, view, number = null }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   /** Students look for their room and seat, and never for a room's code. */
   const seated = $derived(view.class !== null && !view.you.host);
@@ -56,7 +56,7 @@
         </div>
         {#if rules}<p>{rules}</p>{/if}
       </section>
-    {:else if isAlone(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
+    {:else if isSoloCode(view.code)}<h1 class="heading-5">{m.lobby_alone()}</h1>
     {:else}<CodePlate code={view.code} share={view.class === null} lan={view.lan} />{/if}
   </div>
   <div class="stack-3">
@@ -73,7 +73,7 @@
   <section aria-labelledby="seats-heading">
     <h2 class="hidden" id="seats-heading">{m.lobby_seats()}</h2>
     <SeatBoard {model} {view} />
-    {#if view.class === null && !isAlone(view.code)}
+    {#if view.class === null && !isSoloCode(view.code)}
       <a class="button" href={withBase(`/room/${view.code}?player=new`)} target="_blank">
         <Icon name="tabs" />{m.lobby_new_tab()}
       </a>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import RemoveButton from '../RemoveButton.svelte';
@@ -9,7 +9,7 @@
   /** The red army's seat, which stands in the valley beside its camp. */
   let { model, view }: RoomProps = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   const uid = $props.id();
 

@@ -3,7 +3,7 @@
   import Landscape from '../../../ui/board/Landscape.svelte';
   import { sidesOf } from '../../../ui/board/layout.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { provideCast, castHere } from '../../../ui/parts/cast.ts';
+  import { provideCast, useCast } from '../../../ui/parts/cast.ts';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { mayTakeSeat } from './free-seats.ts';
   import RedSeat from './RedSeat.svelte';
@@ -13,7 +13,7 @@
   let { model, view }: RoomProps = $props();
 
   provideCast(() => view);
-  const cast = castHere();
+  const cast = useCast();
 
   let width = $state(0);
   let height = $state(0);

@@ -2,7 +2,7 @@
   import type { SeatView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Term from '../../../ui/parts/Term.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
@@ -11,7 +11,7 @@
 
   let { model, view, seat: one }: RoomProps & { seat: SeatView } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   const seat = $derived(one.seat);
   const who = $derived(cast.label(seat));

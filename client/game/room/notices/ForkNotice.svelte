@@ -5,7 +5,7 @@
   import { findStored } from '../../../replay/library/find-game.ts';
   import Notice from './Notice.svelte';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
-  import { isAlone } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
   import { forksToStart } from '../../../platform/net/fork-game.ts';
   import { formatCode } from '../../../platform/net/credentials.ts';
   import { inviteAddress, joinLink } from '../../../platform/net/invite-address.svelte.ts';
@@ -37,7 +37,7 @@
 </script>
 
 <!-- A fork has no lobby, so its invitation is here. -->
-{#if waits && !isAlone(code)}
+{#if waits && !isSoloCode(code)}
   <Notice icon="share">
     {m.fork_invite()}{sentenceGap()}<b class="heading-4" translate="no">{formatCode(code)}</b>
     <span class="breaks" translate="no">

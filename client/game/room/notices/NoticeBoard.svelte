@@ -1,16 +1,16 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { followsSeat } from '../../../platform/browser/notice-place.svelte.ts';
+  import { moveNoticesToSlot } from '../../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Status } from '../../../platform/net/connection.svelte.ts';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import type { ConnectionStatus } from '../../../platform/net/connection.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import Notice from './Notice.svelte';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** The notices at the top of a page. The first says if the connection is down. */
   interface Props {
     model: {
-      readonly status: Status;
+      readonly status: ConnectionStatus;
       readonly pending: readonly unknown[];
       readonly view: { stalled: boolean } | null;
     };
@@ -20,14 +20,14 @@
   let { model, offline = m.room_reconnecting, children }: Props = $props();
 
   const { status } = $derived(model);
-  const clock = new Ticking(() => performance.now());
+  const clock = new PolledValue(() => performance.now());
   const seconds = $derived(
     status.state === 'offline' ? Math.max(0, Math.floor((clock.now - status.since) / 1000)) : null,
   );
 </script>
 
 <div class="screen-only sticky-top">
-  <div role="status" {@attach followsSeat}>
+  <div role="status" {@attach moveNoticesToSlot}>
     {#if status.state === 'outdated'}
       <Notice icon="warn" kind="bad">{m.room_outdated()}</Notice>
     {:else if seconds !== null}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { atSeat } from '../../../platform/browser/notice-place.svelte.ts';
+  import { seatNotices } from '../../../platform/browser/notice-place.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import Notice from './Notice.svelte';
@@ -20,7 +20,7 @@
   const isSilent = $derived(model.play !== null && now - model.play.view.at >= SILENCE_MS);
 </script>
 
-{#if !atSeat.hasMove && now >= snoozedUntil && (isSilent || now >= LONG_MS)}
+{#if !seatNotices.hasMove && now >= snoozedUntil && (isSilent || now >= LONG_MS)}
   <!-- It keeps to one line, so that it fits a phone's valley. -->
   <div style:--words="3rem">
     <Notice icon="wait" onclose={() => (snoozedUntil = now + SNOOZE_MS)}>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { NEXT_GAME_NOTICE_MS } from '../../../../shared/engine/room/battle.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { sentenceGap } from '../../../ui/words/text.ts';
   import Notice from './Notice.svelte';
 
@@ -11,7 +11,7 @@
    */
   let { at }: { at: () => number | null } = $props();
 
-  const left = new Ticking(() => (at() ?? 0) - performance.now());
+  const left = new PolledValue(() => (at() ?? 0) - performance.now());
 </script>
 
 {#if left.now > 0 && left.now <= NEXT_GAME_NOTICE_MS}

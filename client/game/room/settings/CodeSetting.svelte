@@ -1,7 +1,7 @@
 <script lang="ts">
   import { normalizeCode } from '../../../../shared/engine/room/typed-text.ts';
   import TextField from '../../../ui/parts/TextField.svelte';
-  import { labelWords } from '../../../ui/words/by-id.ts';
+  import { settingLabelWords } from '../../../ui/words/by-id.ts';
 
   /** An optional setting that is typed like a room's code. Its messages are `LABEL`, `LABEL_hint` and `LABEL_wrong`. */
   interface Props {
@@ -28,13 +28,13 @@
 <div class="stack-1 readable">
   <TextField
     {id}
-    label={labelWords(label) ?? label}
+    label={settingLabelWords(label) ?? label}
     bind:value={typed}
-    error={isWrong ? (labelWords(label, 'wrong') ?? label) : null}
+    error={isWrong ? (settingLabelWords(label, 'wrong') ?? label) : null}
     note="{id}-hint"
     autocapitalize="characters"
     spellcheck="false"
     onchange={apply}
   />
-  <p class="small quiet" id="{id}-hint">{labelWords(label, 'hint')}</p>
+  <p class="small quiet" id="{id}-hint">{settingLabelWords(label, 'hint')}</p>
 </div>

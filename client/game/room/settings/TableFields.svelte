@@ -4,7 +4,7 @@
   import { settingTableOf } from '../../../../shared/engine/room/settings.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import { labelWords } from '../../../ui/words/by-id.ts';
+  import { settingLabelWords } from '../../../ui/words/by-id.ts';
   import CodeSetting from './CodeSetting.svelte';
 
   /** A control for each setting that has a label and passes `shows`. */
@@ -28,8 +28,8 @@
     const offers = row.offers ?? row.is;
     return Object.entries(offers).map(([name, value]: [string, unknown]) => {
       const key = `${row.label}_${Array.isArray(offers) ? String(value) : name}`;
-      const words = labelWords(key) ?? (typeof value === 'number' ? numberWords(row, value) : key);
-      return [value, words, labelWords(key, 'hint')] as const;
+      const words = settingLabelWords(key) ?? (typeof value === 'number' ? numberWords(row, value) : key);
+      return [value, words, settingLabelWords(key, 'hint')] as const;
     });
   }
 </script>
@@ -47,14 +47,14 @@
       />
     {:else if compact}
       <label class="row-2 small muted">
-        {labelWords(row.label)}<select class="select" bind:value={() => value, change}>
+        {settingLabelWords(row.label)}<select class="select" bind:value={() => value, change}>
           {#each optionsOf(row) as [option, words, hint] (words)}<option value={option} title={hint}>
               {words}
             </option>{/each}
         </select>
       </label>
     {:else}
-      <Choice legend={labelWords(row.label) ?? name} options={optionsOf(row)} {value} onchange={change} />
+      <Choice legend={settingLabelWords(row.label) ?? name} options={optionsOf(row)} {value} onchange={change} />
     {/if}
   {/if}
 {/each}

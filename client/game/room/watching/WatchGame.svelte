@@ -19,16 +19,16 @@
   import { redGoalOf } from '../../red-army/red-goal.ts';
   import RedBar from '../../red-army/RedBar.svelte';
   import SeatStanding from '../../../replay/viewer/SeatStanding.svelte';
-  import { Drawing } from '../../../ui/diagram/drawing.ts';
+  import { LiveDiagram } from '../../../ui/diagram/drawing.ts';
   import ScrollingDiagram from '../../../ui/diagram/ScrollingDiagram.svelte';
   import Soon from '../../../ui/parts/Soon.svelte';
   import EventList from './EventList.svelte';
   import HostControls from '../HostControls.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import type { HostView } from '../../model/host-view.svelte.ts';
-  import { namesAt } from '../../../ui/words/named-cast.ts';
-  import { provideCast, castHere } from '../../../ui/parts/cast.ts';
+  import { seatNamesOf } from '../../../ui/words/named-cast.ts';
+  import { provideCast, useCast } from '../../../ui/parts/cast.ts';
 
   /** Everything about one running game or fort: its board, its diagram and its events. */
   interface Props extends RoomProps {
@@ -43,13 +43,13 @@
   // Once the game is over, other people may take its seats.
   provideCast(
     () => watch.header,
-    () => (view.phase === 'playing' ? namesAt(view) : new Map()),
+    () => (view.phase === 'playing' ? seatNamesOf(view) : new Map()),
   );
   const protocol = pageProtocol();
   const { words, state: statePart } = protocol;
-  const drawing = new Drawing(protocol);
-  const cast = castHere();
-  const clock = new Ticking(() => model.now());
+  const drawing = new LiveDiagram(protocol);
+  const cast = useCast();
+  const clock = new PolledValue(() => model.now());
 
   let showsDetails = $state(false);
 

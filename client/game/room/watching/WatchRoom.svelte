@@ -4,7 +4,7 @@
   import WithProtocol from '../../../ui/parts/WithProtocol.svelte';
   import type { HostView } from '../../model/host-view.svelte.ts';
   import { pageProtocol } from '../../../protocol.ts';
-  import { namesAt } from '../../../ui/words/named-cast.ts';
+  import { seatNamesOf } from '../../../ui/words/named-cast.ts';
   import WatchFort from './WatchFort.svelte';
   import WatchGame from './WatchGame.svelte';
 
@@ -14,7 +14,7 @@
   const { view } = $derived(rest);
   provideCast(
     () => watch.header,
-    () => (view.phase === 'playing' ? namesAt(view) : new Map()),
+    () => (view.phase === 'playing' ? seatNamesOf(view) : new Map()),
   );
   const { road } = pageProtocol();
 

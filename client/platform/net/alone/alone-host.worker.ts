@@ -8,9 +8,9 @@ import { hosted as twoPhaseCommit } from '../../../../shared/protocols/two-phase
 import { newToken } from '../new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
 import { browserStore } from './indexeddb-store.ts';
-import { newAloneCode } from '../alone-room-code.ts';
+import { newSoloRoomCode } from '../alone-room-code.ts';
 import type { WorkerConnect, WorkerUnsaved } from '../alone-worker-messages.ts';
-import { AloneSession, type AloneDeps } from './alone-request-handlers.ts';
+import { SoloSession, type SoloDeps } from './alone-request-handlers.ts';
 import { createRoomHost, type RoomHost } from '../../../../shared/host/room-host.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import { hosted as march } from '../../../../shared/compat/march/hosted.ts';
@@ -43,7 +43,7 @@ async function deleteOld(store: Store, { rooms }: RoomHost): Promise<void> {
   }
 }
 
-async function start(): Promise<AloneDeps> {
+async function start(): Promise<SoloDeps> {
   const store = await fallbackStore(browserStore(Date.now), Date.now, tellUnsaved);
   const deps: HostDeps = {
     protocols: PROTOCOLS,
@@ -57,7 +57,7 @@ async function start(): Promise<AloneDeps> {
       soon: (run) => setTimeout(run, 0),
     },
     wallTime: Date.now,
-    ids: { code: newAloneCode, session: newToken, seed: newToken, tokenHash, sha256 },
+    ids: { code: newSoloRoomCode, session: newToken, seed: newToken, tokenHash, sha256 },
     chance: Math.random,
     judge: (text) => Promise.resolve({ judged: judgeText(PROTOCOLS, text), summary: null }),
     limits: LIMITS,
@@ -73,5 +73,5 @@ async function start(): Promise<AloneDeps> {
 
 const started = start();
 self.onmessage = ({ data }: MessageEvent<WorkerConnect>) => {
-  void started.then((deps) => new AloneSession(data.port, deps));
+  void started.then((deps) => new SoloSession(data.port, deps));
 };

@@ -13,7 +13,7 @@ import type { ForkOptions } from '../../../../shared/host/room/fork.ts';
 import type { WorkerRequest, WorkerMessage } from '../alone-worker-messages.ts';
 import type { RoomHost } from '../../../../shared/host/room-host.ts';
 
-export interface AloneDeps {
+export interface SoloDeps {
   readonly host: RoomHost;
   readonly tokenHash: (token: string) => string;
 }
@@ -25,7 +25,7 @@ type Payloads = Pick<Requests, keyof typeof ROOM_HANDLERS | 'open'> & {
 type Served = Result<RequestName>;
 
 const HANDLERS: {
-  readonly [Name in keyof Payloads]: (session: AloneSession, payload: Payloads[Name]) => Served | Promise<Served>;
+  readonly [Name in keyof Payloads]: (session: SoloSession, payload: Payloads[Name]) => Served | Promise<Served>;
 } = {
   ...ROOM_HANDLERS,
   open: (session, payload) => session.open(payload),
@@ -36,14 +36,14 @@ const HANDLERS: {
 
 const isServed = (name: string): name is keyof Payloads => Object.hasOwn(HANDLERS, name);
 
-export class AloneSession implements RoomSession {
+export class SoloSession implements RoomSession {
   readonly deps: RoomSession['deps'];
   readonly places = new EnteredRooms(this, 1);
   readonly #port: MessagePort;
   readonly #host: RoomHost;
   connected = true;
 
-  constructor(port: MessagePort, { host, tokenHash }: AloneDeps) {
+  constructor(port: MessagePort, { host, tokenHash }: SoloDeps) {
     const { rooms, verdicts } = host;
     this.deps = { rooms, verdicts, tokenHash };
     this.#port = port;

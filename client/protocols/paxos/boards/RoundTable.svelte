@@ -6,7 +6,7 @@
   import type { Cell, Row, Table } from '../../../../shared/protocols/paxos/table/table.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { ballotLabel } from '../words/letters.ts';
   import RoundCell, { type Press } from './RoundCell.svelte';
@@ -54,7 +54,7 @@
     press,
   }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const laptop = new MediaQuery('(min-width: 62rem)');
 
   let scroller = $state<HTMLElement>();

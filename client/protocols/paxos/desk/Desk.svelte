@@ -22,14 +22,14 @@
   import { Submission } from '../../../game/seat/submission.svelte.ts';
   import { isChosenWell, noteShown } from '../../../learning/lessons/choices.ts';
   import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
-  import { tabMemory } from '../../../platform/browser/storage.ts';
+  import { tabStorage } from '../../../platform/browser/storage.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { absenceHere } from '../../../ui/board/absence.ts';
+  import { useAbsence } from '../../../ui/board/absence.ts';
   import Slip from '../../../ui/board/Slip.svelte';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import Fold from '../../../ui/parts/Fold.svelte';
   import Later from '../../../ui/parts/Later.svelte';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { battleTitle, sceneTitle, trickWords } from '../../../ui/words/story.ts';
   import type { Press } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
@@ -58,8 +58,8 @@
   /** A seat in a game of Paxos. It holds the UI state, and renders what the other modules in this folder compute. */
   const desk: DeskProps<PlayerView, PlayerCommand> = $props();
 
-  const cast = castHere();
-  const absenceOf = absenceHere();
+  const cast = useCast();
+  const absenceOf = useAbsence();
   // A different game creates a new component.
   const { play, room = null, past = null } = untrack(() => desk);
   const { retry } = $derived(desk);
@@ -72,8 +72,8 @@
   const generals = acceptorsOf(header.armies);
 
   const isSilent = isLive && header.uncoached === true && header.learnt?.length !== 0;
-  if (isSilent && tabMemory.recall('silent-since') === null) tabMemory.remember('silent-since', header.id);
-  const isSilenceNew = isSilent && tabMemory.recall('silent-since') === header.id;
+  if (isSilent && tabStorage.recall('silent-since') === null) tabStorage.remember('silent-since', header.id);
+  const isSilenceNew = isSilent && tabStorage.recall('silent-since') === header.id;
 
   const here = room === null ? NO_LESSON : lessonIn(room);
   const practice = new Practice(play);
@@ -97,7 +97,7 @@
     },
     onsent,
   });
-  const clock = new Ticking(() => desk.now());
+  const clock = new PolledValue(() => desk.now());
 
   /** The explanation of why the last decision was right. It is shown only while `moment()` is unchanged. */
   let praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);

@@ -5,7 +5,7 @@
   import { isRequest, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
   import { applyNotebookChange, type PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import FreeForm from '../../../game/seat/FreeForm.svelte';
   import Ticks from '../../../game/seat/Ticks.svelte';
   import type { PlayerGame, Submission } from '../player-game.ts';
@@ -25,7 +25,7 @@
     order: m.order_heading,
   };
 
-  const cast = castHere();
+  const cast = useCast();
 
   const letters = $derived(lettersOf(play.view));
   const requests = $derived(letters.filter(isRequest));

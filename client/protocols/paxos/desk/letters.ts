@@ -7,7 +7,7 @@ import { ownNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { Hint } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Pin } from '../../../ui/board/pieces.ts';
+import type { PinnedCard } from '../../../ui/board/pieces.ts';
 import { faceOf, letterWords } from '../words/letters.ts';
 
 export const lettersOf = ({ received }: PlayerView): readonly Letter[] =>
@@ -82,7 +82,7 @@ export function proofsIn(letters: readonly Letter[], proposed: Pair | null): rea
 }
 
 /** A letter's card on its sender's hill, for a board without a table. */
-export const pinOf = (letter: Letter, who: string): Pin => ({
+export const pinOf = (letter: Letter, who: string): PinnedCard => ({
   key: letter.id,
   ...(letter.kind === 'reject' && { look: 'old', icon: 'close' }),
   ...faceOf(letter),

@@ -15,7 +15,7 @@
   import { isOwnMove } from '../../../replay/viewer/voice.ts';
   import Battlefield from '../../../ui/board/Battlefield.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { Ticking } from '../../../ui/parts/ticking.svelte.ts';
+  import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { sceneMoral } from '../../../ui/words/story.ts';
   import { experienceIn, meet } from '../experience.ts';
   import {
@@ -48,7 +48,7 @@
   let lag = 0;
   let pausedAt = $state<number | null>(untrack(() => (account.isStopped ? Infinity : null)));
   const elapsed = (): number => performance.now() - (startedAt ?? -Infinity) - lag;
-  const clock = new Ticking(() => untrack(() => (pausedAt === Infinity ? 0 : elapsed())), TICK_MS);
+  const clock = new PolledValue(() => untrack(() => (pausedAt === Infinity ? 0 : elapsed())), TICK_MS);
   const scene = $derived(
     startedAt === null ? undefined : reveal.scenes.find(({ ends }) => (pausedAt ?? clock.now) < ends),
   );

@@ -12,7 +12,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Board from '../../../ui/board/Board.svelte';
   import Charge from '../../../ui/board/Charge.svelte';
-  import { fieldOf } from '../../../ui/board/layout.ts';
+  import { chargeGroundOf } from '../../../ui/board/layout.ts';
   import Badge from '../../../ui/parts/Badge.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
@@ -110,7 +110,7 @@
         matters={({ n }: Round) => named.includes(n)}
       />{/snippet}
     {#snippet ground(layout)}
-      {#if charge !== null}<Charge battle={charge} field={fieldOf(layout)} charging={false} />{/if}
+      {#if charge !== null}<Charge battle={charge} field={chargeGroundOf(layout)} charging={false} />{/if}
     {/snippet}
   </Board>
   {#if turning === undefined && dawn.armies.some(({ army, value, hasErred }) => value !== null || hasErred || blowTo(army))}

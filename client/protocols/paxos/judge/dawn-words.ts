@@ -9,7 +9,7 @@ import type { PlayerDebrief, AlternativeGame } from '../../../../shared/protocol
 import { hasLinkCell } from '../../../../shared/protocols/paxos/table/table.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Reader, Story } from '../../../replay/viewer/story.ts';
-import { wavesOf, type Battle } from '../../../ui/board/battle.ts';
+import { attackWaves, type DawnBattle } from '../../../ui/board/battle.ts';
 import { messageFor, ruleWords } from '../../../ui/words/by-id.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
@@ -36,7 +36,7 @@ const isSequel = ({ strike }: DawnSummary): boolean => strike !== null && strike
 export function sceneWords(
   scene: Scene,
   dawn: DawnSummary,
-  battle: Battle | null,
+  battle: DawnBattle | null,
   hasGuesses: boolean,
   telling: Telling,
 ): string {
@@ -57,11 +57,11 @@ function rowWords({ table, voters }: DawnSummary, place: number, { all }: Tellin
 }
 
 function chargeWords(
-  battle: Battle,
+  battle: DawnBattle,
   { wave, charging }: Extract<Scene, { type: 'charge' }>,
   { account }: Telling,
 ): string {
-  const orders = wavesOf(battle)[wave] ?? [];
+  const orders = attackWaves(battle)[wave] ?? [];
   const [first] = orders;
   if (first === undefined) return m.dawn_no_charge();
   const armies = account.armies.filter(({ army }) => orders.some(({ seat }) => armyOf(seat) === army));
@@ -69,7 +69,7 @@ function chargeWords(
   if (charging) return (armies.length === account.armies.length ? m.reveal_charge : m.reveal_sets_out)(about);
   if (first.fate === 'repelled') return m.outcome_lost(about);
   if (battle.won) return m.reveal_taken();
-  if (wavesOf(battle).length > 1) return m.reveal_parted();
+  if (attackWaves(battle).length > 1) return m.reveal_parted();
   return account.outcome === 'broken' ? m.dawn_miss_luck() : m.reveal_unchosen(about);
 }
 

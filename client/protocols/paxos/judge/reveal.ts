@@ -1,6 +1,6 @@
 /** The timeline of a battle's reveal. It depends on the game alone, so every page shows the same scene at the same moment. */
 import { countCells, hasLinkCell, type Row, type Table } from '../../../../shared/protocols/paxos/table/table.ts';
-import { wavesOf, type Battle } from '../../../ui/board/battle.ts';
+import { attackWaves, type DawnBattle } from '../../../ui/board/battle.ts';
 
 /**
  *  fog     every row lies face down
@@ -25,7 +25,7 @@ const [FOG, ROW, SILENT, LINK, MARCH, CLASH, LAST_LOOK, LONGEST] = [1400, 2300, 
 /** The most rows to narrate. More couldn't be read in the time. */
 const MOST_TOLD = 4;
 
-export function revealOf(table: Table, battle: Battle | null): Reveal {
+export function revealOf(table: Table, battle: DawnBattle | null): Reveal {
   const isNews = (row: Row): boolean =>
     row.verdict !== undefined && table.find((one) => one.verdict !== undefined && one.value === row.value) === row;
   const weight = (row: Row): number =>
@@ -38,7 +38,7 @@ export function revealOf(table: Table, battle: Battle | null): Reveal {
     { type: 'row', turned: i + 1, told: table.findLastIndex((one, k) => k <= i && told.includes(one)) },
     told.includes(row) ? ROW : SILENT / Math.max(2, table.length - told.length),
   ]);
-  const waves = battle === null ? 0 : wavesOf(battle).length;
+  const waves = battle === null ? 0 : attackWaves(battle).length;
   const charges = Array.from({ length: waves }, (_, wave): [Scene, number][] => [
     [{ type: 'charge', wave, charging: true }, MARCH],
     [{ type: 'charge', wave, charging: false }, CLASH + (wave === waves - 1 ? LAST_LOOK : 0)],

@@ -4,7 +4,7 @@ import type { Violation } from '../../../../shared/engine/game/verdict.ts';
 import type { Account, ArmyAttack } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { Insight } from '../../../../shared/protocols/paxos/account/insight.ts';
 import { seatingAt } from '../../../../shared/engine/replay/account.ts';
-import type { Battle } from '../../../ui/board/battle.ts';
+import type { DawnBattle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { toneOf, type Fact, type Reader, type Story } from '../../../replay/viewer/story.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
@@ -240,7 +240,7 @@ function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): re
 }
 
 /** The sun rises only if the armies won, and not whenever the orders happen to match. */
-export function battleOf({ armies, attacked }: Orders, won: boolean): Battle {
+export function battleOf({ armies, attacked }: Orders, won: boolean): DawnBattle {
   return {
     won,
     orders: armies.map(({ army, value, by }) => ({
@@ -254,7 +254,7 @@ export function battleOf({ armies, attacked }: Orders, won: boolean): Battle {
 }
 
 /** The battle that would follow a scene, which ends before any order. Each army follows its officer, or else the first to know. */
-function sequelOf({ armies, known, outcome }: Account): Battle | null {
+function sequelOf({ armies, known, outcome }: Account): DawnBattle | null {
   const [first] = known;
   if (first === undefined) return null;
   const hours = armies.map(({ army }) => (known.find(({ seat }) => seat === proposerOf(army)) ?? first).value);

@@ -2,7 +2,7 @@
   import type { Lesson } from '../../../../shared/learning/lessons/lesson.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import PrintButton from '../../../ui/parts/PrintButton.svelte';
-  import { aimWords } from '../../../ui/words/lessons.ts';
+  import { openGoalWords } from '../../../ui/words/lessons.ts';
   import { kindWords } from '../words/letters.ts';
   import Said from '../../../ui/parts/Said.svelte';
 
@@ -24,7 +24,7 @@
 <section class="print-only small">
   <h2>{m.lesson_goals()}</h2>
   <ul>
-    {#each lesson.goals as goal, i (i)}<li>{aimWords(goal)}</li>{/each}
+    {#each lesson.goals as goal, i (i)}<li>{openGoalWords(goal)}</li>{/each}
   </ul>
   <h2>{m.lesson_take()}</h2>
   <p class="idea"><Said text={lesson.idea} /></p>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { STAR } from '../../../ui/parts/drawings.ts';
+  import { STAR_PATH } from '../../../ui/parts/drawings.ts';
   import type { Tile } from './tiles.ts';
 
   /**
@@ -44,8 +44,8 @@
       <path class="post" d="M0 6v7" />
       <g class={['star', star]}>
         <path class="rays" d="M0 12v5M11 4l5 2M-11 4l-5 2M7 -9l3 -4M-7 -9l-3 -4" />
-        <path class="outline" d={STAR} transform="translate(-12 -12)" />
-        <g class="prize"><path d={STAR} transform="translate(-12 -12)" /></g>
+        <path class="outline" d={STAR_PATH} transform="translate(-12 -12)" />
+        <g class="prize"><path d={STAR_PATH} transform="translate(-12 -12)" /></g>
       </g>
     </g>
   {/if}

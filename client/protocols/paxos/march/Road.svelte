@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { keyOf } from '../../../platform/browser/keyboard.ts';
+  import { pressedKey } from '../../../platform/browser/keyboard.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Fort from './Fort.svelte';
   import { SOLDIER, type Tile } from './tiles.ts';
@@ -47,7 +47,7 @@
   /** The road is one tab stop, and the arrow keys move along it. */
   function step(event: KeyboardEvent, index: number): void {
     const columns = buttons.filter((one) => one?.offsetTop === buttons[0]?.offsetTop).length;
-    const by = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -columns, ArrowDown: columns }[keyOf(event)];
+    const by = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -columns, ArrowDown: columns }[pressedKey(event)];
     if (by === undefined) return;
     event.preventDefault();
     const next = (index + by + tiles.length) % tiles.length;

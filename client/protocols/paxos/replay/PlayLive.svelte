@@ -11,7 +11,7 @@
   import { forksToStart, openFork, type ForkReply } from '../../../platform/net/fork-game.ts';
   import { onScreenHere, type OnScreen } from '../../../replay/library/on-screen.ts';
   import { seatsIn, type Session } from '../../../replay/viewer/open-session.ts';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -23,7 +23,7 @@
    */
   let { session, id }: { session: Session; id: string | null } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const onScreen = onScreenHere();
 
   /** What was on screen when the dialog was opened. */

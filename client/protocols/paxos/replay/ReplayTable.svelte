@@ -9,7 +9,7 @@
   import { wholeGameTable } from '../../../../shared/protocols/paxos/table/whole.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { TableProps } from '../../../replay/viewer/replay-panels.ts';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import type { Press } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { cellFace } from '../boards/table-words.ts';
@@ -21,7 +21,7 @@
   /** A longer game shows this many of its latest rounds, and those that decided it. */
   const ROUNDS = 16;
 
-  const cast = castHere();
+  const cast = useCast();
   const game = $derived(analyseGame(index, verdict));
   const pointed = $derived.by(() => {
     const [event] = events;

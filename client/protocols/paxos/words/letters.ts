@@ -5,7 +5,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed } from '../../../ui/words/text.ts';
-import type { Face } from '../../../ui/words/protocol-words.ts';
+import type { LetterFace } from '../../../ui/words/protocol-words.ts';
 
 /** A ballot number. The sign tells it apart from an army's number, in every language. */
 export function ballotLabel(n: number): string {
@@ -65,7 +65,7 @@ export function letterLabel(letter: Letter): string {
 /** "#1 06:00", for a card or a notebook. It never breaks across lines. */
 export const pairSign = ({ n, value }: Pair): string => `${ballotLabel(n)}\u00a0${value}`;
 
-export function faceOf(letter: Letter): Face {
+export function faceOf(letter: Letter): LetterFace {
   const kind = kindWords(letter.kind);
   switch (letter.kind) {
     case 'prepare':

@@ -11,8 +11,8 @@
     type Sandbox,
   } from '../../../../shared/protocols/paxos/puzzles/sandbox.ts';
   import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
-  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
-  import { searchOf, showInSandbox } from '../../../platform/browser/navigation.ts';
+  import { CopyToClipboard } from '../../../platform/browser/clipboard.svelte.ts';
+  import { queryParam, setSandboxQuery } from '../../../platform/browser/navigation.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
@@ -30,21 +30,21 @@
   import { faultWords } from '../../../learning/workshop/kit.ts';
   import { kit } from './kit.ts';
 
-  const linked = readSandboxQuery(searchOf);
+  const linked = readSandboxQuery(queryParam);
   let sandbox = $state.raw(linked.sandbox);
   let attempt = $state.raw(new Attempt(kit.board, challengeOf(linked.sandbox), linked.moves));
   let stage = $state<'rules' | 'attack'>(linked.moves.length > 0 && linked.isWhole ? 'attack' : 'rules');
   let isSearching = $state(false);
   let isSharing = $state(false);
   let field = $state<HTMLInputElement>();
-  const copying = new Copying();
+  const copying = new CopyToClipboard();
 
   const query = $derived(sandboxQuery(sandbox, attempt.moves));
   const link = $derived(`${siteAddress()}/sandbox?${String(new URLSearchParams(query))}`);
 
   $effect(() => {
     const shown = query;
-    void untrack(() => showInSandbox(shown));
+    void untrack(() => setSandboxQuery(shown));
   });
   $effect(() => {
     if (attempt.isWon || isSearching) progress.finish('sandbox');

@@ -11,13 +11,13 @@
     type ReplyKind,
   } from '../../../../shared/protocols/two-phase-commit/letters.ts';
   import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
-  import type { Pin } from '../../../ui/board/pieces.ts';
+  import type { PinnedCard } from '../../../ui/board/pieces.ts';
   import Notebook from '../../../ui/board/Notebook.svelte';
   import Slip from '../../../ui/board/Slip.svelte';
   import Stamp from '../../../ui/board/Stamp.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { noteChoice } from '../../../learning/lessons/choices.ts';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import type { DeskProps } from '../../../game/seat/desk-props.ts';
   import { Drafts } from '../../../game/seat/drafts.svelte.ts';
   import { Inbox } from '../../../game/seat/inbox.svelte.ts';
@@ -30,7 +30,7 @@
   import { addressable, adviceFor, isDue, stampsOf, stampsOfStep, taskOf, usualAddressees } from './turn.ts';
   import { answerPrompt, entryWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
-  import { sentHintHere } from '../../../ui/parts/sent-hint.ts';
+  import { useSentHint } from '../../../ui/parts/sent-hint.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
   import { sentences } from '../../../ui/words/text.ts';
 
@@ -39,8 +39,8 @@
 
   const RULES = { general: ['T6', 'T3', 'T2', 'T4', 'T10'], officer: ['T1', 'T7', 'T4', 'T9'] } as const;
 
-  const cast = castHere();
-  const sentHint = sentHintHere();
+  const cast = useCast();
+  const sentHint = useSentHint();
   // A different game creates a new component.
   const { play, past = null } = untrack(() => desk);
   const { header, seat } = play;
@@ -110,7 +110,7 @@
     return addressable(play.view).filter((other) => !isGeneral || hasNeighbours || !isAcceptor(other));
   });
 
-  function pins(from: Seat): readonly Pin[] {
+  function pins(from: Seat): readonly PinnedCard[] {
     const { received, sent, sentBeforeRaid } = play.view;
     const cards = [...received.values()]
       .filter((one) => one.letter.from === from)

@@ -12,7 +12,7 @@
   } from '../../../../shared/protocols/two-phase-commit/letters.ts';
   import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../../ui/parts/cast.ts';
+  import { useCast } from '../../../ui/parts/cast.ts';
   import type { PlayerGame } from '../../../ui/board/player-game.ts';
   import FreeForm from '../../../game/seat/FreeForm.svelte';
   import type { Submission } from '../../../game/seat/submission.svelte.ts';
@@ -26,7 +26,7 @@
     submission,
   }: { play: PlayerGame<PlayerView, PlayerCommand>; submission: Submission<PlayerView, PlayerCommand> } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
 
   const letters = $derived([...play.view.received.values()].map(({ letter }) => letter));
   const kinds = $derived([

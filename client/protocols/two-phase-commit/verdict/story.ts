@@ -4,7 +4,7 @@ import { seatingAt, type Move } from '../../../../shared/engine/replay/account.t
 import type { Account, AccountPoint } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import type { Decision, Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
-import type { Battle } from '../../../ui/board/battle.ts';
+import type { DawnBattle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { toneOf, type Beat, type Reader, type Story } from '../../../replay/viewer/story.ts';
 import { voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
@@ -57,11 +57,11 @@ function chargeWords(account: Account, { all }: Voice<Letter>): string {
 }
 
 /** The attack needs every army. */
-function battleOf(account: Account): Battle {
+function battleOf(account: Account): DawnBattle {
   const won = account.outcome === 'committed';
   const orders = seatsIn(account)
     .filter(isAcceptor)
-    .map((seat): Battle['orders'][number] => {
+    .map((seat): DawnBattle['orders'][number] => {
       const decision = account.decided[seat]?.value;
       if (decision === 'commit') return { seat, words: m.tpc_dawn_attacks(), fate: won ? 'attacks' : 'repelled' };
       const undecided = account.inDoubt.includes(seat) ? m.tpc_in_doubt() : m.tpc_stands_unvoted();

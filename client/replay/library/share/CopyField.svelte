@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Copying } from '../../../platform/browser/clipboard.svelte.ts';
+  import { CopyToClipboard } from '../../../platform/browser/clipboard.svelte.ts';
   import { siteAddress } from '../../../platform/browser/public-url.svelte.ts';
   import { isLoopback } from '../../../platform/net/invite-address.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -16,7 +16,7 @@
   let { text, note, isCode = false, takesFocus }: Props = $props();
 
   const uid = $props.id();
-  const copying = new Copying();
+  const copying = new CopyToClipboard();
   let field = $state<HTMLInputElement>();
 
   onMount(() => {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isAlone } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
   import { recallPlace, type Credential } from '../../../platform/net/credentials.ts';
   import { recallOwnClass } from '../../../platform/net/instructor-credentials.ts';
   import { classCredentials } from '../../../platform/net/student-credentials.ts';
@@ -32,7 +32,7 @@
    */
   function credentialFor(codes: readonly string[]): Credential | null {
     for (const code of [...codes].reverse()) {
-      if (isAlone(code)) continue;
+      if (isSoloCode(code)) continue;
       const place = recallOwnClass(code) ?? classCredentials.recall(code) ?? recallPlace(code);
       if (place !== null) return place;
     }

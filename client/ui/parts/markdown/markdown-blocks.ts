@@ -2,7 +2,7 @@
  * Markdown finds blocks and cells before it reads what is in them. These helpers keep its block rules from dividing a
  * formula at a line such as "- b", or at a bar.
  */
-import { linesOf, outsideFormulas, splitFormulas } from '../../words/formulas.ts';
+import { splitTextLines, maskFormulas, splitFormulas } from '../../words/formulas.ts';
 
 /** Indentation, and the markers of quotations and list items. */
 const MARKERS = /^(?:[ \t>]|(?:[-+*]|\d+[.)])[ \t])*/;
@@ -33,7 +33,7 @@ export function readBlock<T extends { raw: string }>(
 ): T | undefined {
   if (!/\$\$|\\(?:[([]|begin)/.test(source)) return rule(source);
   let margin = '';
-  const lines = linesOf(source).flatMap((whole, i) => {
+  const lines = splitTextLines(source).flatMap((whole, i) => {
     const [first = '', ...later] = whole.split('\n');
     margin = (MARKERS.exec(first)?.[0] ?? '').replaceAll(/[^\s>]/g, ' ') || margin;
     const opening = i === 0 ? first : `\n${first}`;
@@ -71,7 +71,7 @@ function divide(row: string, bars: string): string[] {
 /** Splits a table row into cells. A `|` in a formula doesn't split it, nor do those in `|Q|` if the row has too many cells. */
 export function cellsOf(row: string, columns = Infinity): readonly string[] {
   const isFull = divide(row, row).length === columns;
-  const bars = outsideFormulas(row, (formula) => !(isFull && PRICES.test(formula)));
+  const bars = maskFormulas(row, (formula) => !(isFull && PRICES.test(formula)));
   const cells = divide(row, bars);
   const withoutTerms = bars.replaceAll(BARS, (term) => ' '.repeat(term.length));
   return (cells.length > columns ? divide(row, withoutTerms) : cells).map((cell) =>

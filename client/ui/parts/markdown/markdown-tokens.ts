@@ -1,6 +1,6 @@
 /** Marked's tokenizer, narrowed to the Markdown that instructors write and extended with formulas. */
 import { Lexer, Tokenizer, type Token, type Tokens } from 'marked';
-import { formulaAt, outsideFormulas } from '../../words/formulas.ts';
+import { formulaAt, maskFormulas } from '../../words/formulas.ts';
 import { cellsOf, CONTINUE, readBlock } from './markdown-blocks.ts';
 
 export interface FormulaToken {
@@ -89,7 +89,7 @@ class SubsetTokenizer extends Tokenizer {
   /** The brackets of a formula, such as $[0, n)$, neither begin nor end a link's text. */
   override link(source: string): Tokens.Link | Tokens.Image | undefined {
     if (!source.startsWith('[') || !source.includes('](')) return super.link(source);
-    const outside = outsideFormulas(source);
+    const outside = maskFormulas(source);
     const end = 1 + (this.rules.inline.link.exec(outside)?.[1]?.length ?? -1);
     if (end === 0) return undefined;
     const link = super.link(outside.slice(0, end) + source.slice(end));
@@ -115,7 +115,7 @@ class SubsetTokenizer extends Tokenizer {
   /** Marked looks for the closing mark in `searched`, which ends like `source` but has its links and code masked. */
   override emStrong(source: string, searched: string, before = ''): Tokens.Em | Tokens.Strong | undefined {
     if (!/^[*_]/.test(source)) return undefined;
-    const outside = outsideFormulas(source);
+    const outside = maskFormulas(source);
     // A product, such as n*2*k, or a power.
     if (TERM_END.test(before) && STAR_IN_FORMULA.test(outside)) return undefined;
     // A subscript, such as (a+b)_i or v'_{1}.

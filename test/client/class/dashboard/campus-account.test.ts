@@ -7,7 +7,7 @@ import NewClassDialog from '../../../../client/class/material/NewClassDialog.sve
 import SignInPage from '../../../../client/pages/SignInPage.svelte';
 import * as base from '../../../../client/platform/browser/base.ts';
 import { isTiedHere, rememberAccount } from '../../../../client/platform/net/campus-account.ts';
-import { continueSignIn, signOutAccount, takeResponse } from '../../../../client/platform/net/sign-in.ts';
+import { continueSignIn, signOutAccount, takeSignInResponse } from '../../../../client/platform/net/sign-in.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
@@ -78,7 +78,7 @@ test('with a stale sign-in, Enter in the copy dialog doesn’t default to “Sta
 
 test.each([SIGN_OUT, undefined])('signing out offers the provider’s own page, if it has one: %s', async (signOut) => {
   comeBack();
-  takeResponse();
+  takeSignInResponse();
   const done = continueSignIn();
   await answer('finishSignIn', { ok: true, to: '/desk', proof: 'proof', label: 'prof', signOut });
   await answer('accountClasses', { ok: true, classes: [] });

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, waitFor } from '../../support/rende
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../../../shared/wire/refusal.ts';
-import { showAtDesk, startRouter } from '../../../../client/platform/browser/navigation.ts';
+import { setTabQuery, startRouter } from '../../../../client/platform/browser/navigation.ts';
 import { DashboardAddress } from '../../../../client/class/dashboard/dashboard-address.ts';
 import InDashboard from '../../../../client/pages/InDashboard.svelte';
 import { PAGES } from '../../../../client/pages/pages.ts';
@@ -119,6 +119,6 @@ test.each([
   ['sessions', 'meetings'],
   ['constructor', 'teach'],
 ])('a bookmark with ?tab=%s opens the %s tab', async (old, tab) => {
-  await showAtDesk(PLACE.code, { tab: old }, true);
+  await setTabQuery(PLACE.code, { tab: old }, true);
   expect(new DashboardAddress(PLACE.code).tab).toBe(tab);
 });

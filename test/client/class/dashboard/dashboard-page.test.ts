@@ -8,7 +8,11 @@ import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
 import End, { info as endInfo } from '../../../../client/class/steps/end.svelte';
 import DashboardTabs from '../../../../client/class/dashboard/DashboardTabs.svelte';
 import CodePlate from '../../../../client/game/room/joining/CodePlate.svelte';
-import { recallOwnClass, rememberOwnClass, takeNext } from '../../../../client/platform/net/instructor-credentials.ts';
+import {
+  recallOwnClass,
+  rememberOwnClass,
+  useReplacementToken,
+} from '../../../../client/platform/net/instructor-credentials.ts';
 import OwnLink from '../../../../client/class/dashboard/settings/OwnLink.svelte';
 import RosterCard from '../../../../client/class/dashboard/roster/RosterCard.svelte';
 import WallCode from '../../../../client/class/projector/WallCode.svelte';
@@ -26,7 +30,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
-  takeNext(PLACE.code);
+  useReplacementToken(PLACE.code);
   readPublicUrl('');
 });
 

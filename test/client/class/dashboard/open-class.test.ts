@@ -7,12 +7,12 @@ import { secretIn } from '../../../../client/platform/net/link-secrets.ts';
 import {
   forgetOwnClass,
   linkOf,
-  nextToken,
+  replacementToken,
   openClass,
   ownClasses,
   recallOwnClass,
   rememberOwnClass,
-  takeNext,
+  useReplacementToken,
 } from '../../../../client/platform/net/instructor-credentials.ts';
 import OpenClass from '../../../../client/class/dashboard/OpenClass.svelte';
 import BackLinks from '../../../../client/pages/home/BackLinks.svelte';
@@ -41,7 +41,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
-  takeNext(CODE);
+  useReplacementToken(CODE);
   vi.clearAllMocks();
 });
 
@@ -92,12 +92,12 @@ test('the instructor link contains the class’s code and token', () => {
 
 test('nextToken returns the same pending token until takeNext makes it the class’s token', () => {
   rememberOwnClass({ code: CODE, token: TOKEN });
-  const next = nextToken(CODE);
-  expect(nextToken(CODE)).toBe(next);
+  const next = replacementToken(CODE);
+  expect(replacementToken(CODE)).toBe(next);
   expect(recallOwnClass(CODE)?.token).toBe(TOKEN);
-  expect(takeNext(CODE)).toEqual({ code: CODE, token: next });
+  expect(useReplacementToken(CODE)).toEqual({ code: CODE, token: next });
   expect(recallOwnClass(CODE)?.token).toBe(next);
-  expect(takeNext(CODE)).toBeNull();
+  expect(useReplacementToken(CODE)).toBeNull();
 });
 
 test('a token that another tab stores replaces the one that this tab remembers', () => {

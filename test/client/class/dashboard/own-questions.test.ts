@@ -9,7 +9,7 @@ import OwnResults from '../../../../client/class/results/OwnResults.svelte';
 import { BLANK_QUESTION } from '../../../../client/learning/questions/question-draft.ts';
 import QuestionForm from '../../../../client/learning/questions/QuestionForm.svelte';
 import { splitText } from '../../../../client/learning/questions/words.ts';
-import { formFaultWords, planFaultWords } from '../../../../client/ui/words/plan-faults.ts';
+import { agendaFormFaultWords, agendaFaultWords } from '../../../../client/ui/words/plan-faults.ts';
 import { faultInAgenda } from '../../../../shared/class/plan-file.ts';
 import { keyOwnQuestion, type OwnQuestion } from '../../../../shared/class/model/questions.ts';
 import { NO_WORK } from '../../../../shared/class/model/evidence.ts';
@@ -64,8 +64,8 @@ test('a missing key is marked in the form, and only a file gets advice about num
   formFor(question);
   expect(screen.getByRole('radiogroup').getAttribute('aria-invalid')).toBe('true');
   const fault = faultInAgenda(PROTOCOLS, [{ kind: 'ticket', minutes: 5, questions: [question] }], 'paxos', []);
-  expect(formFaultWords(fault)).toBe('Step 1 › question 1: Select the right answer.');
-  expect(planFaultWords(fault)).toMatch(/“answer”.*counting from 0/);
+  expect(agendaFormFaultWords(fault)).toBe('Step 1 › question 1: Select the right answer.');
+  expect(agendaFaultWords(fault)).toMatch(/“answer”.*counting from 0/);
 });
 
 test('removing an option keeps the right answer, and removing that one marks no other', async () => {

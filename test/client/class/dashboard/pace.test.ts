@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import PlanBar from '../../../../client/class/dashboard/plan/PlanBar.svelte';
-import { startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
+import { firstDebriefCursor } from '../../../../client/platform/net/debrief-follow.svelte.ts';
 import { AGENDAS, SLIDES, type AgendaView, type MeetingStep } from '../../../../shared/class/model/plan.ts';
 import { deskView, fakeModel, ROOM } from '../../support/dashboard.ts';
 import { agenda } from '../../support/plan.ts';
@@ -166,7 +166,14 @@ describe('ending the games', () => {
 describe('while a game is presented', () => {
   async function presenting(halts: unknown) {
     const { model, taught, moveTo } = barAt({ at: 2 });
-    const debrief = { cursor: startOf('a'), goesOn: true, leading: false, halts, step: vi.fn(), finish: vi.fn() };
+    const debrief = {
+      cursor: firstDebriefCursor('a'),
+      goesOn: true,
+      leading: false,
+      halts,
+      step: vi.fn(),
+      finish: vi.fn(),
+    };
     Object.assign(model, { debrief });
     await moveTo({ at: 2 });
     return { debrief, taught };

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
 import WallReplay from '../../../../client/class/projector/WallReplay.svelte';
-import { DebriefFollow, startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
+import { DebriefFollower, firstDebriefCursor } from '../../../../client/platform/net/debrief-follow.svelte.ts';
 import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { caption, exampleSession } from '../../support/replays.ts';
@@ -15,11 +15,11 @@ afterEach(cleanup);
 
 test('the projector doesn’t reveal a player’s move before the replay reaches it', async () => {
   const session = exampleSession('break-o3');
-  const debrief = new DebriefFollow(() => new Promise(() => undefined));
+  const debrief = new DebriefFollower(() => new Promise(() => undefined));
   const stand = async (seq: number) => {
     debrief.take({
       room: null,
-      cursor: startOf(session.record.header.id, { seq, at: session.record.events[seq - 1]?.at ?? 0 }),
+      cursor: firstDebriefCursor(session.record.header.id, { seq, at: session.record.events[seq - 1]?.at ?? 0 }),
     });
     flushSync();
     await settled();
@@ -39,8 +39,8 @@ test('the projector doesn’t reveal a player’s move before the replay reaches
 test('a clicker steps through the debrief on the projector, and leaves it only at the game’s end', async () => {
   const session = exampleSession('break-o3');
   const sent: unknown[] = [];
-  const debrief = new DebriefFollow((_name, request) => new Promise(() => sent.push(request)));
-  debrief.take({ room: null, cursor: startOf(session.record.header.id, { seq: 22, at: 0 }) });
+  const debrief = new DebriefFollower((_name, request) => new Promise(() => sent.push(request)));
+  debrief.take({ room: null, cursor: firstDebriefCursor(session.record.header.id, { seq: 22, at: 0 }) });
   // The game is still being opened.
   expect(debrief.goesOn).toBe(true);
   render(WallReplay, { debrief, session, name: 'Room 1' });
@@ -49,22 +49,22 @@ test('a clicker steps through the debrief on the projector, and leaves it only a
   debrief.step(1);
   expect(sent).toMatchObject([{ cursor: { seq: 23 } }]);
   expect(debrief.goesOn).toBe(true);
-  debrief.take({ room: null, cursor: startOf(session.record.header.id, session.record.events.at(-1)) });
+  debrief.take({ room: null, cursor: firstDebriefCursor(session.record.header.id, session.record.events.at(-1)) });
   expect(debrief.goesOn).toBe(false);
 });
 
 test('the dashboard follows the clicker through a debrief, and takes the lead when a button is pressed', async () => {
   const { record, text } = exampleSession('break-o3');
   const session = record.header.id;
-  const debrief = new DebriefFollow((_name, _request, take) => {
+  const debrief = new DebriefFollower((_name, _request, take) => {
     const reply = { ok: true, text, asks: [], follow: 0, wander: 0 };
     take?.(reply);
     return Promise.resolve(reply);
   });
-  debrief.entered(startOf(session));
+  debrief.entered(firstDebriefCursor(session));
   render(LeadDebrief, { debrief, session, name: 'Room 1', onleave: () => undefined });
   await screen.findByText(/^Move 0 of/);
-  debrief.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
+  debrief.take({ room: null, cursor: firstDebriefCursor(session, record.events.at(-1)) });
   await screen.findByText(/^Move (\d+) of \1$/);
   expect(debrief.leading).toBe(false);
   await fireEvent.click(screen.getByRole('button', { name: 'Previous move' }));
@@ -73,9 +73,9 @@ test('the dashboard follows the clicker through a debrief, and takes the lead wh
 
 test('only the debrief’s last position shows “End of the game”', async () => {
   const session = exampleSession('story-sequential');
-  const debrief = new DebriefFollow(() => new Promise(() => undefined));
+  const debrief = new DebriefFollower(() => new Promise(() => undefined));
   const stand = async (place?: DebriefPosition) => {
-    debrief.take({ room: null, cursor: startOf(session.record.header.id, place) });
+    debrief.take({ room: null, cursor: firstDebriefCursor(session.record.header.id, place) });
     await settled();
     flushSync();
     return document.body.textContent;

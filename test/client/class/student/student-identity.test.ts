@@ -8,7 +8,7 @@ import {
   recallAttempt,
   recallPlace,
   rememberAttempt,
-  rememberPerson,
+  rememberHomeworkName,
   rememberPlace,
 } from '../../../../client/platform/net/credentials.ts';
 import { classCredentials, keepPersonalLink } from '../../../../client/platform/net/student-credentials.ts';
@@ -187,7 +187,7 @@ test('the page sends the student’s token whenever it checks for a meeting', as
 });
 
 test('a browser that is signed out of a worksheet no longer claims to be that student', async () => {
-  rememberPerson(code, 'Ann');
+  rememberHomeworkName(code, 'Ann');
   open();
   await showCard();
   await press('Open homework');
@@ -207,7 +207,7 @@ describe('open questions', () => {
   };
 
   async function pickTwo() {
-    rememberPerson(code, 'Ann');
+    rememberHomeworkName(code, 'Ann');
     open();
     await showCard();
     await press('Open homework');

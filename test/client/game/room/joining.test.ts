@@ -3,7 +3,7 @@ import { refused } from '../../../../shared/wire/refusal.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { studentView } from '../../support/classes.ts';
 import { roomView } from '../../support/rooms.ts';
-import { enterByName as enter, lookAt } from '../../../../client/platform/net/join-requests.ts';
+import { enterByName as enter, lookUpCode } from '../../../../client/platform/net/join-requests.ts';
 import { JoinBackoff } from '../../../../client/platform/net/join-backoff.svelte.ts';
 import { connectTo } from '../../../../client/platform/net/kept-connections.ts';
 import { roomCredentials } from '../../../../client/platform/net/credentials.ts';
@@ -58,7 +58,7 @@ test.each([
 
 test('joining retries through a long outage, on one socket that the page then reuses', async () => {
   classCredentials.forget(CODE);
-  const looked = lookAt(CODE);
+  const looked = lookUpCode(CODE);
   const [line] = lines;
   line.open();
   line.take('look').answer({ ok: true, home: CODE, class: { code: CODE, locked: false } });

@@ -89,7 +89,7 @@ describe('the home page', () => {
   });
 
   test('Create room asks for a missing name on the spot, and Enter then opens a battle', async () => {
-    vi.spyOn(navigation, 'readyRoom').mockReturnValue();
+    vi.spyOn(navigation, 'preloadRoomPage').mockReturnValue();
     render(HomePage);
     await press('Create room');
     const field = await screen.findByLabelText<HTMLInputElement>('What should your friends call you?');

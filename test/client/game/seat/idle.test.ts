@@ -56,7 +56,7 @@ describe.each(Object.entries(GAMES))('in %s', (_, open) => {
   test.each(['P1', 'A2'])(
     'seat %s draws its scenery once, and changes only a clock’s digits while idle',
     async (seat) => {
-      const spies = [vi.spyOn(hill, 'wood'), vi.spyOn(layout, 'roadOf')];
+      const spies = [vi.spyOn(hill, 'pineWoodPath'), vi.spyOn(layout, 'roadPath')];
       const drawn = () => spies.map(({ mock }) => mock.calls.length);
       const game = await open(seat);
       await vi.advanceTimersByTimeAsync(TICK_MS);

@@ -1,7 +1,7 @@
 /** The core path's pages on who knows the outcome and on the replicated log. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { tabMemory } from '../../../../client/platform/browser/storage.ts';
+import { tabStorage } from '../../../../client/platform/browser/storage.ts';
 import Opening from '../../../../client/learning/course/Opening.svelte';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import {
@@ -62,7 +62,7 @@ describe('a page that is opened again', () => {
     render(Opening);
     expect(caption()).toContain('last seat');
     cleanup();
-    tabMemory.remember('place:replicas', '{');
+    tabStorage.remember('place:replicas', '{');
     render(Opening);
     expect(caption()).toContain('last seat');
   });
@@ -74,7 +74,7 @@ test('in the opening, a tap delivers a booking, and replicas that happen to agre
       .getByRole('img')
       .getAttribute('aria-label')
       .replaceAll(/Replica \d: /g, '');
-  tabMemory.remember('place:last-seat', JSON.stringify({ step: 'lose', missed: null, accepted: [] }));
+  tabStorage.remember('place:last-seat', JSON.stringify({ step: 'lose', missed: null, accepted: [] }));
   render(Opening, { id: 'last-seat' });
   await press(/Bob.* 2$/, /Alice.* 2$/);
   expect([replicas(), caption()]).toEqual(['empty, Bob, empty', expect.stringContaining('Too late')]);
@@ -157,7 +157,7 @@ describe('who knows', () => {
 
   test('restores a position that an earlier release saved, before officer 2 could propose', () => {
     const delivered = { accept: [1, 2], accepted: [1, 2], prepare: [3, 1, 2], announce: [] };
-    tabMemory.remember('place:who-knows', JSON.stringify({ delivered }));
+    tabStorage.remember('place:who-knows', JSON.stringify({ delivered }));
     render(WhoKnows);
     expect(caption()).toContain('Tell the generals');
   });

@@ -23,7 +23,7 @@ const place = () => document.querySelector('.course-place')?.textContent.replace
 
 async function open(Page, id: string) {
   vi.spyOn(navigation.route, 'params', 'get').mockReturnValue({ id });
-  vi.spyOn(navigation, 'searchOf').mockReturnValue(null);
+  vi.spyOn(navigation, 'queryParam').mockReturnValue(null);
   vi.spyOn(Search.prototype, 'start').mockReturnValue(() => undefined);
   render(Page);
   await vi.dynamicImportSettled();

@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { whenAtRest } from '../../../../client/platform/browser/at-rest.ts';
+import { whenUserIdle } from '../../../../client/platform/browser/at-rest.ts';
 
 test.each(['pointerdown', 'keydown'])('each %s postpones the idle callback, which runs only once', (type) => {
   vi.useFakeTimers();
   onTestFinished(() => vi.useRealTimers());
   const work = vi.fn();
-  whenAtRest(3000, work);
+  whenUserIdle(3000, work);
   const calls = [2000, 2000, 3000, 3000].map((rest) => {
     document.dispatchEvent(new Event(type));
     vi.advanceTimersByTime(rest);

@@ -1,7 +1,7 @@
 /** Downloads over a faulty line, in simulated time. test/e2e/late-files.spec.ts has the browser's part. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { download, downloads } from '../../../../client/platform/browser/download.svelte.ts';
-import { pause } from '../../../../client/platform/browser/reachable.ts';
+import { sleepMs } from '../../../../client/platform/browser/reachable.ts';
 
 const whole = () => new Response('content');
 const never = () => new Promise(() => undefined);
@@ -61,7 +61,7 @@ test.each([
   [5400, 1],
   [10_000, 2],
 ])('a server that answers after %i ms gets %i request(s)', async (delay, requests) => {
-  answer = () => pause(delay).then(whole);
+  answer = () => sleepMs(delay).then(whole);
   start();
   await vi.advanceTimersByTimeAsync(3 * delay);
   expect([received, gets]).toEqual(['content', requests]);

@@ -46,7 +46,7 @@ test('the build, the notice and the docs name the same oldest browsers', () => {
 });
 
 test('the popover polyfill opens on its button, and closes on the button, an outside click or Escape', async () => {
-  const { openPopovers } = await import('../../../../client/platform/browser/older-browsers.ts');
+  const { polyfillPopovers: openPopovers } = await import('../../../../client/platform/browser/older-browsers.ts');
   const page = document.implementation.createHTMLDocument();
   page.body.innerHTML = '<button popovertarget="sheet">Menu</button><div popover id="sheet"><i></i></div><p></p>';
   openPopovers(page);

@@ -1,6 +1,6 @@
 /** What the page makes of a picture's file and pixels before it uploads them. */
 import { expect, test } from 'vitest';
-import { formatOf, isAnimated } from '../../../../client/platform/browser/picture-formats.ts';
+import { pictureFormatOf, isAnimated } from '../../../../client/platform/browser/picture-formats.ts';
 import { backdropFor, shrink } from '../../../../client/platform/browser/picture-pixels.ts';
 import { ANIMATIONS, STILLS } from '../../../support/pictures.ts';
 
@@ -21,7 +21,7 @@ test.each([
   ['SVG', '\uFEFF<?xml version="1.0"?>\n<!-- A drawing -->\n<svg>'],
   [undefined, '\0\0\0\x18ftypmp42'],
 ])('the format is %s if the file begins with %j', (format, start) => {
-  expect(formatOf(Buffer.from(start))).toBe(format);
+  expect(pictureFormatOf(Buffer.from(start))).toBe(format);
 });
 
 const COLOURS = {

@@ -1,9 +1,9 @@
 /** Full or blocked storage: the warning, the downloads that it offers, and reloading after a server upgrade. */
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { forget, recall, remember, tabMemory } from '../../../../client/platform/browser/storage.ts';
-import { Unsaved, unsaved } from '../../../../client/platform/browser/unsaved.svelte.ts';
-import { reloadIfUpgraded, update } from '../../../../client/platform/browser/update.svelte.ts';
+import { forget, recall, remember, tabStorage } from '../../../../client/platform/browser/storage.ts';
+import { FailedSaves, failedSaves } from '../../../../client/platform/browser/unsaved.svelte.ts';
+import { reloadIfUpgraded, appUpdate } from '../../../../client/platform/browser/update.svelte.ts';
 import { ownLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
 import { LearnerProgress, progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import ProgressFile from '../../../../client/learning/progress/ProgressFile.svelte';
@@ -38,8 +38,8 @@ beforeEach(() => {
 afterEach(() => {
   cleanup();
   progress.clear();
-  for (const key of failed) for (const drop of [forget, tabMemory.forget]) drop(key);
-  update.isAvailable = false;
+  for (const key of failed) for (const drop of [forget, tabStorage.forget]) drop(key);
+  appUpdate.isAvailable = false;
   vi.unstubAllGlobals();
   vi.restoreAllMocks();
 });
@@ -73,17 +73,17 @@ describe('with full storage', () => {
     ownLessons.change(key, '{"id":"b"}');
     expect(await download('Download lessons')).toBe('{"id":"b"}\n');
     ownLessons.remove(key);
-    expect(unsaved.has(`own-lesson/${key}`)).toBe(false);
+    expect(failedSaves.has(`own-lesson/${key}`)).toBe(false);
   });
 
   test('a queued command is stored with the next one, once there is room', () => {
     const outbox = outboxStorage({ code: 'K7Q4MX', token: 't' });
     outbox.put({ kind: 'act', id: 'a', session: null, command: {} });
-    expect(unsaved.has('outbox/K7Q4MX/t')).toBe(true);
+    expect(failedSaves.has('outbox/K7Q4MX/t')).toBe(true);
     isFull = false;
     outbox.put({ kind: 'act', id: 'b', session: null, command: {} });
     expect(JSON.parse(stored.get('outbox/K7Q4MX/t') ?? '')).toMatchObject([{ id: 'a' }, { id: 'b' }]);
-    expect(unsaved.has('outbox/K7Q4MX/t')).toBe(false);
+    expect(failedSaves.has('outbox/K7Q4MX/t')).toBe(false);
   });
 
   test('an unsaved value is replaced by one that another tab stores later', () => {
@@ -109,8 +109,8 @@ test('progress follows another tab, so an export includes it', () => {
 });
 
 test('a dismissed warning returns only for new data that can be downloaded', () => {
-  const own = new Unsaved();
-  const shownAfter = (...report: Parameters<Unsaved['report']>): boolean => {
+  const own = new FailedSaves();
+  const shownAfter = (...report: Parameters<FailedSaves['report']>): boolean => {
     own.isShown = false;
     own.report(...report);
     return own.isShown;
@@ -129,27 +129,27 @@ describe('after connecting to a server', () => {
     vi.stubGlobal('location', { reload });
     vi.stubGlobal('fetch', () => Promise.resolve(new Response(served)));
     vi.spyOn(document, 'querySelector').mockReturnValue({ outerHTML: pageOf('old') } as Element);
-    vi.spyOn(unsaved, 'any', 'get').mockReturnValue(hasUnsaved);
+    vi.spyOn(failedSaves, 'any', 'get').mockReturnValue(hasUnsaved);
     for (let i = 0; i < times; i += 1) await reloadIfUpgraded('K7Q4MX');
     return reload.mock.calls.length;
   }
 
   test.each([pageOf('old'), '<h1>Bad gateway</h1>'])('the page stays if the server sends %s', async (served) => {
     isFull = false;
-    expect([await reloads(served), update.isAvailable]).toEqual([0, false]);
+    expect([await reloads(served), appUpdate.isAvailable]).toEqual([0, false]);
   });
 
   test('another build reloads the page once, even if the old page comes back', async () => {
     isFull = false;
-    expect([await reloads(pageOf('new'), { times: 3 }), update.isAvailable]).toEqual([1, true]);
+    expect([await reloads(pageOf('new'), { times: 3 }), appUpdate.isAvailable]).toEqual([1, true]);
   });
 
   test('the user is asked instead if a reload would lose something', async () => {
     isFull = false;
-    expect([await reloads(pageOf('new'), { hasUnsaved: true }), update.isAvailable]).toEqual([0, true]);
+    expect([await reloads(pageOf('new'), { hasUnsaved: true }), appUpdate.isAvailable]).toEqual([0, true]);
   });
 
   test('the user is asked instead if nothing would stop a reload loop', async () => {
-    expect([await reloads(pageOf('new')), update.isAvailable]).toEqual([0, true]);
+    expect([await reloads(pageOf('new')), appUpdate.isAvailable]).toEqual([0, true]);
   });
 });

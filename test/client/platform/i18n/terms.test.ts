@@ -3,7 +3,7 @@ import { cleanup, render, screen } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { pseudocode } from '../../../../client/platform/browser/pseudocode.svelte.ts';
-import { textbook } from '../../../../client/platform/i18n/catalogues.ts';
+import { textbookWordings } from '../../../../client/platform/i18n/catalogues.ts';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { terms } from '../../../../client/platform/i18n/terms.svelte.ts';
@@ -52,8 +52,8 @@ describe('the switch to textbook terms', () => {
   });
 
   test('reports a failed download, keeps the story’s words, and tries again at the next press', async () => {
-    const saved = { ...textbook };
-    delete textbook.en;
+    const saved = { ...textbookWordings };
+    delete textbookWordings.en;
     const fetched = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response('', { status: 404 }));
     render(HeaderBar);
     await tap(toggle());

@@ -1,6 +1,6 @@
 /** The line to the games of this browser: what the page asks comes to their worker once. */
 import { expect, test, vi } from 'vitest';
-import { aloneSocket } from '../../../../client/platform/net/alone-worker-socket.ts';
+import { soloSocket } from '../../../../client/platform/net/alone-worker-socket.ts';
 import type { WorkerRequest, WorkerConnect } from '../../../../client/platform/net/alone-worker-messages.ts';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
 
@@ -19,7 +19,7 @@ test('a request made before the solo worker is connected is sent exactly once', 
       }
     },
   );
-  const connection = new Connection(aloneSocket());
+  const connection = new Connection(soloSocket());
   void connection.request('open', { name: 'Ann' });
   // Messages of a line come in their order.
   await connection.request('record', {});

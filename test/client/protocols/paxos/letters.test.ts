@@ -3,7 +3,7 @@ import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { timeIn } from '../../../../client/protocols/paxos/words/typed-time.ts';
 import { letterLabel, letterWords } from '../../../../client/protocols/paxos/words/letters.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
-import { wayWords } from '../../../../client/ui/words/named-cast.ts';
+import { fromToWords } from '../../../../client/ui/words/named-cast.ts';
 import { cast } from '../../../../client/protocols/paxos/words/cast.ts';
 
 afterEach(() => {
@@ -63,8 +63,8 @@ describe('a letter in words', () => {
   test('says whom it is from, to whom, and what it answers', () => {
     const [prepare, promise] = LETTERS;
     if (prepare === undefined || promise === undefined) throw new Error('there are letters');
-    expect(wayWords(prepare, cast)).toBe('officer 1 to general 2');
-    expect(wayWords(promise, cast)).toBe('general 2 to officer 1');
+    expect(fromToWords(prepare, cast)).toBe('officer 1 to general 2');
+    expect(fromToWords(promise, cast)).toBe('general 2 to officer 1');
   });
 });
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Memory } from '../../../../client/platform/browser/storage.ts';
+import type { KeyValueStorage } from '../../../../client/platform/browser/storage.ts';
 import { writeJson } from '../../../../client/learning/lessons/json-text.ts';
 import { idIn, OwnLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
@@ -21,7 +21,7 @@ const OWN = writeJson({ ...oneOfficer, id: 'our-own' });
 
 /** Each look at the clock is a moment later. */
 /** An in-memory store. It lasts as long as its owner. */
-function newMemory(): Memory {
+function newMemory(): KeyValueStorage {
   const kept = new Map<string, string>();
   return {
     recall: (key) => kept.get(key) ?? null,
@@ -33,7 +33,7 @@ function newMemory(): Memory {
   };
 }
 
-function shelf(memory: Memory = newMemory()): OwnLessons {
+function shelf(memory: KeyValueStorage = newMemory()): OwnLessons {
   let now = 0;
   return new OwnLessons(memory, () => (now += 1));
 }

@@ -56,7 +56,7 @@ async function retry(log: PlayerLog): Promise<void> {
   const from = { origin: 'room', name: 'ROOM', codes: [], savedAt: 1, players };
   await library.keep(keptOwn(log, null, ['G1'], from));
   vi.spyOn(navigation.route, 'params', 'get').mockReturnValue({});
-  vi.spyOn(navigation, 'searchOf').mockReturnValue(null);
+  vi.spyOn(navigation, 'queryParam').mockReturnValue(null);
   render(RetryPage);
   await vi.waitFor(() => expect(document.querySelector('.seat, main a.primary')).not.toBeNull(), 10_000);
 }

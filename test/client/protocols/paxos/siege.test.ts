@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
-import { tabMemory } from '../../../../client/platform/browser/storage.ts';
+import { tabStorage } from '../../../../client/platform/browser/storage.ts';
 import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { FIRST_TRACK, trackProgressOf } from '../../../../shared/learning/course/course.ts';
@@ -70,7 +70,7 @@ test('a reload keeps the attack, and Undo goes back no further than its start', 
 });
 
 test('a position that 0.7.0 saved opens at the reveal', () => {
-  tabMemory.remember('place:paxos', JSON.stringify({ events: [{ type: 'sent' }], marks: [40], hasBegun: true }));
+  tabStorage.remember('place:paxos', JSON.stringify({ events: [{ type: 'sent' }], marks: [40], hasBegun: true }));
   open();
   expect(screen.getByRole('heading').textContent).toContain('add up to Paxos');
 });

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import { DebriefFollow, startOf } from '../../../../client/platform/net/debrief-follow.svelte.ts';
+import { DebriefFollower, firstDebriefCursor } from '../../../../client/platform/net/debrief-follow.svelte.ts';
 import LeadDebrief from '../../../../client/pages/LeadDebrief.svelte';
 import * as stored from '../../../../client/replay/library/stored-names.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
@@ -19,9 +19,13 @@ const NOBODY = { ok: true, follow: 0, wander: 0 } as const;
 
 let line: FakeLine;
 let connection: Connection;
-let led: DebriefFollow;
+let led: DebriefFollower;
 
-const at = (seq: number, rest: Partial<DebriefCursor> = {}): DebriefCursor => ({ ...startOf(SESSION), seq, ...rest });
+const at = (seq: number, rest: Partial<DebriefCursor> = {}): DebriefCursor => ({
+  ...firstDebriefCursor(SESSION),
+  seq,
+  ...rest,
+});
 
 /** For all who wait for time: pauses between two moves. */
 async function pass(milliseconds: number): Promise<void> {
@@ -34,7 +38,7 @@ beforeEach(() => {
   line = new FakeLine();
   connection = new Connection(line);
   line.open();
-  led = new DebriefFollow(connection.request);
+  led = new DebriefFollower(connection.request);
 });
 
 afterEach(() => {
@@ -169,7 +173,7 @@ describe('the leader’s page', () => {
 });
 
 test('a room’s debrief frames don’t affect the class’s debrief', () => {
-  const room = new DebriefFollow(connection.request, 'R00M01', true);
+  const room = new DebriefFollower(connection.request, 'R00M01', true);
   for (const one of [led, room]) {
     one.take({ room: 'R00M01', cursor: at(3) });
     one.count({ room: 'R00M01', follow: 1, wander: 0 });

@@ -1,6 +1,6 @@
 /** What signing out leaves in a browser, and what the other tabs make of it. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { rememberHome } from '../../../../client/platform/net/balancer-key.ts';
+import { rememberBalancerKey } from '../../../../client/platform/net/balancer-key.ts';
 import {
   recallPlace,
   rememberAttempt,
@@ -41,7 +41,7 @@ test.each(Object.keys(KEYS))('deleting the %s leaves everything else', async (ki
 test('signing out closes a student’s earlier attempts too, and no other room', () => {
   for (const code of ['FIRST2', 'SECOND', 'FRIEND']) rememberPlace({ code, token: code });
   for (const room of ['FIRST2', 'SECOND']) {
-    rememberHome(room, 'CLASS2');
+    rememberBalancerKey(room, 'CLASS2');
     rememberAttempt('CLASS2', 1, room);
   }
   signOut({ code: 'CLASS2', token: 'ann' });

@@ -11,9 +11,9 @@ import { exampleSession, ownSession } from '../../support/replays.ts';
 import { fakeJudge, fakeWays } from '../../support/stand-ins.ts';
 
 fakeJudge('at once');
-const forkAlone = vi.fn<typeof alone.forkAlone>();
+const forkSoloGame = vi.fn<typeof alone.forkSoloGame>();
 beforeEach(() => {
-  vi.spyOn(alone, 'forkAlone').mockImplementation(forkAlone);
+  vi.spyOn(alone, 'forkSoloGame').mockImplementation(forkSoloGame);
 });
 const { goToRoom } = fakeWays();
 
@@ -21,7 +21,7 @@ afterEach(() => {
   cleanup();
   history.replaceState(null, '', '/');
   vi.unstubAllGlobals();
-  forkAlone.mockReset();
+  forkSoloGame.mockReset();
   localStorage.clear();
   language.choose('en');
 });
@@ -42,12 +42,12 @@ function open(session, at) {
 }
 
 async function forked(seat) {
-  forkAlone.mockResolvedValue({ ok: true, code: '0K7Q4MX', token: 't'.repeat(32) });
+  forkSoloGame.mockResolvedValue({ ok: true, code: '0K7Q4MX', token: 't'.repeat(32) });
   await press('Play live from here');
   await fireEvent.click(screen.getByRole('radio', { name: seat }));
   await press(`Play on as ${seat}`);
   await waitFor(() => expect(goToRoom).toHaveBeenCalledWith('0K7Q4MX'));
-  const [[sent]] = forkAlone.mock.calls;
+  const [[sent]] = forkSoloGame.mock.calls;
   return { seat: sent.seat, record: readRecord(sent.text).record };
 }
 
@@ -75,7 +75,7 @@ describe('playing live', () => {
   });
 
   test('shows an error if the record can’t be played on', async () => {
-    forkAlone.mockResolvedValue({ ok: false, code: 'not-playable', params: { line: 7 } });
+    forkSoloGame.mockResolvedValue({ ok: false, code: 'not-playable', params: { line: 7 } });
     open(exampleSession('story-crossing'), 0);
     await press('Play live from here');
     await press('Watch the bots play on');
@@ -97,6 +97,6 @@ describe('playing live', () => {
     expect(other).not.toBe(first);
     answering(200, { ok: true, code: 'K7Q4MX', token: 't'.repeat(32) });
     expect(await openFork(wish, true)).toMatchObject({ ok: true, code: 'K7Q4MX' });
-    expect(forkAlone).not.toHaveBeenCalled();
+    expect(forkSoloGame).not.toHaveBeenCalled();
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
+import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { letterTitle, markTitle } from '../../../../client/ui/diagram/picture-words.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
 import { fortNames, fortSession, placeOfEvent, withFortName } from '../../../../client/replay/viewer/forts.ts';
@@ -30,7 +30,7 @@ test.each(['first', 'road', 'storm', 'raids', 'turncoat'])(
       if (seated === 1) continue;
       const story = game.story(cast);
       const { marks, posted } = game.session.index.drawing;
-      const diagram = diagramOf(game.session.protocol, cast.names);
+      const diagram = diagramPartOf(game.session.protocol, cast.names);
       const early = [
         ...['all', 'P1', 'A2'].flatMap((as) =>
           game

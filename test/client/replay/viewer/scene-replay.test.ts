@@ -1,7 +1,7 @@
 /** Replays and verdicts of scenes: rain and raids are shown as what they are, and are nobody's moves. */
 import { cleanup, render, screen, castOf, paxos } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
+import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { markTitle } from '../../../../client/ui/diagram/picture-words.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import VerdictPanel from '../../../../client/replay/viewer/VerdictPanel.svelte';
@@ -83,7 +83,7 @@ describe('rain that erases a notebook', () => {
     expect(
       index.drawing.marks
         .filter(({ type }) => type === 'mishap' || type === 'violation')
-        .map((mark) => markTitle(diagramOf(paxos), mark)),
+        .map((mark) => markTitle(diagramPartOf(paxos), mark)),
     ).toEqual([RAIN]);
     const stops = replay.stops(index, replay.account(verdict, index));
     expect(stops.map(stopWords).filter((words) => /rain|rule/i.test(words))).toEqual([
@@ -139,7 +139,7 @@ describe('a raid', () => {
   const RAID = 'The red army raids officer 1';
 
   test('is in the diagram, the events, the tour and the raided seat’s perspective alone', () => {
-    expect(index.drawing.marks.map((mark) => markTitle(diagramOf(paxos), mark))).toContain(RAID);
+    expect(index.drawing.marks.map((mark) => markTitle(diagramPartOf(paxos), mark))).toContain(RAID);
     expect(rowsOf(trackOfAll(paxos, index))).toContain(RAID);
     expect(replay.stops(index, replay.account(verdict, index)).map(stopWords).join()).toContain(
       'The red army raided officer 1',

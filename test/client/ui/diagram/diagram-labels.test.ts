@@ -1,6 +1,6 @@
 /** The diagram's labels, in their real words. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
+import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
 import { replayFor } from '../../../../client/replay/viewer/plan-game.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
@@ -26,7 +26,7 @@ describe.each([
   function drawn(record) {
     language.choose(tag);
     const index = paxos.replay.index(record);
-    const [{ drawing }, words] = [index, pictureWords(diagramOf(paxos))];
+    const [{ drawing }, words] = [index, pictureWords(diagramPartOf(paxos))];
     const picture = pictureOf(drawing, { moment: drawing.at, viewport: wholeViewport(drawing.time), ...size }, words);
     const said = picture.labels.map(({ lines }) => bare(lines.join('')));
     const named = paxos.replay.account(paxos.judge(record), index).points.flatMap((point) => {
@@ -90,7 +90,7 @@ test.each([
     const picture = pictureOf(
       rows,
       rowPictureOptions(rows, breadth, 0, rows.time / MS_PER_UNIT),
-      pictureWords(diagramOf(protocol)),
+      pictureWords(diagramPartOf(protocol)),
     );
     const marks = picture.marks.map(({ key, mark, point }) => ({
       ...mark,

@@ -1,15 +1,15 @@
 import { cleanup, fireEvent, render, screen, paxos } from '../../support/render.ts';
 import { flushSync, tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
+import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import DiagramFilter from '../../../../client/ui/diagram/DiagramFilter.svelte';
 import ScrollingDiagram from '../../../../client/ui/diagram/ScrollingDiagram.svelte';
-import { scaleOf } from '../../../../client/ui/diagram/png.ts';
+import { pngScaleOf } from '../../../../client/ui/diagram/png.ts';
 import { mermaidWords, pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
 import { mermaidText } from '../../../../shared/engine/diagram/mermaid.ts';
 import { svgText } from '../../../../client/ui/diagram/svg-text.ts';
-import { SYMBOLS } from '../../../../client/ui/parts/symbols.ts';
+import { SVG_SYMBOLS } from '../../../../client/ui/parts/symbols.ts';
 import { pictureOf } from '../../../../shared/engine/diagram/picture.ts';
 import { wholeViewport } from '../../../../shared/engine/diagram/viewport.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
@@ -161,13 +161,13 @@ describe('exporting the diagram', () => {
   const picture = pictureOf(
     state,
     { moment: state.at, viewport: wholeViewport(state.time), turned: false },
-    pictureWords(diagramOf(paxos)),
+    pictureWords(diagramPartOf(paxos)),
   );
   const caption = { title: 'Story', words: 'Two officers', lang: 'en' };
 
   test('the SVG is self-contained', () => {
-    document.body.insertAdjacentHTML('beforeend', SYMBOLS);
-    const svg = svgText(diagramOf(paxos), picture, caption);
+    document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);
+    const svg = svgText(diagramPartOf(paxos), picture, caption);
     const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
     expect(parsed.querySelector('title')?.textContent).toBe('Story');
     expect(svg).toContain('xmlns="http://www.w3.org/2000/svg"');
@@ -178,7 +178,7 @@ describe('exporting the diagram', () => {
 
   test('players’ names are escaped in the SVG, and can’t inject anything into a Mermaid file', () => {
     const name = '</title><script>;%%{init}%%';
-    const part = diagramOf(
+    const part = diagramPartOf(
       paxos,
       new Map([
         ['A2', name],
@@ -194,11 +194,11 @@ describe('exporting the diagram', () => {
   });
 
   test('has the light theme’s colours', () => {
-    expect(svgText(diagramOf(paxos), picture, caption)).toContain('.a1{color:#145ba5}');
+    expect(svgText(diagramPartOf(paxos), picture, caption)).toContain('.a1{color:#145ba5}');
   });
 
   test('an image is rendered at twice the size, unless that exceeds browsers’ canvas limits', () => {
-    expect(scaleOf({ width: 1000, height: 500 })).toBe(2);
-    expect(40_000 * scaleOf({ width: 40_000, height: 500 })).toBeLessThanOrEqual(16_000);
+    expect(pngScaleOf({ width: 1000, height: 500 })).toBe(2);
+    expect(40_000 * pngScaleOf({ width: 40_000, height: 500 })).toBeLessThanOrEqual(16_000);
   });
 });

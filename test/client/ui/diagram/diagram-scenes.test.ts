@@ -1,6 +1,6 @@
 /** The story's two scenes at their size, step for step, in the words that readers see. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { diagramOf } from '../../../../client/ui/diagram/diagram-part.ts';
+import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { lineCrossesBox, boxesOverlap, type Box } from '../../../../shared/engine/diagram/labels.ts';
@@ -20,7 +20,7 @@ function pictureIn(scene: Scene, turned: boolean): Picture {
     turned,
     breadth: 336,
   };
-  return pictureOf(state, look, pictureWords(diagramOf(paxos)));
+  return pictureOf(state, look, pictureWords(diagramPartOf(paxos)));
 }
 
 afterEach(() => language.choose('en'));

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, paxos } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import ScrollingDiagram from '../../../../client/ui/diagram/ScrollingDiagram.svelte';
-import { Drawing } from '../../../../client/ui/diagram/drawing.ts';
+import { LiveDiagram } from '../../../../client/ui/diagram/drawing.ts';
 import type { JudgedEvent } from '../../../../shared/protocols/paxos/judged-event.ts';
 import { drawn, exampleGame } from '../../../support/witnessed-game.ts';
 
@@ -11,7 +11,7 @@ afterEach(cleanup);
 
 describe('drawing a growing list of events', () => {
   test('reads each event only once', () => {
-    const drawing = new Drawing(paxos);
+    const drawing = new LiveDiagram(paxos);
     const growing: JudgedEvent[] = [];
     let reads = 0;
     const counted = new Proxy(growing, {
@@ -29,7 +29,7 @@ describe('drawing a growing list of events', () => {
   });
 
   test('starts anew with another session', () => {
-    const drawing = new Drawing(paxos);
+    const drawing = new LiveDiagram(paxos);
     drawing.upTo('game-1', { armies }, seen);
     expect(drawing.upTo('game-2', { armies }, seen.slice(0, 3))).toEqual(drawn({ armies, seen }, 3));
   });

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { dateWords, timeWords } from '../../../../client/ui/words/dates.ts';
-import { firstLanguage, language, regionalTag } from '../../../../client/platform/i18n/language.svelte.ts';
+import { initialLanguage, language, regionalTag } from '../../../../client/platform/i18n/language.svelte.ts';
 import { recordErrorWords } from '../../../../client/ui/words/by-id.ts';
-import { eventsWords } from '../../../../client/ui/words/events.ts';
+import { eventNumbersWords } from '../../../../client/ui/words/events.ts';
 import { seatLabel } from '../../../../client/ui/words/seats.ts';
 
 afterEach(() => {
@@ -31,9 +31,9 @@ test('a record error shows an expected number as it is', () => {
 });
 
 test('a long list of events is cut, and says so', () => {
-  expect(eventsWords([4])).toBe('event 4');
-  expect(eventsWords([4, 7])).toBe('events 4, 7');
-  expect(eventsWords(Array.from({ length: 15 }, (_, i) => i + 1))).toContain('12 and 3 more');
+  expect(eventNumbersWords([4])).toBe('event 4');
+  expect(eventNumbersWords([4, 7])).toBe('events 4, 7');
+  expect(eventNumbersWords(Array.from({ length: 15 }, (_, i) => i + 1))).toContain('12 and 3 more');
 });
 
 test.each([
@@ -46,7 +46,7 @@ test.each([
 ] as const)(
   'with the stored language %s and the browser’s %s, the page starts in %s',
   (remembered, preferred, expected) => {
-    expect(firstLanguage(remembered, preferred)).toBe(expected);
+    expect(initialLanguage(remembered, preferred)).toBe(expected);
   },
 );
 

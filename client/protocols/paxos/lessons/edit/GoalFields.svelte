@@ -3,7 +3,7 @@
   import { RULES } from '../../../../../shared/protocols/paxos/rules.ts';
   import { timeIn } from '../../words/typed-time.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { goalWords } from '../../../../ui/words/lessons.ts';
+  import { lessonGoalWords } from '../../../../ui/words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
   import { ruleOptions } from './options.ts';
@@ -15,7 +15,7 @@
 
   const PLAIN = ['consensus', 'undecided', 'broken', 'victory', 'clean', 'decide', 'answer', 'know'] as const;
   const KINDS: readonly (readonly [Goal['kind'], string])[] = $derived([
-    ...PLAIN.map((kind) => [kind, goalWords({ kind })] as const),
+    ...PLAIN.map((kind) => [kind, lessonGoalWords({ kind })] as const),
     ['chosen', m.own_goal_chosen()],
     ['break', m.own_goal_break()],
     ['delay', m.own_goal_delay()],

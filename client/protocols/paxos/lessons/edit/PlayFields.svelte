@@ -4,7 +4,7 @@
   import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import SettingsFields from '../../../../game/room/settings/SettingsFields.svelte';
-  import { goalWords, roleWords } from '../../../../ui/words/lessons.ts';
+  import { lessonGoalWords, roleWords } from '../../../../ui/words/lessons.ts';
   import { cast } from '../../words/cast.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import PlainField from '../../../../learning/lessons/form/PlainField.svelte';
@@ -36,6 +36,6 @@
     path="expect.outcome"
     legend={m.own_lesson_expect()}
     options={OUTCOMES}
-    words={(kind: Outcome) => goalWords({ kind })}
+    words={(kind: Outcome) => lessonGoalWords({ kind })}
   />
 </section>

@@ -5,8 +5,8 @@
   import FilmFrame from '../../../../game/dawn/FilmFrame.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Badge from '../../../../ui/parts/Badge.svelte';
-  import { castHere } from '../../../../ui/parts/cast.ts';
-  import { Ticking } from '../../../../ui/parts/ticking.svelte.ts';
+  import { useCast } from '../../../../ui/parts/cast.ts';
+  import { PolledValue } from '../../../../ui/parts/ticking.svelte.ts';
   import Road from '../Road.svelte';
   import { withStars, type Tile } from '../tiles.ts';
   import type { NightStory } from './story.ts';
@@ -22,9 +22,9 @@
   }
   let { story, since, onend }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const began = performance.now() - untrack(() => since);
-  const clock = new Ticking(() => performance.now() - began, TICK_MS);
+  const clock = new PolledValue(() => performance.now() - began, TICK_MS);
 
   const { treason } = $derived(story);
   const { scene, run } = $derived(frameAt(clock.now, story.taken, treason !== null));

@@ -2,7 +2,7 @@
   import CreditList from '../../../../game/dawn/CreditList.svelte';
   import TurningPoints from '../../../../game/dawn/TurningPoints.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../../../ui/parts/cast.ts';
+  import { useCast } from '../../../../ui/parts/cast.ts';
   import Dialog from '../../../../ui/parts/Dialog.svelte';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import ChargeList from '../../../../replay/viewer/ChargeList.svelte';
@@ -13,7 +13,7 @@
   /** One fort's account. `onopen` is left out if the reader has no replay of it. */
   let { fort, onopen, onclose }: { fort: FortStory; onopen: (() => void) | undefined; onclose: () => void } = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const { headline, cause, beats, charges, credits } = $derived(fort.story);
 </script>
 

@@ -4,7 +4,7 @@
   import type { PlayerHeader } from '../../../../../shared/protocols/paxos/march/header.ts';
   import { newView, viewEvent, type FortView } from '../../../../../shared/protocols/paxos/march/view.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../../../ui/parts/cast.ts';
+  import { useCast } from '../../../../ui/parts/cast.ts';
   import Road from '../Road.svelte';
   import { fallenTile, runIn, withStars, type Tile } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';
@@ -17,7 +17,7 @@
   }
   let { log, onopen }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const view = $derived.by(() => {
     const folded = newView(log.header, log.seat);
     for (const event of log.events) viewEvent(folded, event);

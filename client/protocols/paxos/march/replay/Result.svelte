@@ -3,7 +3,7 @@
   import { judgeNight } from '../../../../../shared/protocols/paxos/march/judge.ts';
   import type { NightRecord } from '../../../../../shared/protocols/paxos/march/record.ts';
   import type { SessionIndex } from '../../../../../shared/engine/replay/session-index.ts';
-  import { castHere } from '../../../../ui/parts/cast.ts';
+  import { useCast } from '../../../../ui/parts/cast.ts';
   import Ending from '../dawn/Ending.svelte';
   import { storyOf } from '../dawn/story.ts';
 
@@ -14,7 +14,7 @@
   }
   let { night, onopen }: Props = $props();
 
-  const cast = castHere();
+  const cast = useCast();
   const account = $derived(nightAccountOf(judgeNight(night.record), night.index));
 </script>
 

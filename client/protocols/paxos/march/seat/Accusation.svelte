@@ -4,7 +4,7 @@
   import { ACCUSE_FROM_MS } from '../../../../../shared/protocols/paxos/march/header.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Badge from '../../../../ui/parts/Badge.svelte';
-  import { castHere } from '../../../../ui/parts/cast.ts';
+  import { useCast } from '../../../../ui/parts/cast.ts';
   import type { AtDesk } from './at-desk.svelte.ts';
   import { requestsFrom } from './reading.ts';
 
@@ -12,7 +12,7 @@
   let { at, rule }: { at: AtDesk; rule: string } = $props();
 
   const { play, submission, now } = $derived(at);
-  const cast = castHere();
+  const cast = useCast();
   const seconds = $derived(Math.ceil((ACCUSE_FROM_MS - now) / 1000));
   const votesFor = (suspect: Seat): number =>
     [...play.view.votes.values()].filter(({ seat }) => seat === suspect).length;

@@ -17,7 +17,7 @@
   import Stamp from '../../../../ui/board/Stamp.svelte';
   import Ambush from '../../../../compat/march/Ambush.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { castHere } from '../../../../ui/parts/cast.ts';
+  import { useCast } from '../../../../ui/parts/cast.ts';
   import Dialog from '../../../../ui/parts/Dialog.svelte';
   import type { DeskProps } from '../../../../game/seat/desk-props.ts';
   import { Drafts } from '../../../../game/seat/drafts.svelte.ts';
@@ -57,7 +57,7 @@
   /** How long the desk's line shows a piece of news, and the night's briefing. */
   const [NEWS_MS, BRIEFING_MS] = [4000, 8000];
 
-  const cast = castHere();
+  const cast = useCast();
   const laptop = new MediaQuery('min-width: 62rem');
   // A different night creates a new component.
   const { play } = untrack(() => desk);

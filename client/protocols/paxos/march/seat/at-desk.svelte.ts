@@ -2,7 +2,7 @@ import type { MarchMove } from '../../../../../shared/protocols/paxos/march/even
 import type { MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { PlayerGame } from '../../../../ui/board/player-game.ts';
 import type { Submission } from '../../../../game/seat/submission.svelte.ts';
-import { Ticking } from '../../../../ui/parts/ticking.svelte.ts';
+import { PolledValue } from '../../../../ui/parts/ticking.svelte.ts';
 import { nextFort } from './reading.ts';
 
 /** The state that the components of a seat on the march share. */
@@ -15,7 +15,7 @@ export class AtDesk {
   readonly now: number;
 
   constructor(play: AtDesk['play'], submission: AtDesk['submission'], now: () => number) {
-    const clock = new Ticking(() => 1000 * Math.floor(now() / 1000));
+    const clock = new PolledValue(() => 1000 * Math.floor(now() / 1000));
     this.play = play;
     this.submission = submission;
     this.fort = $state(nextFort(play.view, now()));

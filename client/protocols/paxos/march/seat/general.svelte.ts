@@ -18,7 +18,7 @@ import {
   type PendingRequest,
 } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
-import type { Pin } from '../../../../ui/board/pieces.ts';
+import type { PinnedCard } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../../../ui/words/protocol-words.ts';
 import { fortName } from '../../words/forts.ts';
@@ -99,12 +99,12 @@ export class MarchGeneral {
   }
 
   /** The cards for a sender's waiting letters. A newcomer (`isNew`) sees the vanguard's letters, but can't open them. */
-  waiting(from: Seat, cast: Cast, isNew: boolean): readonly Pin[] {
+  waiting(from: Seat, cast: Cast, isNew: boolean): readonly PinnedCard[] {
     const { view } = this.#at.play;
     const cards = pendingEnvelopes(view)
       .filter(({ letter }) => letter.from === from)
       .sort(byUrgency)
-      .map((one): Pin => {
+      .map((one): PinnedCard => {
         const { letter } = one;
         const forts = pagesInEnvelope(view, one).map(({ fort }) => fort);
         const hasRival = view.pending.some(
@@ -131,7 +131,7 @@ export class MarchGeneral {
   }
 
   /** Brief placeholder cards for letters whose fort has just fallen. They say so, and absorb a tap meant for the letter. */
-  #overtaken(from: Seat): readonly Pin[] {
+  #overtaken(from: Seat): readonly PinnedCard[] {
     const { play, now } = this.#at;
     return play.view.pages.flatMap(({ fort, order, view }) => {
       if (order === null || now >= order.at + PAUSE_MS) return [];
@@ -139,7 +139,7 @@ export class MarchGeneral {
       return [...view.received.values()]
         .filter(({ answered, firstAt }) => !answered && firstAt <= order.at)
         .filter(({ letter }) => letter.from === from && isRequest(letter) && !isVanguards(letter.id))
-        .map(({ letter }): Pin => ({ key: envelopeOf(letter), title, detail: m.fort_taken(), look: 'blank' }));
+        .map(({ letter }): PinnedCard => ({ key: envelopeOf(letter), title, detail: m.fort_taken(), look: 'blank' }));
     });
   }
 

@@ -11,7 +11,7 @@ import {
   prepareFor,
   type FortView,
 } from '../../../../../shared/protocols/paxos/march/view.ts';
-import type { Pin } from '../../../../ui/board/pieces.ts';
+import type { PinnedCard } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import { pinOf, type Proof } from '../../desk/letters.ts';
 import { letterLabel } from '../../words/letters.ts';
@@ -101,7 +101,7 @@ export class MarchOfficer {
   }
 
   /** The one card on a general's hill: the recipient of a new number, their reply, or the way to send again. */
-  pinsOf(general: Acceptor, who: string, isClosed: boolean): readonly Pin[] {
+  pinsOf(general: Acceptor, who: string, isClosed: boolean): readonly PinnedCard[] {
     const { play, fort, now } = this.#at;
     const { ballot, view } = this.#page;
     const letter = this.replies.find(({ from }) => from === general);

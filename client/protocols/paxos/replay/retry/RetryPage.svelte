@@ -3,7 +3,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { withBase } from '../../../../platform/browser/base.ts';
   import { focusContent } from '../../../../platform/browser/keep-focus.ts';
-  import { goBack, route, searchOf } from '../../../../platform/browser/navigation.ts';
+  import { goBack, route, queryParam } from '../../../../platform/browser/navigation.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { playableProtocols } from '../../../../protocol.ts';
   import ReplayNote from '../../../../replay/viewer/ReplayNote.svelte';
@@ -16,7 +16,7 @@
   /** The mistakes of one game, one at a time. Without an id, those of every game that this browser has played. */
   const protocols = playableProtocols();
   const id = $derived(route.params.id);
-  const found = $derived(open(id, searchOf('as') ?? ''));
+  const found = $derived(open(id, queryParam('as') ?? ''));
   const replay = $derived(id === undefined ? '/replay' : `/replay/${encodeURIComponent(id)}`);
 
   let all = $state.raw<readonly Task[]>([]);

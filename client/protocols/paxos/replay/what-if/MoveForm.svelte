@@ -18,7 +18,7 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import type { Analysis } from '../../../../replay/viewer/analysis.svelte.ts';
   import Badge from '../../../../ui/parts/Badge.svelte';
-  import { castHere } from '../../../../ui/parts/cast.ts';
+  import { useCast } from '../../../../ui/parts/cast.ts';
   import { ruleWords } from '../../../../ui/words/by-id.ts';
   import { refusalWords } from '../../../../ui/words/refusals.ts';
   import { letterLabel, pairSign } from '../../words/letters.ts';
@@ -34,7 +34,7 @@
     ...{ announce: m.if_kind_announce, order: m.if_kind_order, hold: m.if_kind_hold },
   };
 
-  const cast = castHere();
+  const cast = useCast();
   const { header, referee } = board.state;
   const view = viewAt(board, seat);
   const { notebook } = view;

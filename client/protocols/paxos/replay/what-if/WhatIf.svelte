@@ -8,7 +8,7 @@
   import { seatsIn, type FullSession } from '../../../../replay/viewer/open-session.ts';
   import type { Position } from '../../../../replay/viewer/position.svelte.ts';
   import Badge from '../../../../ui/parts/Badge.svelte';
-  import { castHere } from '../../../../ui/parts/cast.ts';
+  import { useCast } from '../../../../ui/parts/cast.ts';
   import Icon from '../../../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../../../ui/words/by-id.ts';
   import { partiesTo } from '../../../../ui/words/vanguard.ts';
@@ -21,7 +21,7 @@
   let { analysis, position }: { analysis: Analysis; position: Position } = $props();
 
   const id = $props.id();
-  const cast = castHere();
+  const cast = useCast();
   const { game, head } = $derived(analysis);
   const record = $derived((game.session as FullSession).record as SessionRecord);
   const seats = $derived(seatsIn(game.session).filter((seat) => !cast.offstage(game.setting).includes(seat)));
