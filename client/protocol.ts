@@ -21,7 +21,7 @@ import type { Kit } from './learning/puzzles/kit.ts';
 import type { Presenter } from './learning/questions/presenter.ts';
 import type { ReplayPanels } from './replay/viewer/replay-panels.ts';
 import type { ReplayPart } from './replay/viewer/replay-part.ts';
-import type { DawnPart, EndingProps, SettingsProps, StatePart } from './game/room/protocol-parts.ts';
+import type { DawnPart, LessonEndingProps, SettingsProps, TrueStatePart } from './game/room/protocol-parts.ts';
 import type { DeskProps } from './game/seat/desk-props.ts';
 import type { Cast, Words } from './ui/words/protocol-words.ts';
 import type { RoadPart } from './replay/viewer/road-part.ts';
@@ -81,10 +81,10 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
   readonly replay?: Partial<ReplayPart> & ReplayPanels;
   /** For a protocol with `instances`. */
   readonly road?: RoadPart;
-  readonly state?: StatePart<R>;
+  readonly state?: TrueStatePart<R>;
   readonly settingsFields?: Component<SettingsProps<Settings>>;
   /** For a protocol with `lessons`. */
-  readonly ending?: Component<EndingProps<V>>;
+  readonly ending?: Component<LessonEndingProps<V>>;
   readonly dawn?: DawnPart;
   /** A game's small picture in Past games. */
   readonly thumbnail?: Component<ThumbnailProps>;

@@ -6,7 +6,7 @@
   import FlawNote from '../replay/judge/FlawNote.svelte';
   import { judgeInWorker } from '../replay/judge/judge-in-worker.ts';
   import { library } from '../replay/library/library.ts';
-  import { keepFile } from '../replay/library/store-session.ts';
+  import { storeFile } from '../replay/library/store-session.ts';
 
   /** Judges and stores the records that are dropped or pasted anywhere on the page, and says why any was refused. */
   let { onstored }: { onstored: (ids: readonly string[]) => void } = $props();
@@ -38,7 +38,7 @@
     if (!judged.ok) return { problem: judged.flaw };
     const read = await readText(file, 'record');
     if (!read.ok) return { problem: 'failed' };
-    return hasMove(read.text) ? { id: await keepFile(library, file.name, read.text, judged) } : { problem: 'no-move' };
+    return hasMove(read.text) ? { id: await storeFile(library, file.name, read.text, judged) } : { problem: 'no-move' };
   }
 
   function drop(event: DragEvent): void {

@@ -18,7 +18,7 @@
   import { goToAssignment, queryParam, setRoomQuery } from '../platform/browser/navigation.ts';
   import SeatBar, { hasSeatBar } from '../game/seat/SeatBar.svelte';
   import ResumedNotice from '../game/room/notices/ResumedNotice.svelte';
-  import { RoomModel, type Trouble } from '../game/model/room-model.svelte.ts';
+  import { RoomModel, type RoomAccessError } from '../game/model/room-model.svelte.ts';
   import { courseItemIn } from '../game/model/room-view.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
   import RoomPages from './RoomPages.svelte';
@@ -38,7 +38,7 @@
   /** The game whose debrief the host presents from this page. */
   const presented = $derived(view?.you.host === true ? queryParam('debrief') : null);
 
-  function troubleWords(why: Trouble): readonly [heading: string, words: string] {
+  function troubleWords(why: RoomAccessError): readonly [heading: string, words: string] {
     if (model.elsewhere) return [m.class_elsewhere(), m.room_elsewhere_words()];
     if (why === 'removed') return [m.room_removed(), m.room_removed_words()];
     return [

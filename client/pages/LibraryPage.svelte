@@ -9,9 +9,9 @@
   import { library } from '../replay/library/library.ts';
   import SessionCard from '../replay/viewer/SessionCard.svelte';
   import { listClassGames } from '../replay/library/class-games.ts';
-  import { hasMistakes, idsOf, occasionsOf, withListed, type Game } from '../replay/library/games.ts';
-  import { occasionTitle, search, starsOf, storedGames } from '../replay/library/past-games.ts';
-  import { wayBack } from '../replay/library/way-back.ts';
+  import { hasMistakes, idsOf, groupGames, mergeClassGames, type Game } from '../replay/library/games.ts';
+  import { gameGroupTitle, searchGames, campaignStars, storedGames } from '../replay/library/past-games.ts';
+  import { returnTargetOf } from '../replay/library/way-back.ts';
   import { awaitedGames } from '../replay/library/awaited-games.ts';
   import { fetchAwaited } from '../replay/library/fetch-game.ts';
   import { examples } from '../replay/judge/examples.ts';
@@ -50,17 +50,17 @@
   const empty = new SvelteSet<string>();
 
   const own = $derived((stored ?? []).filter(({ hasMove }) => hasMove !== false));
-  const games = $derived(withListed(own, ofClasses?.games.filter(({ id }) => !empty.has(id)) ?? []));
+  const games = $derived(mergeClassGames(own, ofClasses?.games.filter(({ id }) => !empty.has(id)) ?? []));
   const occasions = $derived(
-    [...occasionsOf(games)]
-      .map(([key, all]) => ({ key, all, found: search(protocols, all, text) }))
+    [...groupGames(games)]
+      .map(([key, all]) => ({ key, all, found: searchGames(protocols, all, text) }))
       .filter(({ found }) => found.length > 0),
   );
   const isLoading = $derived(stored === null || (ofClasses === null && games.length === 0));
   const mistaken = $derived(
     own.some((card) => hasMistakes(protocols, card) && protocolIn(protocols, card).outline.canRetry),
   );
-  const back = $derived(wayBack(games));
+  const back = $derived(returnTargetOf(games));
 
   async function load(): Promise<void> {
     stored = await storedGames(protocols);
@@ -140,11 +140,11 @@
       {/if}
       {#if isSearching}<p class="quiet" role="status">{m.library_searching()}</p>{/if}
       {#each occasions as { key, all, found } (key)}
-        {@const stars = starsOf(all)}
+        {@const stars = campaignStars(all)}
         {@const count = shown[key] ?? FIRST}
         <section class="stack-2">
           <header class="spread">
-            <h2 class="heading-4 breaks">{occasionTitle(all)}</h2>
+            <h2 class="heading-4 breaks">{gameGroupTitle(all)}</h2>
             {#if stars}<b role="img" aria-label={m.library_stars(stars)}>★&nbsp;{stars.stars}/{stars.most}</b>{/if}
           </header>
           <ul class="stack-2">

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../platform/i18n/generated/messages.js';
-  import { provideOnScreen } from '../replay/library/on-screen.ts';
+  import { provideShownGame } from '../replay/library/on-screen.ts';
   import ShareButton from '../replay/library/share/ShareButton.svelte';
   import DownloadButton from '../replay/viewer/DownloadButton.svelte';
   import type { FullSession } from '../replay/viewer/open-session.ts';
@@ -14,7 +14,7 @@
   const isEmpty = $derived(record.events.length === 0);
 
   // `SessionDesk` normally provides this context, but a night's row of forts is shown without one.
-  provideOnScreen(() => ({ played: record, record, lines: [], line: null, seq: 0, as: 'all' }));
+  provideShownGame(() => ({ played: record, record, lines: [], line: null, seq: 0, as: 'all' }));
 </script>
 
 <OpenSession id={null} name={isEmpty ? m.analysis_board_title() : m.shared_title()} {session}>

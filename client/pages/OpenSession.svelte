@@ -4,14 +4,14 @@
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import Page from '../ui/parts/Page.svelte';
-  import type { WayBack } from '../replay/library/way-back.ts';
+  import type { ReturnTarget } from '../replay/library/way-back.ts';
   import { recentPlacePath } from '../platform/net/recent-places.ts';
   import type { Names } from '../ui/words/named-cast.ts';
   import { backLinkWords } from '../ui/words/places.ts';
   import Soon from '../ui/parts/Soon.svelte';
-  import { placeIn, searchWith, withoutPlace } from '../replay/viewer/address.ts';
+  import { replayPlaceIn, searchWith, withoutPlace } from '../replay/viewer/address.ts';
   import ByFort from '../replay/viewer/ByFort.svelte';
-  import { fortNames, placeOfEvent, withFortName } from '../replay/viewer/forts.ts';
+  import { fortNames, fortEventOf, withFortName } from '../replay/viewer/forts.ts';
   import { type Session, settingOf } from '../replay/viewer/open-session.ts';
   import SessionDesk from './SessionDesk.svelte';
   import WithViewer from '../ui/parts/WithViewer.svelte';
@@ -24,7 +24,7 @@
     names?: Names;
     blocked?: readonly BlockedMove[] | undefined;
     /** The room or class in which the game was played, if the reader is still a member. */
-    back?: WayBack | null;
+    back?: ReturnTarget | null;
     /** The game was played in a class, which decides what comes next. */
     inClass?: boolean;
     /** Shown above the game. */
@@ -62,8 +62,8 @@
   function obey(): void {
     if (session.protocol.road === undefined) return;
     const asked = new URLSearchParams(location.search).get('fort');
-    const { seq, as } = placeIn(location.search, session);
-    const place = asked === null ? placeOfEvent(session, seq) : null;
+    const { seq, as } = replayPlaceIn(location.search, session);
+    const place = asked === null ? fortEventOf(session, seq) : null;
     if (place !== null)
       history.replaceState(history.state, '', addressWith(searchWith(`?fort=${place.fort}`, { seq: place.seq, as })));
     fort = asked === null ? (place?.fort ?? null) : Number(asked) || 0;

@@ -3,7 +3,7 @@
   import { keepAwake } from '../platform/browser/wake-lock.ts';
   import Later from '../ui/parts/Later.svelte';
   import WithProtocol from '../ui/parts/WithProtocol.svelte';
-  import { isAlone } from '../game/model/room-view.ts';
+  import { isOnlyPlayer } from '../game/model/room-view.ts';
   import { tableProtocol } from '../protocol.ts';
   import RedTable from '../game/red-army/RedTable.svelte';
   import { seatNamesOf } from '../ui/words/named-cast.ts';
@@ -18,11 +18,11 @@
   const beside = $derived(view.you.role === 'partner');
 
   /** Keeps the screen awake. A phone that sleeps while its player waits for letters disconnects, and holds up the others. */
-  const live = $derived(!isAlone(view) && view.game?.running === true);
+  const live = $derived(!isOnlyPlayer(view) && view.game?.running === true);
   $effect(() => (live ? keepAwake() : undefined));
 
   /** Whether a solo player may end the game. Missions and battles end by themselves. */
-  const ends = $derived(isAlone(view) && view.you.role === 'player' && view.mission === null && !view.battle);
+  const ends = $derived(isOnlyPlayer(view) && view.you.role === 'player' && view.mission === null && !view.battle);
   provideCast(
     () => view.game?.header ?? view,
     () => seatNamesOf(view),

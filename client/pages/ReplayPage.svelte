@@ -1,19 +1,19 @@
 <script lang="ts">
   import type { Seat } from '../../shared/engine/game/seats.ts';
   import { perspectiveOf } from '../../shared/engine/replay/perspective.ts';
-  import { findWhole } from '../replay/library/whole-game.ts';
+  import { findFullestGame } from '../replay/library/whole-game.ts';
   import { m } from '../platform/i18n/generated/messages.js';
   import FlawNote from '../replay/judge/FlawNote.svelte';
-  import { withLesson } from '../replay/library/lesson-title.ts';
+  import { withLessonTitle } from '../replay/library/lesson-title.ts';
   import { library } from '../replay/library/library.ts';
-  import { titleOf } from '../replay/library/words.ts';
+  import { sessionTitle } from '../replay/library/words.ts';
   import { openGameCopy } from '../platform/browser/game-copy.ts';
   import { route } from '../platform/browser/navigation.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import { openSession, type Session } from '../replay/viewer/open-session.ts';
-  import { namesOn, seatOn } from '../replay/library/stored-names.ts';
+  import { playerNamesOf, readerSeatOf } from '../replay/library/stored-names.ts';
   import { sessionOf } from '../replay/library/session-summary.ts';
-  import { deskOf, wayBackFromReplay } from '../replay/library/way-back.ts';
+  import { dashboardCredential, replayReturnTarget } from '../replay/library/way-back.ts';
   import ShareButton from '../replay/library/share/ShareButton.svelte';
   import { provideOwnSeat } from '../ui/parts/cast.ts';
   import { playableProtocols } from '../protocol.ts';
@@ -34,11 +34,11 @@
   provideOwnSeat(() => ownSeat);
 
   async function open(wanted: string) {
-    const kept = await findWhole(protocols, wanted);
+    const kept = await findFullestGame(protocols, wanted);
     if (kept === null) return openGameCopy() ? new Promise<never>(() => undefined) : null;
-    const desk = deskOf(kept.card);
+    const desk = dashboardCredential(kept.card);
     const [card, opened, team] = await Promise.all([
-      withLesson(protocols, library, kept.card),
+      withLessonTitle(protocols, library, kept.card),
       openSession(protocols, kept.body),
       desk &&
         import('../class/dashboard/games/team-replay.ts').then(({ fetchTeamReplay }) =>
@@ -46,11 +46,11 @@
         ),
     ]);
     if (kept.insteadOf !== undefined && opened.ok) readdress(wanted, card.id, opened.session, kept.insteadOf);
-    ownSeat = seatOn(card);
+    ownSeat = readerSeatOf(card);
     const game = { card, body: kept.body, opened, id: kept.isFetched ? null : card.id };
     // The dashboard may be hiding names, so don't fall back on the names that a player left in this browser.
-    if (team === 'unreachable') return { ...game, team: null, names: namesOn({}), note: m.library_lack_names };
-    return { ...game, team, names: team?.names ?? namesOn(card), note: kept.lack && LACK_WORDS[kept.lack] };
+    if (team === 'unreachable') return { ...game, team: null, names: playerNamesOf({}), note: m.library_lack_names };
+    return { ...game, team, names: team?.names ?? playerNamesOf(card), note: kept.lack && LACK_WORDS[kept.lack] };
   }
 
   /** Changes the URL from one seat's log to the full record, and converts `at` to count everybody's events. */
@@ -82,11 +82,11 @@
     {#key result}
       <OpenSession
         id={result.id}
-        name={result.team?.title ?? titleOf(protocols, result.card)}
+        name={result.team?.title ?? sessionTitle(protocols, result.card)}
         {session}
         names={result.names}
         blocked={result.team?.blocked}
-        back={wayBackFromReplay(result.card)}
+        back={replayReturnTarget(result.card)}
         note={result.note?.()}
         inClass={result.card.origin === 'class'}
       >

@@ -8,9 +8,9 @@
   import Icon from '../ui/parts/Icon.svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import { progress } from '../learning/progress/progress.svelte.ts';
-  import { placeIn } from '../replay/viewer/address.ts';
+  import { replayPlaceIn } from '../replay/viewer/address.ts';
   import type { BlockedMove } from '../../shared/class/marks/blocked-moves.ts';
-  import { puzzleOf } from '../replay/viewer/plan-game.ts';
+  import { puzzleIdOfGame } from '../replay/viewer/plan-game.ts';
   import ReplayDesk from '../replay/viewer/ReplayDesk.svelte';
   import { seatsIn, type Session } from '../replay/viewer/open-session.ts';
   import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
@@ -42,7 +42,7 @@
     typeof lesson === 'string' && !inClass ? nextInCourse(lesson, (id) => progress.isDone(id)).next : null,
   );
 
-  const puzzle = $derived(session.kind === 'record' ? puzzleOf(outline, session.record.header) : undefined);
+  const puzzle = $derived(session.kind === 'record' ? puzzleIdOfGame(outline, session.record.header) : undefined);
 
   /** The seat of the program that `three-armies check` has tested in this game. */
   const program = $derived(
@@ -55,7 +55,7 @@
   untrack(() => {
     // A program's game opens at the program's mistake.
     const mistake = game.verdict?.violations.find((one) => one.by === program && isMistake(one));
-    game.head.go(mistake?.seq ?? game.opening(placeIn(location.search, session).as));
+    game.head.go(mistake?.seq ?? game.opening(replayPlaceIn(location.search, session).as));
   });
 </script>
 

@@ -3,7 +3,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import { refusalWords } from '../ui/words/refusals.ts';
   import { openReplayLink } from '../platform/net/replay-links.ts';
-  import { hashWith } from '../replay/viewer/address.ts';
+  import { hashWithLines } from '../replay/viewer/address.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import { openSession } from '../replay/viewer/open-session.ts';
   import { deadlineWords } from '../ui/words/dates.ts';
@@ -22,7 +22,7 @@
   let found = $state.raw(open());
 
   async function open() {
-    const reply = await openReplayLink(hashWith(location.hash, '').slice(1));
+    const reply = await openReplayLink(hashWithLines(location.hash, '').slice(1));
     if (!reply.ok) return { reply };
     const own = 'log' in reply;
     const opened = await openSession(

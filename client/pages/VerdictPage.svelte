@@ -7,7 +7,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import AttemptOver from '../class/student/AttemptOver.svelte';
   import RoomDawn from '../game/dawn/RoomDawn.svelte';
-  import { lessonPlayed, seatsMoveOn } from '../game/model/room-view.ts';
+  import { lastPlayedLesson, willSeatsRotate } from '../game/model/room-view.ts';
   import { isSoloCode } from '../platform/net/alone-room-code.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import Dialog from '../ui/parts/Dialog.svelte';
@@ -54,7 +54,7 @@
   const verdict = $derived((model.verdict ?? model.ending)?.verdict ?? null);
   /** Until a lesson's closing questions are answered, the page shows only them and the result. */
   const isOver = $derived(view.phase !== 'playing');
-  const lesson = $derived(lessonPlayed(protocol.lessons, view));
+  const lesson = $derived(lastPlayedLesson(protocol.lessons, view));
   const seat = $derived(model.play?.seat ?? null);
   /** The room runs in this browser, so no one else can take a seat. */
   const solo = $derived(isSoloCode(view.code));
@@ -146,7 +146,7 @@
     {#if lesson !== null && view.you.host}{@render next()}{/if}
     {#if battle !== null && view.you.host}<div class="line-1"><OtherGames {model} played={battle} /></div>{/if}
     {#if view.class === null && view.you.host}<div class="readable"><GameChoice {model} {view} /></div>{/if}
-    {#if seatsMoveOn(view) && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
+    {#if willSeatsRotate(view) && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
     {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
     <WatcherList {model} {view} />
     {#if view.you.host && battle !== null}<HostDesk {model} {view} main={false} />{/if}

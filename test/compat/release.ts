@@ -10,7 +10,7 @@ import { Worker } from 'node:worker_threads';
 import type { noteClassStarted, rememberAccount } from '../../client/platform/net/campus-account.ts';
 import type { saveLines } from '../../client/replay/library/saved-lines.ts';
 import type { anonymise } from '../../client/replay/library/share/anonymise.ts';
-import type { linkTo } from '../../client/replay/library/share/lasting-link.ts';
+import type { lastingLinkTo } from '../../client/replay/library/share/lasting-link.ts';
 import type { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
 import type { configFrom } from '../../server/config.ts';
 import type { backUp } from '../../server/store/backup.ts';
@@ -104,7 +104,7 @@ export interface ReleaseCode extends ExportCode {
   readonly inLocalTime: (material: object) => object;
   readonly PROTOCOLS: Protocols;
   readonly ROLES: readonly Role[];
-  readonly linkTo?: typeof linkTo;
+  readonly linkTo?: typeof lastingLinkTo;
   readonly anonymise: typeof anonymise;
   readonly playOn: typeof applyReaderAction;
   readonly sideLineOf: typeof sideLineOf;

@@ -3,7 +3,7 @@
   import { recallAccount } from '../../platform/net/campus-account.ts';
   import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
   import { signOutAccount } from '../../platform/net/sign-in.ts';
-  import { offerToDelete } from '../../replay/library/LeftBehind.svelte';
+  import { offerToDeleteData } from '../../replay/library/LeftBehind.svelte';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
 
   /** An instructor's campus sign-in, which gives this browser access to their classes. `code`: the class they tried to open. */
@@ -15,7 +15,7 @@
     signOutAccount();
     // Any page may be showing an instructor's classes or their games.
     tellOtherTabs('deleted');
-    await offerToDelete();
+    await offerToDeleteData();
     location.reload();
   }
 </script>

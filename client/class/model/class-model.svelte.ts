@@ -20,7 +20,7 @@ import type { Credential } from '../../platform/net/credentials.ts';
 import type { Offline, Reply } from '../../platform/net/response.ts';
 import { outboxStorage } from '../../platform/net/outbox-storage.ts';
 import { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
-import { RoomModel, type Trouble } from '../../game/model/room-model.svelte.ts';
+import { RoomModel, type RoomAccessError } from '../../game/model/room-model.svelte.ts';
 import { hasRole, OWNER, type TeamRole } from '../../../shared/class/model/team.ts';
 
 /** The rooms that this browser has entered, by code. */
@@ -54,7 +54,7 @@ export class ClassModel {
   view = $state.raw<ClassView | null>(null);
   /** When `view` arrived, on the `performance.now()` clock. */
   seenAt = $state(0);
-  trouble = $state.raw<Trouble | null>(null);
+  trouble = $state.raw<RoomAccessError | null>(null);
   /** True if the member was `removed` here because another browser took over the membership. */
   elsewhere = $state(false);
   /** Why the last command or `ask` was refused, until the class moves on. */
@@ -283,7 +283,7 @@ export class ClassModel {
     this.#rejoin.again();
   }
 
-  #end(trouble: Trouble): void {
+  #end(trouble: RoomAccessError): void {
     this.trouble = trouble;
     this.close();
   }

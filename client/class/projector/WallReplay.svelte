@@ -8,7 +8,7 @@
   import { useCast, provideCast } from '../../ui/parts/cast.ts';
   import type { Viewpoint } from '../../replay/viewer/track.ts';
   import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
-  import { movePlayhead, tellHalts } from '../../replay/debrief/presented.svelte.ts';
+  import { movePlayhead, setDebriefPauses } from '../../replay/debrief/presented.svelte.ts';
 
   /** Shows the presented game up to the moment under discussion. The class sees its mistakes, so it names no one. */
   let { debrief, session, name }: { debrief: DebriefFollower; session: FullSession; name: string } = $props();
@@ -16,7 +16,7 @@
   // svelte-ignore state_referenced_locally (another game makes another component)
   const game = new ReplayedGame(session);
   // svelte-ignore state_referenced_locally
-  tellHalts(debrief, game);
+  setDebriefPauses(debrief, game);
   provideCast(() => game.setting);
   const cast = useCast();
 

@@ -7,7 +7,7 @@ import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
 import { DEBRIEF_START, type DebriefPosition } from '../../../shared/wire/debrief.ts';
 import type { PlayedProtocol } from '../model/class-protocols.ts';
-import { replayOf } from '../../replay/viewer/replay-part.ts';
+import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import type { Reader, Story } from '../../replay/viewer/story.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -30,7 +30,7 @@ export function reviewOf(
   verdict: Verdict,
   goals: readonly Goal[],
 ): Review {
-  const part = replayOf(protocol);
+  const part = replayPartOf(protocol);
   const account = part.account(verdict, part.index(record));
   const isPlain = protocol.cast.isPlain?.(record.header as Setting as PlayerHeader) === true;
   const progress = protocol.progress(verdict);

@@ -18,8 +18,8 @@ import type { ClassModel } from '../model/class-model.svelte.ts';
 import type { PlayedProtocols, PlayedProtocol } from '../model/class-protocols.ts';
 import type { Holding } from '../model/protocol-parts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { lessonPlayed } from '../../game/model/room-view.ts';
-import { commanderOf, peopleIn } from '../../replay/library/players-of.ts';
+import { lastPlayedLesson } from '../../game/model/room-view.ts';
+import { redCommanderName, namesByPseudonym } from '../../replay/library/players-of.ts';
 import { reviewOf, type Review } from './review.ts';
 import type { RoomModel } from '../../game/model/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
@@ -94,7 +94,8 @@ export class RoomCardModel {
     const { summary, review, breachWords } = this;
     if (breachWords !== undefined) return breachWords;
     const { view } = this;
-    if (review && view) return review.story({ people: peopleIn(view), red: commanderOf(view) }).headline.words;
+    if (review && view)
+      return review.story({ people: namesByPseudonym(view), red: redCommanderName(view) }).headline.words;
     if (summary === null) return m.board_entering();
     if (summary.phase === 'lobby') return m.board_lobby();
     return summary.outcome === null ? m.board_playing() : this.protocol.dashboard.rooms.outcomeWords(summary);
@@ -178,7 +179,7 @@ export class RoomCardModel {
     [this.#judged, this.review, this.isGoalMet] = [source, null, null];
     if (source === null || watched === null) return;
     const protocol = protocolIn(this.#protocols, this.#trace.settings);
-    const goals = lessonPlayed(protocol.lessons, view)?.goals ?? [];
+    const goals = lastPlayedLesson(protocol.lessons, view)?.goals ?? [];
     // A watcher's header leaves out the scene.
     const header = { scene: this.#trace.settings.scene, ...(watched.setting as BaseHeader) };
     const record = { header, events: watched.seen.map(({ event }) => event) };

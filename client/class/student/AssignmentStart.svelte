@@ -21,7 +21,7 @@
   import { JoinQuestions, type JoinAnswer } from '../../game/room/joining/join-questions.svelte.ts';
   import JoinQuestion from '../../game/room/joining/JoinQuestion.svelte';
   import { goToRoom } from '../../platform/browser/navigation.ts';
-  import { offerToDelete } from '../../replay/library/LeftBehind.svelte';
+  import { offerToDeleteData } from '../../replay/library/LeftBehind.svelte';
   import MeetingNotice from './MeetingNotice.svelte';
   import type { Identity } from './StudentIdentity.svelte';
   import Worksheet from './Worksheet.svelte';
@@ -108,7 +108,7 @@
 
   function signOut(): void {
     identity.signOut();
-    void offerToDelete();
+    void offerToDeleteData();
   }
 
   function switchPerson(): void {

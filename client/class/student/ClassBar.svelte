@@ -3,7 +3,7 @@
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatCode } from '../../platform/net/credentials.ts';
-  import { offerToDelete } from '../../replay/library/LeftBehind.svelte';
+  import { offerToDeleteData } from '../../replay/library/LeftBehind.svelte';
   import CodeAndStatus from '../../ui/parts/CodeAndStatus.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
@@ -30,12 +30,12 @@
     if ((await model.study(asksDeletion ? { type: 'leave' } : { type: 'leave', keep: true })) !== null) return;
     onsignout();
     await goHome();
-    await offerToDelete();
+    await offerToDeleteData();
   }
 
   function signOut(): void {
     onsignout();
-    void offerToDelete();
+    void offerToDeleteData();
   }
 </script>
 

@@ -11,7 +11,7 @@
   import { isRightReply, hasSeenEvent, fixedAnswerKey, type Answer } from '../../../shared/compat/lessons/questions.ts';
   import { scriptAnswers, type ScriptAnswer } from './answers.ts';
   import AskForm from './AskForm.svelte';
-  import { isAlone, lessonAt } from '../../game/model/room-view.ts';
+  import { isOnlyPlayer, lessonFromView } from '../../game/model/room-view.ts';
   import { askWords, answerFeedbackWords } from './script-words.ts';
   import type { PlayerGame } from '../../protocols/paxos/player-game.ts';
   import { positionFromView } from '../../../shared/protocols/paxos/questions/knowledge.ts';
@@ -30,9 +30,9 @@
   /** The view changes in place, so it is read through the game each time. */
   const game = $derived(model.play as PlayerGame | null);
   const questions = $derived(
-    view.lesson === null || !isAlone(view)
+    view.lesson === null || !isOnlyPlayer(view)
       ? []
-      : ((lessonAt(lessons, view.lesson)?.questions ?? []) as readonly FixedQuestion[]),
+      : ((lessonFromView(lessons, view.lesson)?.questions ?? []) as readonly FixedQuestion[]),
   );
   /** The index of the due, unanswered question; -1 for none. */
   const index = $derived.by(() => {

@@ -2,9 +2,9 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
-  import type { Credit } from '../../replay/viewer/story.ts';
+  import type { PlayerCredit } from '../../replay/viewer/story.ts';
 
-  let { credits }: { credits: readonly Credit[] } = $props();
+  let { credits }: { credits: readonly PlayerCredit[] } = $props();
 
   const cast = useCast();
 </script>

@@ -11,11 +11,11 @@
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { pageProtocol } from '../../protocol.ts';
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
-  import { replayOf, type Standing } from '../../replay/viewer/replay-part.ts';
+  import { replayPartOf, type SeatCard } from '../../replay/viewer/replay-part.ts';
   import type { Story } from '../../replay/viewer/story.ts';
-  import type { OwnBoard } from './GameEnding.svelte';
+  import type { EndingBoardSnippet } from './GameEnding.svelte';
   import FilmFrame from './FilmFrame.svelte';
-  import { frameAt, heldFrame, TICK_MS } from './timeline.ts';
+  import { filmFrameAt, pausedFrame, FILM_TICK_MS } from './timeline.ts';
 
   /**
    * Plays a finished game's dawn: the fog lifts, its turning points play, and the armies charge. It fills its container,
@@ -29,7 +29,7 @@
     /** How many milliseconds ago the film began for everyone else. */
     since?: number;
     /** Takes the place of the usual board. */
-    board?: OwnBoard | undefined;
+    board?: EndingBoardSnippet | undefined;
     /** Stops the film at this turning point, for a presenter. The fog comes before the first, and the charge after the last. */
     held?: number;
     /** The class is about to be asked for this seat's move. The referee's marks are left out, and so is an officer's count of replies. */
@@ -40,7 +40,7 @@
 
   const cast = useCast();
   let began = performance.now() - untrack(() => since);
-  const clock = new PolledValue(() => performance.now() - began, TICK_MS);
+  const clock = new PolledValue(() => performance.now() - began, FILM_TICK_MS);
   const elapsed = $derived(clock.now);
   let waited = $state(0);
   $effect(() => {
@@ -51,11 +51,11 @@
   });
 
   const frame = $derived.by(() => {
-    if (index === undefined) return frameAt(0, 0, true);
+    if (index === undefined) return filmFrameAt(0, 0, true);
     const { beats, charge } = story;
     return held === undefined
-      ? frameAt(elapsed, beats.length, charge !== null, waited)
-      : heldFrame(held, beats.length, elapsed);
+      ? filmFrameAt(elapsed, beats.length, charge !== null, waited)
+      : pausedFrame(held, beats.length, elapsed);
   });
   // These change only from one scene to the next, and not with every tick.
   const scene = $derived(frame.scene);
@@ -65,7 +65,7 @@
     if (scene === 'over') untrack(() => onend?.());
   });
 
-  const part = replayOf(pageProtocol());
+  const part = replayPartOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const seq = $derived(beat?.seq ?? (step < 0 ? 0 : (index?.seqs.at(-1) ?? 0)));
   const battle = $derived(step === story.beats.length ? story.battle : null);
@@ -78,7 +78,7 @@
   const tone = $derived(isLoss ? 'warning' : beat?.tone);
   const words = $derived(step < 0 ? m.dawn_opening() : cast.sentence(beat?.words ?? story.charge ?? ''));
 
-  function standingOf(seat: Seat): Standing | null {
+  function standingOf(seat: Seat): SeatCard | null {
     const standing = standings?.(seat, seq) ?? null;
     if (standing === null || secret === null) return standing;
     return {

@@ -3,7 +3,7 @@
   import type { DawnBattle } from '../../ui/board/battle.ts';
 
   /** A protocol's own picture of the game after an event. */
-  export type OwnBoard = Snippet<[seq: number, battle: DawnBattle | null]>;
+  export type EndingBoardSnippet = Snippet<[seq: number, battle: DawnBattle | null]>;
 </script>
 
 <script lang="ts">
@@ -14,7 +14,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { pageProtocol } from '../../protocol.ts';
   import GameBoard from '../../replay/viewer/GameBoard.svelte';
-  import { replayOf } from '../../replay/viewer/replay-part.ts';
+  import { replayPartOf } from '../../replay/viewer/replay-part.ts';
   import type { Headline } from '../../ui/words/protocol-words.ts';
   import CreditList from './CreditList.svelte';
   import EndingColumns from './EndingColumns.svelte';
@@ -32,7 +32,7 @@
     story: Story;
     headline: Headline;
     cause: readonly string[];
-    board: OwnBoard | undefined;
+    board: EndingBoardSnippet | undefined;
     /** Whether to show stars and credits. A lesson has goals instead, and a battle has neither. */
     isScored: boolean;
     /** Gets the headline, for screen readers. */
@@ -44,7 +44,7 @@
   let { setting, index, story, headline, cause, board, isScored, onjudge, lead, children }: Props = $props();
 
   const cast = useCast();
-  const part = replayOf(pageProtocol());
+  const part = replayPartOf(pageProtocol());
   const standings = $derived(index && part.standings(index));
   const last = $derived(index?.seqs.at(-1) ?? 0);
 

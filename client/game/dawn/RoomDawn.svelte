@@ -11,22 +11,22 @@
   import type { DawnBattle } from '../../ui/board/battle.ts';
   import { focusContent } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { lessonPlayed } from '../model/room-view.ts';
+  import { lastPlayedLesson } from '../model/room-view.ts';
   import { useCast } from '../../ui/parts/cast.ts';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { pageProtocol } from '../../protocol.ts';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import type { FullSession } from '../../replay/viewer/open-session.ts';
-  import { replayOf } from '../../replay/viewer/replay-part.ts';
-  import { commanderOf, peopleIn, placeIn } from '../../replay/library/players-of.ts';
+  import { replayPartOf } from '../../replay/viewer/replay-part.ts';
+  import { redCommanderName, namesByPseudonym, readerPlaceIn } from '../../replay/library/players-of.ts';
   import { openFort } from '../room/open-replay.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import type { Headline } from '../../ui/words/protocol-words.ts';
   import DawnFilm from './DawnFilm.svelte';
   import GameEnding from './GameEnding.svelte';
-  import { asRed, type Story } from '../../replay/viewer/story.ts';
-  import { LONGEST_FILM } from './timeline.ts';
+  import { storyForRedArmy, type Story } from '../../replay/viewer/story.ts';
+  import { MAX_FILM_MS } from './timeline.ts';
 
   /** How every game in a room ends: a film, or a battle's reveal, and only then the result. A different game creates a new component. */
   interface Props {
@@ -48,28 +48,28 @@
   const { lessons, road, dawn, ending: Debrief } = protocol;
   const cast = useCast();
   const { session, header } = $derived(played);
-  const lesson = $derived(lessonPlayed(lessons, view));
+  const lesson = $derived(lastPlayedLesson(lessons, view));
   const index = $derived(game && game.session.index);
   /** A snapshot of the view, so that taking the red army's seat for the next game doesn't change who commanded it in this one. */
   const atDawn = untrack(() => view);
   const asPlayed = $derived({ ...view, red: atDawn.red, you: atDawn.you });
-  const place = $derived(placeIn(asPlayed, model.play?.seat ?? null));
-  const part = replayOf(protocol);
+  const place = $derived(readerPlaceIn(asPlayed, model.play?.seat ?? null));
+  const part = replayPartOf(protocol);
   const account = $derived(game?.account ?? part.account(verdict, null));
   const seat = $derived(place === 'red' ? null : place);
   const winner = $derived(view.versus?.winner ?? view.set?.battles.find((one) => one.session === session)?.winner);
   const reader = $derived({
     cast,
-    people: peopleIn(view),
+    people: namesByPseudonym(view),
     seat,
-    red: place === 'red' ? m.valley_you() : commanderOf(asPlayed),
+    red: place === 'red' ? m.valley_you() : redCommanderName(asPlayed),
     plain: cast.isPlain?.(header) === true,
     isScene: header.story !== undefined,
     isBattle: header.battle === true && header.story === undefined,
   });
   const told = $derived(part.story(account, reader));
   const story = $derived(
-    place === 'red' && lesson === null ? asRed(told) : { ...told, headline: scored(told.headline) },
+    place === 'red' && lesson === null ? storyForRedArmy(told) : { ...told, headline: scored(told.headline) },
   );
 
   /** Where a score is kept, the headline is red exactly if the red army has scored. */
@@ -85,7 +85,7 @@
   /** Milliseconds since the film began. A campaign reports this. Other films play only on pages that saw the game end. */
   const since = untrack(() => view.campaign?.sinceDawn ?? (model.seated.length > 0 ? 0 : Infinity));
   let filming = $state(
-    untrack(() => since < LONGEST_FILM && !watched.has(session)) && !isBattle && !prefersReducedMotion.current,
+    untrack(() => since < MAX_FILM_MS && !watched.has(session)) && !isBattle && !prefersReducedMotion.current,
   );
   const dawnAt = untrack(() => (watched.has(session) || prefersReducedMotion.current ? null : model.dawnAt));
   /** The result appears this long before the next game, even if the player has paused the reveal. */

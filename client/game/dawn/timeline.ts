@@ -5,14 +5,14 @@ import { MOST_TURNING_POINTS } from '../../../shared/engine/replay/account.ts';
 const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
 
 /** How often a film reads its clock. */
-export const TICK_MS = 50;
+export const FILM_TICK_MS = 50;
 
-export type Frame =
+export type DawnFilmFrame =
   | { readonly scene: 'fog' | 'charge' | 'clash' | 'over' }
   | { readonly scene: 'beat'; readonly beat: number };
 
 /** The film's frame after `elapsed` milliseconds. `waited`: how long the film had to wait for its record. */
-export function frameAt(elapsed: number, beats: number, isFought: boolean, waited = 0): Frame {
+export function filmFrameAt(elapsed: number, beats: number, isFought: boolean, waited = 0): DawnFilmFrame {
   // A film that starts late skips turning points to stay in sync. If it has none, it starts when the record arrives.
   const played = elapsed - (beats === 0 ? Math.max(FOG, waited) : FOG);
   if (played < 0) return { scene: 'fog' };
@@ -23,10 +23,10 @@ export function frameAt(elapsed: number, beats: number, isFought: boolean, waite
 }
 
 /** The frame of a film that a presenter holds at one turning point. `elapsed` counts from the presenter's click. */
-export function heldFrame(beat: number, beats: number, elapsed: number): Frame {
+export function pausedFrame(beat: number, beats: number, elapsed: number): DawnFilmFrame {
   if (beat < 0) return { scene: 'fog' };
   return beat < beats ? { scene: 'beat', beat } : { scene: elapsed < CHARGE ? 'charge' : 'clash' };
 }
 
 /** The maximum length of a film, in milliseconds. */
-export const LONGEST_FILM = FOG + MOST_TURNING_POINTS * BEAT + CHARGE + CLASH;
+export const MAX_FILM_MS = FOG + MOST_TURNING_POINTS * BEAT + CHARGE + CLASH;

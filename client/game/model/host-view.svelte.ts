@@ -3,15 +3,15 @@ import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Protocol } from '../../../shared/engine/game/protocol.ts';
-import { InPlace } from './in-place.svelte.ts';
+import { ReactiveBox } from './in-place.svelte.ts';
 
 export class HostView {
   readonly header: PlayerHeader;
-  readonly #game: InPlace<WatchedGame>;
+  readonly #game: ReactiveBox<WatchedGame>;
 
   constructor(protocol: Protocol, header: PlayerHeader) {
     this.header = header;
-    this.#game = new InPlace(newWatchedGame(protocol, header));
+    this.#game = new ReactiveBox(newWatchedGame(protocol, header));
   }
 
   get game(): WatchedGame {

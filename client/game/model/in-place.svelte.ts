@@ -1,5 +1,5 @@
 /** Makes a value that is updated in place reactive. Always read it through `current`, and keep no reference. */
-export class InPlace<Value> {
+export class ReactiveBox<Value> {
   #box: { readonly value: Value };
 
   constructor(value: Value) {

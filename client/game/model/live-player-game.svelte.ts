@@ -7,14 +7,14 @@ import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerHelp } from '../../../shared/engine/room/events.ts';
 import type { ScreenReport } from '../../../shared/wire/class-view.ts';
-import { InPlace } from './in-place.svelte.ts';
+import { ReactiveBox } from './in-place.svelte.ts';
 import { appendNotebook, type PlayerViewReducer, type PlayerGame } from '../../ui/board/player-game.ts';
 
 export class LivePlayerGame implements PlayerGame {
   readonly header: PlayerHeader;
   readonly seat: Seat;
   readonly #fold: PlayerViewReducer;
-  readonly #state: InPlace<{ readonly view: PlayerView; readonly notebooks: object[] }>;
+  readonly #state: ReactiveBox<{ readonly view: PlayerView; readonly notebooks: object[] }>;
   tried: ((command: Move) => void) | undefined;
   objected: ((rule: RuleId | null) => void) | undefined;
   shows = $state<(overlay: Pick<ScreenReport, 'warning' | 'hint'>) => void>();
@@ -24,7 +24,7 @@ export class LivePlayerGame implements PlayerGame {
     this.#fold = fold;
     this.header = header;
     this.seat = seat;
-    this.#state = new InPlace({ view: fold.newView(header, seat), notebooks: [] as object[] });
+    this.#state = new ReactiveBox({ view: fold.newView(header, seat), notebooks: [] as object[] });
   }
 
   get view(): PlayerView {

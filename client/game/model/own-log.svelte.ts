@@ -6,7 +6,7 @@ import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import type { GameView, OwnMemberView } from '../../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../../shared/wire/wire.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
-import { RedGame } from './red-army-game.svelte.ts';
+import { RedArmyGame } from './red-army-game.svelte.ts';
 import { HostView } from './host-view.svelte.ts';
 import { LivePlayerGame } from './live-player-game.svelte.ts';
 import type { RedEvent } from '../../../shared/engine/game/redact.ts';
@@ -24,7 +24,7 @@ export class OwnLog {
   readonly #protocol: Lazy<Protocol>;
   #play: LivePlayerGame | null = null;
   #watch: HostView | null = null;
-  readonly red: RedGame | null;
+  readonly red: RedArmyGame | null;
   /** Game time at which the last orders close; null until they are called for. */
   ends = $state.raw<number | null>(null);
   ended = false;
@@ -37,7 +37,7 @@ export class OwnLog {
     this.#seat = you.seat;
     this.#isPlayer = you.role === 'player';
     this.#isWatcher = you.role === 'instructor';
-    this.red = you.role === 'red' ? new RedGame() : null;
+    this.red = you.role === 'red' ? new RedArmyGame() : null;
   }
 
   /** Where this member played. Null if they watched. */

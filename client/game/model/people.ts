@@ -1,7 +1,7 @@
 import type { SeatOrRed } from '../../../shared/engine/room/state.ts';
 import type { RoomView, WatcherView } from '../../../shared/wire/room-view.ts';
 
-export interface Person extends WatcherView {
+export interface RoomMember extends WatcherView {
   /** Null for somebody who watches. */
   readonly place: SeatOrRed | null;
 }
@@ -10,7 +10,7 @@ export interface Person extends WatcherView {
  * The room's players and whoever is there to watch, in the order in which they joined. Programs and a class's instructor
  * are left out.
  */
-export function peopleIn({ seats, red, watchers, host, class: ofClass }: RoomView): readonly Person[] {
+export function roomMembersOf({ seats, red, watchers, host, class: ofClass }: RoomView): readonly RoomMember[] {
   return [
     ...seats.flatMap(({ seat: place, member, name, here, program, partners }) => [
       ...(member === null || program ? [] : [{ member, name, here, place }]),

@@ -7,7 +7,7 @@ import type { RedEvent } from '../../../shared/engine/game/redact.ts';
 import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 
-export interface Walker {
+export interface SeenMessenger {
   readonly key: string;
   readonly letter: string;
   readonly copy: number;
@@ -23,21 +23,21 @@ export interface Walker {
 }
 
 /** The latest event that happened to a messenger on its way. */
-export interface News {
+export interface MessengerUpdate {
   readonly what: 'held' | 'goes' | 'slowed' | 'delivered' | 'captured';
-  readonly walker: Walker;
+  readonly walker: SeenMessenger;
 }
 
 /** Mutated in place by its single owner. */
 export interface RedView {
-  readonly walkers: Map<string, Walker>;
+  readonly walkers: Map<string, SeenMessenger>;
   captured: number;
   /** How much of its allowance the red army has used. What the valley does by itself costs nothing. */
   spent: number;
   arrived: number;
   /** The game time at which each messenger was first captured, held or slowed. */
   readonly stops: Map<string, number>;
-  news: News | null;
+  news: MessengerUpdate | null;
   /** The seats that are down, each with the game time of its raid. */
   readonly raided: Map<Seat, number>;
 }
@@ -46,7 +46,7 @@ export function newRedView(): RedView {
   return { walkers: new Map(), captured: 0, spent: 0, arrived: 0, stops: new Map(), news: null, raided: new Map() };
 }
 
-export function followRedView(state: RedView, event: RedEvent): void {
+export function applyRedEvent(state: RedView, event: RedEvent): void {
   const move = redMoveIn(event);
   if (move !== null) state.spent += RED_MOVES[move];
   switch (event.type) {
@@ -62,7 +62,7 @@ export function followRedView(state: RedView, event: RedEvent): void {
       const [held, { at }] = [event.held || move === 'hold', event];
       // A held messenger is released. A walking messenger that is not held now is only slowed.
       const slowed = !held && !before.held;
-      const walker = { ...before, since: at, gone: progressOf(before, at), held, slowed };
+      const walker = { ...before, since: at, gone: estimateProgress(before, at), held, slowed };
       noteStop(state, walker, at);
       state.walkers.set(walker.key, walker);
       state.news = { what: held ? 'held' : slowed ? 'slowed' : 'goes', walker };
@@ -93,7 +93,7 @@ export function followRedView(state: RedView, event: RedEvent): void {
   }
 }
 
-function noteStop({ stops }: RedView, { key }: Walker, at: number): void {
+function noteStop({ stops }: RedView, { key }: SeenMessenger, at: number): void {
   if (!stops.has(key)) stops.set(key, at);
 }
 
@@ -108,7 +108,7 @@ const [, WALK_MS] = CALM_VALLEY.walk;
 const SHORT_OF_CAMP = 0.85;
 
 /** Estimates a messenger's progress. Its real pace is not known. */
-export function progressOf({ since, gone, held }: Walker, now: number, walk = WALK_MS): number {
+export function estimateProgress({ since, gone, held }: SeenMessenger, now: number, walk = WALK_MS): number {
   if (held) return gone;
   return Math.min(SHORT_OF_CAMP, gone + Math.max(0, now - since) / walk);
 }

@@ -12,7 +12,7 @@ import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { Requests, WireCommand } from '../../../shared/wire/schemas.ts';
 import type { Answer, PendingEnding, LogFrame, VerdictFrame } from '../../../shared/wire/wire.ts';
 import { library } from '../../replay/library/library.ts';
-import { RoomGames, type RoomProtocols } from '../../replay/library/room-games.ts';
+import { RoomGameSaver, type RoomProtocols } from '../../replay/library/room-games.ts';
 import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import { forgetVisit, noteVisit } from '../../platform/net/recent-places.ts';
 import type { Connection, ConnectionStatus } from '../../platform/net/connection.svelte.ts';
@@ -22,15 +22,15 @@ import type { QueuedCommand } from '../../platform/net/queued-command.ts';
 import type { Credential } from '../../platform/net/credentials.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { outboxStorage } from '../../platform/net/outbox-storage.ts';
-import type { RedGame } from './red-army-game.svelte.ts';
+import type { RedArmyGame } from './red-army-game.svelte.ts';
 import { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
 import { OwnLog } from './own-log.svelte.ts';
 import type { HostView } from './host-view.svelte.ts';
 import type { LivePlayerGame } from './live-player-game.svelte.ts';
-import { lessonAt } from './room-view.ts';
+import { lessonFromView } from './room-view.ts';
 
 /** Why this browser has no access to the room, or has lost it. */
-export type Trouble = 'removed' | Refused;
+export type RoomAccessError = 'removed' | Refused;
 
 /** `have`: how many events of the own log the player had seen when they chose the move. */
 type RoomOrder = { readonly have?: number } & (
@@ -48,7 +48,7 @@ const NO_GAME = '';
 const LATE_MS = 3000;
 
 /** True if, between the two views, no game has begun or ended and the member has not been given a seat in a running one. */
-export function isSameStage(a: RoomView | null, b: RoomView | null): boolean {
+export function isSameGamePhase(a: RoomView | null, b: RoomView | null): boolean {
   if (a?.game?.session !== b?.game?.session || a?.phase !== b?.phase) return false;
   return a?.phase !== 'playing' || a.you.role === b?.you.role;
 }
@@ -64,7 +64,7 @@ export class RoomModel {
   verdict = $state.raw<VerdictFrame | null>(null);
   /** The game's result, if this player has got it while its closing questions were still to be answered. */
   ending = $state.raw<PendingEnding | null>(null);
-  trouble = $state.raw<Trouble | null>(null);
+  trouble = $state.raw<RoomAccessError | null>(null);
   /** True if `trouble` is `removed` because another browser was admitted as this member. */
   elsewhere = $state(false);
   /** The player's last move was dropped, because their seat had changed before it arrived. */
@@ -81,7 +81,7 @@ export class RoomModel {
   replay = $state.raw<{ readonly id: string; readonly seq: number; readonly fort?: number } | null>(null);
   readonly debrief: DebriefFollower;
   /** Saves this room's games in the library. */
-  readonly games: RoomGames;
+  readonly games: RoomGameSaver;
   readonly protocols: RoomProtocols;
   readonly #connection: Connection;
   readonly #place: Credential;
@@ -102,7 +102,7 @@ export class RoomModel {
   /** `beside`: another object owns the connection, and uses it for other rooms too. */
   constructor(protocols: RoomProtocols, connection: Connection, place: Credential, beside = false) {
     this.protocols = protocols;
-    this.games = new RoomGames(protocols, library, (session) => this.record(session));
+    this.games = new RoomGameSaver(protocols, library, (session) => this.record(session));
     this.#connection = connection;
     this.#place = place;
     this.#beside = beside;
@@ -148,7 +148,7 @@ export class RoomModel {
 
   /** The lesson that the room is set to. Null without one, and until its protocol has loaded. */
   get lesson(): LessonForPlayers | null {
-    return this.view && lessonAt(protocolIn(this.protocols, this.view).table.value?.lessons, this.view.lesson);
+    return this.view && lessonFromView(protocolIn(this.protocols, this.view).table.value?.lessons, this.view.lesson);
   }
 
   /** The game state for a member with a seat. */
@@ -162,7 +162,7 @@ export class RoomModel {
   }
 
   /** The game state for the commander of the red army. */
-  get red(): RedGame | null {
+  get red(): RedArmyGame | null {
     return this.#log?.red ?? null;
   }
 
@@ -259,7 +259,7 @@ export class RoomModel {
     const { view } = this;
     this.refusal = null;
     const refusal = await asked;
-    if (isSameStage(view, this.view)) this.refusal = refusal;
+    if (isSameGamePhase(view, this.view)) this.refusal = refusal;
     return refusal;
   }
 
@@ -306,7 +306,7 @@ export class RoomModel {
     return this.#log === null || this.#log.ended;
   }
 
-  #end(trouble: Trouble): void {
+  #end(trouble: RoomAccessError): void {
     this.trouble = trouble;
     if (trouble === 'removed' || trouble.code === 'bad-token') forgetVisit(this.#place.code);
     this.close();
@@ -316,7 +316,7 @@ export class RoomModel {
   #show(room: RoomView): boolean {
     if (room.phase === 'playing') this.seated = room.seats;
     else if (room.game?.session !== this.view?.game?.session) this.seated = [];
-    if (!isSameStage(room, this.view)) {
+    if (!isSameGamePhase(room, this.view)) {
       const sinceDawn = room.sinceDawn ?? Infinity;
       this.dawnAt = sinceDawn < LATE_MS ? performance.now() - sinceDawn : null;
       [this.replay, this.refusal, this.wasOvertaken] = [null, null, false];

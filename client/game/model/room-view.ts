@@ -7,13 +7,13 @@ import type { Role } from '../../../shared/learning/lessons/goals.ts';
 import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 
 /** A built-in lesson, or the host's own. Null if the room plays none, or one that isn't among `lessons`. */
-export function lessonAt(lessons: Lessons | undefined, view: LessonView | null): LessonForPlayers | null {
+export function lessonFromView(lessons: Lessons | undefined, view: LessonView | null): LessonForPlayers | null {
   return view && (view.own ?? lessons?.builtIn.find(({ id }) => id === view.id) ?? null);
 }
 
 /** The lesson of the last game. Null if the room has since switched lessons, so that the game isn't credited to the new one. */
-export function lessonPlayed(lessons: Lessons | undefined, { lesson }: RoomView): LessonForPlayers | null {
-  return lesson?.played === lesson?.id ? lessonAt(lessons, lesson) : null;
+export function lastPlayedLesson(lessons: Lessons | undefined, { lesson }: RoomView): LessonForPlayers | null {
+  return lesson?.played === lesson?.id ? lessonFromView(lessons, lesson) : null;
 }
 
 /** The item of the course that a student plays here. Null in a class, a shared room, a fork or an author's own lesson. */
@@ -22,7 +22,7 @@ export function courseItemIn({ code, lesson, fork }: RoomView): Item | null {
 }
 
 /** True if nobody waits for this player: the room is theirs, and no other person has a seat. */
-export function isAlone({ class: ofClass, attempt, you, seats }: RoomView): boolean {
+export function isOnlyPlayer({ class: ofClass, attempt, you, seats }: RoomView): boolean {
   if (attempt !== null) return !you.host;
   return (
     ofClass === null && you.host && seats.every(({ seat, member, bot }) => bot || member === null || seat === you.seat)
@@ -34,12 +34,12 @@ export function hostName({ seats, red, watchers, host }: RoomView): string | nul
 }
 
 /** Other people play in this room too, in seats that pass the test. */
-export function hasCompany({ you, seats }: RoomView, counts: (seat: Seat) => boolean = () => true): boolean {
+export function hasOtherPlayers({ you, seats }: RoomView, counts: (seat: Seat) => boolean = () => true): boolean {
   return seats.some(({ seat, member, bot }) => counts(seat) && seat !== you.seat && member !== null && !bot);
 }
 
 /** The user's role in the lesson; null for a spectator. A lone host without a seat plays the red army. */
-export function roleIn({ you, class: ofClass }: RoomView): Role | null {
+export function lessonRoleIn({ you, class: ofClass }: RoomView): Role | null {
   if (you.role === 'player') return you.seat;
   if (you.role === 'red') return 'red';
   return you.role === 'instructor' && ofClass === null ? 'red' : null;
@@ -56,5 +56,5 @@ export const awaitsFirstNight = ({
   campaign !== null && phase !== 'playing' && mission?.finished === false;
 
 /** Whether everyone moves to the next seat when the coming night starts. Nobody does for a first night or a replayed one. */
-export const seatsMoveOn = ({ campaign, mission }: RoomView): boolean =>
+export const willSeatsRotate = ({ campaign, mission }: RoomView): boolean =>
   campaign !== null && mission?.finished === true && campaign.again !== 'chosen';

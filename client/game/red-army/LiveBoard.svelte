@@ -11,13 +11,13 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { fromToWords } from '../../ui/words/named-cast.ts';
-  import Messengers, { type Walking } from './Messengers.svelte';
+  import Messengers, { type MessengerInFlight } from './Messengers.svelte';
 
   /** The board of a running game, for whoever controls its valley: tap a messenger and then a stamp, or tap a camp to raid it. */
   interface Props {
     model: Pick<RoomModel, 'rule'>;
     view: RoomView;
-    messengers: readonly Walking[];
+    messengers: readonly MessengerInFlight[];
     /** The seats that are down, each with the game time of its raid. */
     raided: ReadonlyMap<Seat, number>;
     now: number;
@@ -28,7 +28,7 @@
     /** The red army's goal and clock. If set, the board fills the screen. */
     goal?: Snippet | undefined;
     /** If set, one tap on a messenger is a move, and there are no stamps. */
-    oncatch?: ((messenger: Walking) => void) | undefined;
+    oncatch?: ((messenger: MessengerInFlight) => void) | undefined;
     /** With `oncatch`, camps can be raided only through this. */
     onraid?: ((seat: Seat) => void) | undefined;
     /** The stamps and the raids start folded away, for an instructor who has only come to look. */
@@ -49,7 +49,7 @@
   const commands = $derived(playing && oncatch === undefined && (isUnfolded || !folds));
   const picked = $derived(messengers.find((one) => one.key === key));
 
-  function label({ face, copy, ...way }: Walking): string {
+  function label({ face, copy, ...way }: MessengerInFlight): string {
     const parts = [
       face && `${face.title} ${face.detail ?? ''}`,
       fromToWords(way, cast),
@@ -58,7 +58,7 @@
     return parts.filter(Boolean).join(m.list_comma());
   }
 
-  function pick(one: Walking, { detail }: MouseEvent): void {
+  function pick(one: MessengerInFlight, { detail }: MouseEvent): void {
     if (oncatch !== undefined) return oncatch(one);
     key = one.key;
     isUnfolded = true;

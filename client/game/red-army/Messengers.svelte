@@ -2,7 +2,7 @@
   import type { Flight } from '../../ui/board/layout.ts';
   import type { LetterFace } from '../../ui/words/protocol-words.ts';
 
-  export interface Walking extends Flight {
+  export interface MessengerInFlight extends Flight {
     readonly letter: string;
     readonly copy: number;
     readonly held: boolean;
@@ -19,19 +19,19 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
-  import { placeInLanes, type Places } from './lanes.ts';
+  import { placeInLanes, type LanePlacement } from './lanes.ts';
 
   /** The messengers in a board's valley, as buttons. */
   interface Props {
     far: readonly Seat[];
     near: readonly Seat[];
-    messengers: readonly Walking[];
+    messengers: readonly MessengerInFlight[];
     /** The selected messenger. Null if a tap acts at once, so that none is ever selected. */
     picked: string | null | undefined;
     /** Screen readers announce each one as it sets out. */
     announced: boolean;
-    label: (messenger: Walking) => string;
-    onpick: (messenger: Walking, event: MouseEvent) => void;
+    label: (messenger: MessengerInFlight) => string;
+    onpick: (messenger: MessengerInFlight, event: MouseEvent) => void;
   }
   let { far, near, messengers, picked, announced, label, onpick }: Props = $props();
 
@@ -43,7 +43,7 @@
 
   let width = $state(0);
   let height = $state(0);
-  let before: Places | undefined;
+  let before: LanePlacement | undefined;
 
   const size = $derived(
     messengers[0]?.face !== undefined ? OPEN : width >= 2 * far.length * SEALED_WIDE.width ? SEALED_WIDE : SEALED,

@@ -8,10 +8,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
-  import { progressOf, stopsBefore, type News, type Walker } from '../model/red-army-view.ts';
+  import { estimateProgress, stopsBefore, type MessengerUpdate, type SeenMessenger } from '../model/red-army-view.ts';
   import Briefing, { BRIEFING_MS } from '../seat/Briefing.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import type { Walking } from './Messengers.svelte';
+  import type { MessengerInFlight } from './Messengers.svelte';
   import { redGoalOf } from './red-goal.ts';
   import RedBar from './RedBar.svelte';
   import LiveBoard from './LiveBoard.svelte';
@@ -45,12 +45,12 @@
   const messengers = $derived(
     seen.walkers.map((walker) => ({
       ...walker,
-      progress: progressOf(walker, clock.now, walk),
+      progress: estimateProgress(walker, clock.now, walk),
       state: stateWords(walker),
     })),
   );
 
-  function stateWords({ held, slowed, left, since }: Walker): string {
+  function stateWords({ held, slowed, left, since }: SeenMessenger): string {
     const seconds = Math.max(0, Math.floor((clock.now - (held ? since : left)) / 1000));
     if (held) return m.red_held({ seconds });
     return slowed ? m.red_slowed() : m.red_walks({ seconds });
@@ -74,7 +74,7 @@
     result = { words, at: clock.now };
   }
 
-  function stop(messenger: Walking): void {
+  function stop(messenger: MessengerInFlight): void {
     const { key, letter, copy } = messenger;
     const say = { capture: SAYS.captured, hold: SAYS.held, copy: m.red_says_copied }[weapon];
     void strike(key, { type: weapon, letter, copy }, () => say({ way: fromToWords(messenger, cast) }));
@@ -96,7 +96,7 @@
     delivered: m.red_says_delivered,
     captured: m.red_says_captured,
   };
-  const newsWords = ({ what, walker }: News): string => SAYS[what]({ way: fromToWords(walker, cast) });
+  const newsWords = ({ what, walker }: MessengerUpdate): string => SAYS[what]({ way: fromToWords(walker, cast) });
 </script>
 
 {#snippet allowance(words: string)}

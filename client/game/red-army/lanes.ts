@@ -13,7 +13,7 @@ interface Cell extends Point {
   readonly row: number;
 }
 
-export interface Places {
+export interface LanePlacement {
   /** Below 1 if the messengers have to shrink for all of them to fit. */
   readonly scale: number;
   readonly points: ReadonlyMap<string, Cell>;
@@ -24,7 +24,12 @@ export interface Places {
  * result: a messenger keeps its cell until a neighbouring one is better, so that a newcomer never pushes it from under
  * a finger, and it never passes over another.
  */
-export function placeInLanes(layout: Layout, size: Size, flights: readonly Flight[], before?: Places): Places {
+export function placeInLanes(
+  layout: Layout,
+  size: Size,
+  flights: readonly Flight[],
+  before?: LanePlacement,
+): LanePlacement {
   let scale = 1;
   while (cellsOf(layout, size, scale).length < flights.length) scale *= 0.9;
   const free = new Set(cellsOf(layout, size, scale));

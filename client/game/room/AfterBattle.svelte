@@ -9,20 +9,20 @@
   import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
   import SetScore from '../seat/SetScore.svelte';
   import ReadyButton from './ReadyButton.svelte';
-  import { roomEditor } from './settings/settings-editor.svelte.ts';
+  import { roomSettingsEditor } from './settings/settings-editor.svelte.ts';
   import { sceneAfter, startGame } from './start-game.ts';
-  import { peopleIn } from '../model/people.ts';
+  import { roomMembersOf } from '../model/people.ts';
 
   /** What follows a battle or a scene among friends. They say when they are ready, and their host starts the next one. */
   let { model, view, played }: RoomProps & { played: PlayerHeader } = $props();
 
   const protocols = playableProtocols();
-  const editor = roomEditor(protocols, () => model);
+  const editor = roomSettingsEditor(protocols, () => model);
 
   const { outline } = $derived(protocolIn(protocols, played));
   const nextScene = $derived(sceneAfter(outline, played));
   const { ready, nextIn } = $derived(view.nextGame ?? { ready: [], nextIn: null });
-  const guests = $derived(peopleIn(view).filter(({ member, here }) => here && member !== view.host));
+  const guests = $derived(roomMembersOf(view).filter(({ member, here }) => here && member !== view.host));
   const readers = $derived(
     guests.filter(({ member }) => !ready.includes(member)).map(({ name }) => name ?? m.room_nameless()),
   );
@@ -32,7 +32,7 @@
   /** The red army's next commander. After a finished set, friends play against each other and take turns to command it. */
   const commander = $derived.by(() => {
     const isDue = nextScene === undefined && (endsSet || view.red !== null);
-    return isDue ? peopleIn(view).find(({ member }) => member === view.versus?.next) : undefined;
+    return isDue ? roomMembersOf(view).find(({ member }) => member === view.versus?.next) : undefined;
   });
   const redWords = $derived.by(() => {
     if (commander === undefined) return isRed ? m.set_red_again() : m.set_play_red();

@@ -5,14 +5,14 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomModel } from '../model/room-model.svelte.ts';
   import { playableProtocols } from '../../protocol.ts';
-  import { roomEditor } from './settings/settings-editor.svelte.ts';
+  import { roomSettingsEditor } from './settings/settings-editor.svelte.ts';
   import { sceneAfter, startGame } from './start-game.ts';
 
   /** The battles that a host can start instead of what comes next. */
   let { model, played }: { model: RoomModel; played: PlayerHeader } = $props();
 
   const protocols = playableProtocols();
-  const editor = roomEditor(protocols, () => model);
+  const editor = roomSettingsEditor(protocols, () => model);
 
   const { outline } = $derived(protocolIn(protocols, played));
 

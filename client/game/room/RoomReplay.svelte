@@ -7,8 +7,8 @@
   import { openStored } from '../../replay/library/store-session.ts';
   import ShareButton from '../../replay/library/share/ShareButton.svelte';
   import DownloadButton from '../../replay/viewer/DownloadButton.svelte';
-  import { namesOn, seatOn } from '../../replay/library/stored-names.ts';
-  import { titleOf } from '../../replay/library/words.ts';
+  import { playerNamesOf, readerSeatOf } from '../../replay/library/stored-names.ts';
+  import { sessionTitle } from '../../replay/library/words.ts';
   import { provideOwnSeat } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
@@ -19,8 +19,8 @@
   import { settingOf, openSession, type Session } from '../../replay/viewer/open-session.ts';
   import ReplayDesk from '../../replay/viewer/ReplayDesk.svelte';
   import ByFort from '../../replay/viewer/ByFort.svelte';
-  import { placeOfEvent, withFortName } from '../../replay/viewer/forts.ts';
-  import { eraseReplay, replayInAddress, writeReplay } from './replay-address.ts';
+  import { fortEventOf, withFortName } from '../../replay/viewer/forts.ts';
+  import { dropReplayFromAddress, replayInAddress, addReplayToAddress } from './replay-address.ts';
 
   /** A replay inside the room, so that the player stays present. The model closes it when the next game begins. */
   let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt' | 'view'>; id: string; seq: number } = $props();
@@ -42,11 +42,11 @@
     const opened = kept && (await openSession(protocols, kept.body));
     if (kept === null || opened?.ok !== true) throw new Error(`${id} can't be replayed`);
     const { session } = opened;
-    ownSeat = seatOn(kept.card);
+    ownSeat = readerSeatOf(kept.card);
     const fort = model.replay?.fort ?? null;
-    place = (fort === null ? placeOfEvent(session, seq) : null) ?? { fort, seq };
-    if (place.fort !== fort && replayInAddress() === id) writeReplay(id, place.fort);
-    return { kept, session, name: titleOf(protocols, kept.card), names: namesOn(kept.card) };
+    place = (fort === null ? fortEventOf(session, seq) : null) ?? { fort, seq };
+    if (place.fort !== fort && replayInAddress() === id) addReplayToAddress(id, place.fort);
+    return { kept, session, name: sessionTitle(protocols, kept.card), names: playerNamesOf(kept.card) };
   }
 
   const replayOf = (session: Session) =>
@@ -61,18 +61,18 @@
 
   onMount(() => {
     const [{ pathname }, room] = [location, model];
-    if (replayInAddress() !== id) writeReplay(id, room.replay?.fort);
+    if (replayInAddress() !== id) addReplayToAddress(id, room.replay?.fort);
     scrollTo({ top: 0 });
     heading.focus({ preventScroll: true });
     return () => {
       room.replay = null;
-      if (location.pathname === pathname) eraseReplay();
+      if (location.pathname === pathname) dropReplayFromAddress();
       void tick().then(focusContent);
     };
   });
 
   function select(fort: number | null): void {
-    writeReplay(id, fort);
+    addReplayToAddress(id, fort);
     place = { fort, seq: 0 };
   }
 

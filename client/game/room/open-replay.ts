@@ -2,9 +2,9 @@
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import { goToReplay } from '../../platform/browser/navigation.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { hasCompany } from '../model/room-view.ts';
+import { hasOtherPlayers } from '../model/room-view.ts';
 import { refusalWords } from '../../ui/words/refusals.ts';
-import { isSameStage, type RoomModel } from '../model/room-model.svelte.ts';
+import { isSameGamePhase, type RoomModel } from '../model/room-model.svelte.ts';
 
 /** Navigates to a stored record. */
 type Go = (id: string) => Promise<unknown>;
@@ -15,10 +15,10 @@ type Go = (id: string) => Promise<unknown>;
  */
 export function replayOpener(model: RoomModel, elsewhere: Go): Go {
   const asked = model.view;
-  const isShared = asked?.battle && (!asked.you.host || hasCompany(asked));
+  const isShared = asked?.battle && (!asked.you.host || hasOtherPlayers(asked));
   if (!(asked?.campaign ?? asked?.series) && !isShared) return elsewhere;
   return (id) => {
-    if (isSameStage(asked, model.view)) model.replay = { id, seq: 0 };
+    if (isSameGamePhase(asked, model.view)) model.replay = { id, seq: 0 };
     return Promise.resolve();
   };
 }
@@ -42,7 +42,7 @@ export async function openFort(model: RoomModel, session: string, fort: number):
   const asked = model.view;
   if (asked === null) return null;
   const go: Go = (id) => {
-    if (isSameStage(asked, model.view)) model.replay = { id, seq: 0, fort };
+    if (isSameGamePhase(asked, model.view)) model.replay = { id, seq: 0, fort };
     return Promise.resolve();
   };
   const night = asked.campaign?.nights.find((one) => one.session === session);

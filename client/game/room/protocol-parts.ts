@@ -10,7 +10,7 @@ import type { HostView } from '../model/host-view.svelte.ts';
 import type { RoomModel } from '../model/room-model.svelte.ts';
 import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
 import type { FullSession } from '../../replay/viewer/open-session.ts';
-import type { Standing } from '../../replay/viewer/replay-part.ts';
+import type { SeatCard } from '../../replay/viewer/replay-part.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import type { DawnBattle } from '../../ui/board/battle.ts';
@@ -19,10 +19,10 @@ import type { Headline } from '../../ui/words/protocol-words.ts';
 import type { EditableSettings } from './settings/settings-editor.svelte.ts';
 
 /** Shows the true state of a running game. These are global facts, so they are never on a player's screen. */
-export interface StatePart<R = Referee> {
-  readonly standing: (referee: R, seat: Seat) => Standing | null;
+export interface TrueStatePart<R = Referee> {
+  readonly standing: (referee: R, seat: Seat) => SeatCard | null;
   /** What the board doesn't show. */
-  readonly StatePanel: Component<StateProps<R>>;
+  readonly StatePanel: Component<TrueStateProps<R>>;
   /** The protocol's own picture of the game, which comes before the board. */
   readonly Table?: Component<WatchProps>;
 }
@@ -33,13 +33,13 @@ export interface WatchProps {
   pinned: Snippet<[Seat]>;
 }
 
-export interface StateProps<R = Referee> {
+export interface TrueStateProps<R = Referee> {
   /** A referee changes in place, so the panel reads it through this function, which must be reactive. */
   referee: () => R;
 }
 
 /** A lesson's debrief, which judges the game by the lesson's goals. */
-export interface EndingProps<V = Verdict> {
+export interface LessonEndingProps<V = Verdict> {
   model: RoomModel;
   view: RoomView;
   lesson: LessonForPlayers;

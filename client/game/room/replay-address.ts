@@ -2,7 +2,7 @@
 import { library } from '../../replay/library/library.ts';
 import { nameFor, sessionOf } from '../../replay/library/session-summary.ts';
 import { withoutPlace } from '../../replay/viewer/address.ts';
-import { isSameStage, type RoomModel } from '../model/room-model.svelte.ts';
+import { isSameGamePhase, type RoomModel } from '../model/room-model.svelte.ts';
 import { openNight, openReplay } from './open-replay.ts';
 
 export const replayInAddress = (): string | null => new URLSearchParams(location.search).get('replay');
@@ -14,7 +14,7 @@ function roomAddress(): URL {
 }
 
 /** A replay has a history entry of its own, so that the browser's Back button closes it and doesn't leave the room. */
-export function writeReplay(id: string, fort: number | null = null): void {
+export function addReplayToAddress(id: string, fort: number | null = null): void {
   const url = roomAddress();
   url.searchParams.set('replay', id);
   if (fort !== null) url.searchParams.set('fort', String(fort));
@@ -22,7 +22,7 @@ export function writeReplay(id: string, fort: number | null = null): void {
   else history.replaceState(history.state, '', url);
 }
 
-export function eraseReplay(): void {
+export function dropReplayFromAddress(): void {
   const { coversRoom, ...state } = (history.state ?? {}) as { readonly coversRoom?: true };
   history.replaceState(state, '', roomAddress());
   if (coversRoom) history.back();
@@ -34,7 +34,7 @@ export async function reopenReplay(model: RoomModel): Promise<void> {
   if (asked === null || view === null) return;
   const fort = Number(new URLSearchParams(search).get('fort'));
   const go = (id: string): Promise<void> => {
-    if (location.href === href && isSameStage(view, model.view))
+    if (location.href === href && isSameGamePhase(view, model.view))
       model.replay = { id, seq: 0, ...(fort > 0 && { fort }) };
     return Promise.resolve();
   };
@@ -48,5 +48,5 @@ export async function reopenReplay(model: RoomModel): Promise<void> {
     else if (night?.open) await openNight(model, night, go);
     else if (isLast && view.record) await openReplay(model, view, go);
   }
-  if (model.replay === null && location.href === href) eraseReplay();
+  if (model.replay === null && location.href === href) dropReplayFromAddress();
 }

@@ -1,13 +1,13 @@
 <script lang="ts" generics="Kind extends string">
   import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Submission } from './submission.svelte.ts';
+  import type { MoveSubmitter } from './submission.svelte.ts';
 
   /** The frame of Write freely: a kind of move, its fields, and a button. The browser validates the fields. */
   interface Props {
     kinds: readonly (readonly [kind: Kind, name: string])[];
     kind: Kind;
-    submission: Pick<Submission, 'paused' | 'dismiss'>;
+    submission: Pick<MoveSubmitter, 'paused' | 'dismiss'>;
     onsubmit: () => void;
     children: Snippet;
   }

@@ -2,7 +2,7 @@
   import Card from '../../ui/board/Card.svelte';
   import type { PinnedCard } from '../../ui/board/pieces.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { Places } from './places.svelte.ts';
+  import { StableSlots } from './places.svelte.ts';
 
   /**
    * The waiting letters from one sender, the most urgent first. Those that don't fit or have no action appear only as a
@@ -15,7 +15,7 @@
 
   /** Old letters that nobody waits for take one place at most. */
   const oldest = $derived(letters.find(({ look }) => look === 'old'));
-  const places = new Places(
+  const places = new StableSlots(
     () => letters.filter((one) => one.look === 'blank' || (one.onpress && (one.look !== 'old' || one === oldest))),
     shown,
   );

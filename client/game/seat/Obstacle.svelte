@@ -3,10 +3,10 @@
   import type { PlayerView } from '../../../shared/engine/game/view.ts';
   import { hintWords } from '../../ui/words/by-id.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import type { Submission } from './submission.svelte.ts';
+  import type { MoveSubmitter } from './submission.svelte.ts';
 
   /** Says why the last tap sent nothing. */
-  let { submission }: { submission: Submission<View, Command> } = $props();
+  let { submission }: { submission: MoveSubmitter<View, Command> } = $props();
 
   const { obstacle, objection, warning } = $derived(submission);
 </script>

@@ -1,6 +1,6 @@
 <script lang="ts" module>
   /** Help that is revealed on request, one step at a time. */
-  export interface Help {
+  export interface StepwiseHelp {
     /** Where to look, then the rule. */
     readonly steps: readonly string[];
     /** The last step, which points at the taps to make. `isSent`: it comes from the instructor, and costs nothing. */
@@ -31,9 +31,9 @@
   import type { Inbox } from './inbox.svelte.ts';
   import OwnNotes from './OwnNotes.svelte';
   import SeatScreen from './SeatScreen.svelte';
-  import { soundIn } from './sound.svelte.ts';
-  import type { Submission } from './submission.svelte.ts';
-  import { comingHome } from './walkers.ts';
+  import { soundSettingIn } from './sound.svelte.ts';
+  import type { MoveSubmitter } from './submission.svelte.ts';
+  import { arrivingMessengers } from './walkers.ts';
   import { lessonChapterTitle } from '../../ui/words/course.ts';
   import { openGoalWords } from '../../ui/words/lessons.ts';
   import { nightBriefing } from '../../ui/words/nights.ts';
@@ -42,7 +42,7 @@
   /** A seat in a single game of any protocol, with its hints, its lesson and the history of its letters. */
   interface Props {
     desk: DeskProps<View, Command>;
-    submission: Submission<View, Command>;
+    submission: MoveSubmitter<View, Command>;
     inbox: Inbox<L>;
     /** What the player is trying to achieve in a lesson. */
     task: string | null;
@@ -57,7 +57,7 @@
     prompt: string;
     /** A key that changes whenever the meaning of the controls does. */
     situation: string;
-    help: Help | null;
+    help: StepwiseHelp | null;
     /** True while a hint replaces the prompt. */
     isHinting?: boolean;
     /** The player has nothing to do. */
@@ -120,7 +120,7 @@
     untrack(() => {
       if (isLetter) submission.reconsider();
       if (!isLive || desk.isMirror || (isLetter && desk.now() - play.view.at > FRESH)) return;
-      if (isTurn || isLetter) soundIn(room?.view)?.ring(isTurn ? 'turn' : 'letter');
+      if (isTurn || isLetter) soundSettingIn(room?.view)?.ring(isTurn ? 'turn' : 'letter');
     });
   });
 
@@ -171,7 +171,7 @@
       return letter ? [{ key: `sent ${at}`, seat, way: 'errand', carries: words.face(letter).title }] : [];
     });
     // With a table, replies need no messenger, because each appears in its cell.
-    return table ? leaving : [...leaving, ...comingHome(play.view, camps, openedAt)];
+    return table ? leaving : [...leaving, ...arrivingMessengers(play.view, camps, openedAt)];
   });
 
   let screen = $state<{ backToDesk: () => Promise<void> }>();
@@ -193,7 +193,7 @@
     return pick && (() => (pick(), void screen?.backToDesk()));
   }
 
-  function hint({ steps, show }: Help): void {
+  function hint({ steps, show }: StepwiseHelp): void {
     submission.dismiss();
     if (hints === 0 && !isSent) play.aided?.({ type: 'helped', re: inbox.open?.id ?? null });
     if (hints < steps.length) hints += 1;

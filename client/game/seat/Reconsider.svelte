@@ -1,10 +1,10 @@
 <script lang="ts">
   import { keepFocusNear } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Submission } from './submission.svelte.ts';
+  import type { MoveSubmitter } from './submission.svelte.ts';
 
   /** The two answers to a warning. */
-  let { submission }: { submission: Pick<Submission, 'dismiss' | 'insist'> } = $props();
+  let { submission }: { submission: Pick<MoveSubmitter, 'dismiss' | 'insist'> } = $props();
 
   function takeBack({ currentTarget }: { currentTarget: HTMLElement }): void {
     keepFocusNear(currentTarget);

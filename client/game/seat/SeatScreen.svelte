@@ -20,8 +20,8 @@
   import NoticeSlot from './NoticeSlot.svelte';
   import Obstacle from './Obstacle.svelte';
   import Reconsider from './Reconsider.svelte';
-  import { soundIn } from './sound.svelte.ts';
-  import type { Submission } from './submission.svelte.ts';
+  import { soundSettingIn } from './sound.svelte.ts';
+  import type { MoveSubmitter } from './submission.svelte.ts';
 
   /**
    * The screen of every seat: the board in the fog, the desk on its near edge, and the drawers. Controls are fixed to the
@@ -29,7 +29,7 @@
    */
   interface Props extends Pick<ComponentProps<typeof FogBoard>, 'far' | 'pins' | 'table' | 'walkers' | 'partial'> {
     desk: DeskProps<View, Command>;
-    submission: Submission<View, Command>;
+    submission: MoveSubmitter<View, Command>;
     /** The letters from a seat that wait at this player's gate. */
     waiting?: ((from: Seat) => readonly PinnedCard[]) | undefined;
     /** The screen's single line of text, such as a prompt or a hint. A warning replaces it. */
@@ -103,7 +103,7 @@
   });
 
   $effect(() => {
-    if (submission.stamped > 0) untrack(() => soundIn(room?.view)?.ring('stamp'));
+    if (submission.stamped > 0) untrack(() => soundSettingIn(room?.view)?.ring('stamp'));
   });
 
   // After a move, the keyboard focus returns to the prompt. It also does if the focused control has left the screen.

@@ -2,11 +2,11 @@
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { soundIn } from './sound.svelte.ts';
+  import { soundSettingIn } from './sound.svelte.ts';
 
   let { view }: { view: RoomView | null } = $props();
 
-  const sound = $derived(soundIn(view));
+  const sound = $derived(soundSettingIn(view));
 </script>
 
 {#if sound !== null}

@@ -8,7 +8,7 @@ import type { ReplayedDesk, PlayerGame, SendCommand } from '../../ui/board/playe
 import type { RoomModel } from '../model/room-model.svelte.ts';
 
 /** What the referee would find in a move before it is made. */
-export interface Hint {
+export interface MoveWarning {
   readonly rule: RuleId;
   readonly severity: Severity;
   /** False if the finding depends on something that the player can't know. */
@@ -23,11 +23,11 @@ export interface Hint {
 }
 
 /** A finished game's seat, at which the player makes one move again. */
-export interface Retry<Command extends Move = Move> extends ReplayedDesk {
+export interface MoveRetry<Command extends Move = Move> extends ReplayedDesk {
   /** The mistake and a right move. The desk offers both kinds of move. */
   readonly moves: readonly Command[];
   /** Why a move would be stopped. */
-  readonly hintsOn: (command: Command) => readonly Hint[];
+  readonly hintsOn: (command: Command) => readonly MoveWarning[];
   /** The steps of help, after which `show` makes the right move. */
   readonly hints: readonly string[];
   readonly show: () => void;
@@ -51,7 +51,7 @@ export interface DeskProps<View extends PlayerView = PlayerView, Command extends
   paused: boolean;
   /** Set in a replay, which makes the desk read-only. */
   past?: ReplayedDesk | null;
-  retry?: Retry<Command>;
+  retry?: MoveRetry<Command>;
   /** The instructor is looking at this seat. It shows what its player sees, but takes no moves. */
   isMirror?: boolean;
   /** The warning or hint that the mirrored player is looking at. */

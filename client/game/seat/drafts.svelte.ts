@@ -17,7 +17,7 @@ interface Stored {
   readonly values: Readonly<Record<string, string | undefined>>;
 }
 
-export class Drafts {
+export class MoveDrafts {
   readonly #play: Game;
   readonly #isStored: boolean;
   readonly #seat: string;

@@ -3,13 +3,13 @@ import { SvelteSet } from 'svelte/reactivity';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { PlayerView, Received } from '../../../shared/engine/game/view.ts';
 import type { ReplayedDesk } from '../../ui/board/player-game.ts';
-import type { Drafts } from './drafts.svelte.ts';
+import type { MoveDrafts } from './drafts.svelte.ts';
 
 interface Source<L> {
   readonly view: () => PlayerView<L>;
   readonly past: () => ReplayedDesk | null | undefined;
   /** Remembers which letter the player has taken up. */
-  readonly drafts: Drafts;
+  readonly drafts: MoveDrafts;
   /** Whether a letter calls for an answer. */
   readonly isDue: (letter: L) => boolean;
   /** True while the desk shows something more urgent, so that a letter opens only if the player picks it. */

@@ -10,7 +10,7 @@ interface Keyed {
   readonly key: string;
 }
 
-export class Places<Item extends Keyed> {
+export class StableSlots<Item extends Keyed> {
   /** Null is an empty place. */
   readonly items: readonly (Item | null)[];
   #keys: (string | null)[] = [];
@@ -41,7 +41,7 @@ export class Places<Item extends Keyed> {
 }
 
 /** A value that is read again only when `moment` changes, which should happen only on the player's own tap. */
-export function held<Value>(moment: () => string | number, read: () => Value): { readonly value: Value } {
+export function heldUntilChange<Value>(moment: () => string | number, read: () => Value): { readonly value: Value } {
   const key = $derived(moment());
   const value = $derived.by(() => {
     void key;

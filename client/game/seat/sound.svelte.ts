@@ -1,7 +1,7 @@
 /** Short chimes and vibrations. They are synthesised, so nothing is fetched, and they stay silent where audio is blocked. */
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
-import { isAlone } from '../model/room-view.ts';
+import { isOnlyPlayer } from '../model/room-view.ts';
 
 /** Notes in hertz, the seconds between them and for which each rings, and a vibration in milliseconds. */
 const CHIMES = {
@@ -71,7 +71,7 @@ const AMONG_FRIENDS = new Sound('sound', true);
 const IN_CLASS = new Sound('sound/class', false);
 
 /** The setting that applies in this room. Null in a lesson played alone, where nobody waits for long. */
-export function soundIn(view: RoomView | null | undefined): Sound | null {
-  if (!view || (view.lesson !== null && isAlone(view))) return null;
+export function soundSettingIn(view: RoomView | null | undefined): Sound | null {
+  if (!view || (view.lesson !== null && isOnlyPlayer(view))) return null;
   return view.class === null ? AMONG_FRIENDS : IN_CLASS;
 }

@@ -9,18 +9,18 @@ import { isMistake, type RuleId, type Warning } from '../../../shared/engine/gam
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { hintWords } from '../../ui/words/by-id.ts';
-import type { DeskProps, Hint } from './desk-props.ts';
+import type { DeskProps, MoveWarning } from './desk-props.ts';
 
 /** Why the last tap sent nothing. */
 type Obstacle<Command> =
-  | { readonly kind: 'objection'; readonly moves: readonly Command[]; hints: readonly Hint[]; blocks: boolean }
+  | { readonly kind: 'objection'; readonly moves: readonly Command[]; hints: readonly MoveWarning[]; blocks: boolean }
   | { readonly kind: 'refusal'; readonly refused: Refused }
   /** A step is missing, or the move that was sent is unusual. */
   | { readonly kind: 'reminder'; readonly words: () => string };
 
 interface Desk<View extends PlayerView, Command extends Move> {
   readonly props: () => Pick<DeskProps<View, Command>, 'play' | 'act' | 'paused' | 'reported'>;
-  readonly hintsOn: (view: View, command: Command) => readonly Hint[];
+  readonly hintsOn: (view: View, command: Command) => readonly MoveWarning[];
   /** A newcomer is guided, whatever the game's level. */
   readonly isGuided?: () => boolean;
   readonly onobjected?: (command: Command, rule: RuleId) => void;
@@ -28,7 +28,7 @@ interface Desk<View extends PlayerView, Command extends Move> {
   readonly onsent: (command: Command) => void;
 }
 
-export class Submission<View extends PlayerView = PlayerView, Command extends Move = Move> {
+export class MoveSubmitter<View extends PlayerView = PlayerView, Command extends Move = Move> {
   obstacle = $state.raw<Obstacle<Command> | null>(null);
   /** A move has been sent, and is not in the log yet. */
   pending = $state(false);
@@ -61,7 +61,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     if (this.pending || this.paused) return;
     const { play } = this.#desk.props();
     const level = this.#level;
-    let tip: Hint | undefined;
+    let tip: MoveWarning | undefined;
     for (const command of moves) {
       play.tried?.(command);
       const found = this.#desk
@@ -105,7 +105,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
   }
 
   /** The referee's objection, if that is why the last tap sent nothing. */
-  get objection(): Hint | null {
+  get objection(): MoveWarning | null {
     return (this.obstacle?.kind === 'objection' && this.obstacle.hints[0]) || null;
   }
 

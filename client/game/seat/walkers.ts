@@ -7,7 +7,7 @@ import type { Walker } from '../../ui/board/pieces.ts';
 const LATEST = 6;
 
 /** The messengers who have brought a letter from a far seat since this game time. */
-export function comingHome({ received }: PlayerView, far: readonly Seat[], since: number): readonly Walker[] {
+export function arrivingMessengers({ received }: PlayerView, far: readonly Seat[], since: number): readonly Walker[] {
   return [...received.values()]
     .slice(-LATEST)
     .filter(({ letter, firstAt }) => firstAt > since && far.includes(letter.from))

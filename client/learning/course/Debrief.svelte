@@ -18,7 +18,7 @@
   import { withBase } from '../../platform/browser/base.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { pageProtocol } from '../../protocol.ts';
-  import { replayOf } from '../../replay/viewer/replay-part.ts';
+  import { replayPartOf } from '../../replay/viewer/replay-part.ts';
   import { isHalfOfRaid, keepRaid } from './one-raid.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
@@ -31,7 +31,7 @@
   import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
   import DecideAgain from '../lessons/DecideAgain.svelte';
   import { definitionName, isDefinition } from '../../ui/words/definitions.ts';
-  import { isAlone } from '../../game/model/room-view.ts';
+  import { isOnlyPlayer } from '../../game/model/room-view.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import Said from '../../ui/parts/Said.svelte';
   import SceneQuestion from '../lessons/SceneQuestion.svelte';
@@ -117,7 +117,7 @@
     const acted = model.play === null ? role === 'red' : lessons?.hasPlayed(model.play.view) === true;
     const { asked, decided } = notes;
     const answered = asked.length > 0 ? asked.every(({ right }) => right) : lastAnswer;
-    return { acted, decided, answered: answered ?? (isAlone(view) ? false : null) };
+    return { acted, decided, answered: answered ?? (isOnlyPlayer(view) ? false : null) };
   });
   /** The room names its saboteurs only once the game is over. */
   const isSaboteur = $derived(
@@ -137,7 +137,7 @@
   const reached = $derived(goals.filter((one) => one.reached === true).length);
   /** Violations that a secret order asked for do not count as mistakes. */
   const ordered = $derived(lesson.goals.flatMap((goal) => (goal.kind === 'break' ? [goal.rule] : [])));
-  const mistaken = $derived({ ...verdict, violations: replayOf(protocol).account(verdict, null).mistakes });
+  const mistaken = $derived({ ...verdict, violations: replayPartOf(protocol).account(verdict, null).mistakes });
   const broken = $derived(
     role === null ? [] : ownMistakes(protocol.outline, role, mistaken).filter(({ rule }) => !ordered.includes(rule)),
   );

@@ -5,7 +5,7 @@
   import Dialog from '../../ui/parts/Dialog.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import { lessonChapterTitle } from '../../ui/words/course.ts';
-  import { roleIn } from '../../game/model/room-view.ts';
+  import { lessonRoleIn } from '../../game/model/room-view.ts';
   import Said from '../../ui/parts/Said.svelte';
 
   /** The bar above a lesson for people without a seat: the red army and spectators. */
@@ -27,7 +27,7 @@
   {#if telling}
     <Dialog title={m.lesson_story()} onclose={() => (telling = false)}>
       {#each lesson.before as paragraph, i (i)}<p><Said text={paragraph} /></p>{/each}
-      {#if roleIn(view) === 'red'}<p class="muted">{m.lesson_red()}</p>{/if}
+      {#if lessonRoleIn(view) === 'red'}<p class="muted">{m.lesson_red()}</p>{/if}
     </Dialog>
   {/if}
 {/if}

@@ -6,7 +6,7 @@
   import { goToReplay } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { library } from '../../replay/library/library.ts';
-  import { keepRecord } from '../../replay/library/store-session.ts';
+  import { storeRecord } from '../../replay/library/store-session.ts';
   import { playableProtocols } from '../../protocol.ts';
   import type { Attempt } from './attempt.svelte.ts';
 
@@ -23,7 +23,7 @@
     const text = writeRecord(record);
     const judged = judgeText([protocol], text);
     const from = { origin: 'puzzle', name: title, codes: [] } as const;
-    if (judged.ok) await goToReplay(await keepRecord(library, text, judged, from));
+    if (judged.ok) await goToReplay(await storeRecord(library, text, judged, from));
   }
 </script>
 

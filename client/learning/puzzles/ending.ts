@@ -2,7 +2,7 @@
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import type { Playable } from '../../protocol.ts';
-import { replayOf } from '../../replay/viewer/replay-part.ts';
+import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
 import type { Kit } from './kit.ts';
 import type { Ending } from './scene.ts';
@@ -21,7 +21,7 @@ export function endingOf<T extends Types>(
   const protocol = full.value;
   if (protocol === undefined) return undefined;
 
-  const replay = replayOf(protocol);
+  const replay = replayPartOf(protocol);
   const account = replay.account(protocol.judge(record), replay.index(record));
   // The story's `cause` is left out: the referee expects the whole protocol, so it would call a sound early plan lucky.
   const { outcome, charge, battle } = replay.story(account, {

@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { placeIn, searchWith } from '../../replay/viewer/address.ts';
-  import { Analysis } from '../../replay/viewer/analysis.svelte.ts';
+  import { replayPlaceIn, searchWith } from '../../replay/viewer/address.ts';
+  import { GameAnalysis } from '../../replay/viewer/analysis.svelte.ts';
   import LinePicker from '../../replay/viewer/LinePicker.svelte';
   import type { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import { runShortcut, shortcutOf } from '../../replay/viewer/keys.ts';
   import Player from '../../replay/viewer/Player.svelte';
-  import { Position } from '../../replay/viewer/position.svelte.ts';
-  import Picture, { ROOM_FOR_BOTH, type Shown } from '../../replay/viewer/Picture.svelte';
+  import { ReplayPosition } from '../../replay/viewer/position.svelte.ts';
+  import Picture, { SIDE_BY_SIDE_QUERY, type PictureMode } from '../../replay/viewer/Picture.svelte';
   import PicturePicker from '../../replay/viewer/PicturePicker.svelte';
   import ResultLine from '../../replay/viewer/ResultLine.svelte';
   import { useCast, provideCast } from '../../ui/parts/cast.ts';
@@ -25,8 +25,8 @@
   let { first, lines, search, exit }: Props = $props();
 
   function start() {
-    const analysis = new Analysis(first.side?.played ?? first);
-    const { seq, as } = placeIn(search, first.session);
+    const analysis = new GameAnalysis(first.side?.played ?? first);
+    const { seq, as } = replayPlaceIn(search, first.session);
     analysis.restore(lines, first);
     analysis.head.go(new URLSearchParams(search).has('at') ? seq : first.opening(as));
     analysis.hidesFuture = new URLSearchParams(search).has('hide');
@@ -38,9 +38,9 @@
 
   provideCast(() => game.setting);
   const cast = useCast();
-  const position = new Position(() => ({ game, as, cast }));
-  const roomy = new MediaQuery(ROOM_FOR_BOTH);
-  let shown = $state<Shown>('board');
+  const position = new ReplayPosition(() => ({ game, as, cast }));
+  const roomy = new MediaQuery(SIDE_BY_SIDE_QUERY);
+  let shown = $state<PictureMode>('board');
 
   function press(event: KeyboardEvent): void {
     const shortcut = shortcutOf(event, true);

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { outcomeOf, type Referee } from '../../../shared/protocols/two-phase-commit/referee.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { StateProps } from '../../game/room/protocol-parts.ts';
+  import type { TrueStateProps } from '../../game/room/protocol-parts.ts';
   import { outcomeWords } from './words.ts';
 
-  let { referee }: StateProps<Referee> = $props();
+  let { referee }: TrueStateProps<Referee> = $props();
 
   const outcome = $derived(outcomeOf(referee()));
 </script>

@@ -4,10 +4,10 @@ import { STATE_OF } from '../../../shared/protocols/two-phase-commit/letters.ts'
 import type { Referee } from '../../../shared/protocols/two-phase-commit/referee.ts';
 import { isInDoubt } from '../../../shared/protocols/two-phase-commit/rules.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { Standing } from '../../replay/viewer/replay-part.ts';
+import type { SeatCard } from '../../replay/viewer/replay-part.ts';
 import { stateWords } from './words.ts';
 
-export function standingOf({ seats }: Referee, seat: Seat): Standing | null {
+export function standingOf({ seats }: Referee, seat: Seat): SeatCard | null {
   const own = seats.get(seat);
   if (own === undefined) return null;
   const [{ state }, { duty }] = [own.notebook, own];

@@ -7,7 +7,7 @@
   import { storedNames } from '../library/stored-names.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
   import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
-  import { movePlayhead, tellHalts } from './presented.svelte.ts';
+  import { movePlayhead, setDebriefPauses } from './presented.svelte.ts';
 
   /** The presenter's replay: everyone who follows sees the same. */
   interface Props {
@@ -25,7 +25,7 @@
   let names = $state.raw<Names>(new Map());
   void storedNames(game.session.index.header.id).then((stored) => (names = stored));
   // svelte-ignore state_referenced_locally
-  tellHalts(debrief, game);
+  setDebriefPauses(debrief, game);
   // After a reload, the presenter continues at the shared position.
   // svelte-ignore state_referenced_locally
   let as = $state<Viewpoint>(movePlayhead(game, debrief.cursor));

@@ -15,7 +15,7 @@ export function movePlayhead({ head, session }: ReplayedGame, cursor: DebriefCur
 }
 
 /** Gives the debrief the positions at which the presenter pauses, once the presented game is judged. */
-export function tellHalts(debrief: DebriefFollower, game: ReplayedGame<FullSession>): void {
+export function setDebriefPauses(debrief: DebriefFollower, game: ReplayedGame<FullSession>): void {
   const { index } = game.session;
   $effect(() => {
     if (game.verdict === null && !game.failed) return;

@@ -1,11 +1,11 @@
 <script lang="ts" module>
   import { mount, unmount } from 'svelte';
-  import { deleteLeftBehind, leftBehind, taughtHere, type Kind } from './left-behind.ts';
+  import { deleteLeftoverData, findLeftoverData, taughtClassCodes, type Kind } from './left-behind.ts';
   import LeftBehind from './LeftBehind.svelte';
 
   /** Call it after signing out. It resolves once nothing is left to ask about, and outlives the page that signed out. */
-  export async function offerToDelete(): Promise<void> {
-    const kinds = await leftBehind();
+  export async function offerToDeleteData(): Promise<void> {
+    const kinds = await findLeftoverData();
     if (kinds.length === 0) return;
     await new Promise((resolve) => {
       const onclose = (): void => resolve(unmount(dialog));
@@ -27,7 +27,7 @@
     games: m.left_games,
     work: m.left_work,
     places: m.left_places,
-    classes: () => m.left_classes({ codes: listed(taughtHere().map(formatCode)) }),
+    classes: () => m.left_classes({ codes: listed(taughtClassCodes().map(formatCode)) }),
   };
 
   /** A term's progress and the only link to a class can't be had again, so they begin unticked. */
@@ -37,7 +37,7 @@
 
   async function remove(): Promise<void> {
     if (chosen.length === 0) return;
-    hasFailed = !(await deleteLeftBehind(chosen));
+    hasFailed = !(await deleteLeftoverData(chosen));
     // Reloads, because the page still has copies of the deleted data in memory.
     if (!hasFailed) location.reload();
   }

@@ -9,8 +9,8 @@ import { ownClasses, recallOwnClass } from '../../platform/net/instructor-creden
 import { classCredentials } from '../../platform/net/student-credentials.ts';
 import type { Game } from './games.ts';
 import { builtInTitle } from './lesson-title.ts';
-import { TEMPORARY, type RoomProtocols } from './room-games.ts';
-import { glanceAt } from './session-summary.ts';
+import { RETRYABLE_REFUSALS, type RoomProtocols } from './room-games.ts';
+import { previewOfBody } from './session-summary.ts';
 import type { SessionSummary, StoredBody, StoredSession } from './stored-session.ts';
 
 function credentials(): readonly Credential[] {
@@ -28,7 +28,7 @@ export async function listClassGames(
   let isPartial = false;
   const lists = credentials().map(async ({ code, token }) => {
     const reply = await post<ClassGames>(`/shares/games?home=${balancerKeyOf(code)}`, { code, token, describe });
-    if (!reply.ok) isPartial ||= TEMPORARY.has(reply.code);
+    if (!reply.ok) isPartial ||= RETRYABLE_REFUSALS.has(reply.code);
     if (!reply.ok) return [];
     const { name, rehearsal } = reply;
     return Promise.all(
@@ -58,10 +58,10 @@ export async function fetchClassGame(
       const body: StoredBody =
         'text' in reply ? { kind: 'record', text: reply.text } : { kind: 'own', log: reply.log, verdict: null };
       const own = 'log' in reply && { id: `${session}.${reply.log.seat}`, seat: reply.log.seat };
-      const card = { ...(await cardOf(protocols, code, session, reply)), ...glanceAt(body), ...own };
+      const card = { ...(await cardOf(protocols, code, session, reply)), ...previewOfBody(body), ...own };
       return { card: { ...card, ...(reply.place !== null && { place: reply.place }) }, body };
     }
-    isPartial ||= TEMPORARY.has(reply.code);
+    isPartial ||= RETRYABLE_REFUSALS.has(reply.code);
   }
   if (isPartial) throw new Error(`The class of ${session} can't be reached`);
   return null;

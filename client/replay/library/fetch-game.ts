@@ -9,13 +9,13 @@ import { openSocket } from '../../platform/net/open-socket.ts';
 import { classCredentials } from '../../platform/net/student-credentials.ts';
 import { awaitedGames, stopAwaiting, type AwaitedGame } from './awaited-games.ts';
 import { library } from './library.ts';
-import { RoomGames, TEMPORARY, type RoomProtocols } from './room-games.ts';
-import { keepRecord } from './store-session.ts';
+import { RoomGameSaver, RETRYABLE_REFUSALS, type RoomProtocols } from './room-games.ts';
+import { storeRecord } from './store-session.ts';
 
 /** Why a game's whole record is unavailable. */
-export type Lack = 'withheld' | 'unreachable' | 'gone';
+export type MissingReason = 'withheld' | 'unreachable' | 'gone';
 
-type Fetched = { readonly id: string } | { readonly lack: Lack };
+type Fetched = { readonly id: string } | { readonly lack: MissingReason };
 
 const judge = judgeInWorker();
 
@@ -26,7 +26,7 @@ export async function fetchExample(name: string): Promise<string | null> {
   const text = await (await download(url)).text();
   const judged = await judge(text);
   if (!judged.ok) throw new Error(`The example ${name} didn't load`);
-  return keepRecord(library, text, judged, { origin: 'example', name, codes: [] });
+  return storeRecord(library, text, judged, { origin: 'example', name, codes: [] });
 }
 
 /** Asks the game's room, with each credential that this browser has for it, and stores the record. */
@@ -38,16 +38,16 @@ export async function fetchFromRoom(protocols: RoomProtocols, { session, ...from
   async function ask(connection: Connection, token: string) {
     const entered = await connection.request('enter', { code, token, session: null, have: 0 });
     if (!entered.ok) return entered;
-    const games = new RoomGames(protocols, library, () => connection.request('record', { session }));
+    const games = new RoomGameSaver(protocols, library, () => connection.request('record', { session }));
     const night = entered.room.campaign?.nights.find((one) => one.session === session);
     return night ? games.keepNight(entered.room, night) : games.keepGame(session, () => from);
   }
 
-  let lack: Lack = 'gone';
+  let lack: MissingReason = 'gone';
   for (const { token } of places) {
     const saved = await askOnce((connection) => ask(connection, token), openSocket(code, true));
     if (saved.ok) return saved;
-    if (TEMPORARY.has(saved.code)) return { lack: 'unreachable' };
+    if (RETRYABLE_REFUSALS.has(saved.code)) return { lack: 'unreachable' };
     if (saved.code === 'record-closed' && ofClass !== undefined) lack = 'withheld';
   }
   return { lack };
@@ -57,7 +57,7 @@ export async function fetchFromRoom(protocols: RoomProtocols, { session, ...from
 export async function fetchAwaited(protocols: RoomProtocols): Promise<void> {
   for (const { isOver = false, ...game } of awaitedGames()) {
     const looked = await lookUpCode(game.name, true);
-    if (!looked.ok && TEMPORARY.has(looked.code)) return;
+    if (!looked.ok && RETRYABLE_REFUSALS.has(looked.code)) return;
     // Entering during a game would show the player as back in their seat.
     if (!isOver && looked.ok && 'room' in looked && looked.room.phase === 'playing') continue;
     const fetched = await fetchFromRoom(protocols, game);

@@ -24,7 +24,7 @@ export interface Game extends SessionSummary {
 }
 
 /** A meeting, a piece of homework, a campaign, or a day's games with the same company. The newest game comes first. */
-export type Occasion = readonly [Game, ...Game[]];
+export type GameGroup = readonly [Game, ...Game[]];
 
 /** A key that the records and logs of one game in one room share. Null for an imported file, which can claim any id. */
 const gameKey = (card: SessionSummary): string | null =>
@@ -57,7 +57,7 @@ export const idsOf = (games: readonly Game[]): readonly string[] =>
   games.flatMap(({ id, ownLogs = [] }) => [id, ...ownLogs.map((log) => log.id)]);
 
 /** One entry for each game. A game that is both stored and listed by its class opens from this browser. */
-export function withListed(stored: readonly Game[], ofClasses: readonly Game[]): readonly Game[] {
+export function mergeClassGames(stored: readonly Game[], ofClasses: readonly Game[]): readonly Game[] {
   const remote = new Map(ofClasses.map((game) => [game.id, game]));
   const idOf = (game: Game): string => (game.seat === null ? game.id : sessionOf(game));
   const merged = stored.map((game) => {
@@ -69,7 +69,7 @@ export function withListed(stored: readonly Game[], ofClasses: readonly Game[]):
 }
 
 /** Newest first. */
-export function occasionsOf(games: readonly Game[]): ReadonlyMap<string, Occasion> {
+export function groupGames(games: readonly Game[]): ReadonlyMap<string, GameGroup> {
   return groupBy(
     [...games].sort((a, b) => b.savedAt - a.savedAt),
     (game) => occasionKey(game).join('/'),

@@ -14,7 +14,7 @@ const codesUnder = (prefix: string): readonly string[] => keysUnder(prefix).map(
 const rooms = (solo: boolean): readonly string[] =>
   keysOf(...codesUnder('room/').flatMap((code) => (isSoloCode(code) === solo ? `room/${code}` : [])));
 
-export const taughtHere = (): readonly string[] => [...new Set([...ownClasses(), ...codesUnder('desk/')])];
+export const taughtClassCodes = (): readonly string[] => [...new Set([...ownClasses(), ...codesUnder('desk/')])];
 
 /** For each kind, the keys that are worth asking about, and those that only accompany them. */
 const KINDS = {
@@ -34,13 +34,13 @@ const KINDS = {
 } satisfies Record<string, () => readonly [readonly string[], readonly string[]]>;
 export type Kind = keyof typeof KINDS;
 
-export async function leftBehind(): Promise<readonly Kind[]> {
+export async function findLeftoverData(): Promise<readonly Kind[]> {
   const hasGames = (await library.list()).length > 0;
   return (Object.keys(KINDS) as Kind[]).filter((kind) => KINDS[kind]()[0].length > 0 || (kind === 'games' && hasGames));
 }
 
 /** Resolves to false if a game couldn't be deleted. */
-export async function deleteLeftBehind(kinds: readonly Kind[]): Promise<boolean> {
+export async function deleteLeftoverData(kinds: readonly Kind[]): Promise<boolean> {
   for (const key of [...kinds.flatMap((kind) => KINDS[kind]().flat()), 'name']) {
     forget(key);
     tabStorage.forget(key);

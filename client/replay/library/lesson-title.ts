@@ -13,7 +13,7 @@ import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 type LessonSources = readonly { readonly outline: Outline; readonly table: Lazy<{ readonly lessons?: Lessons }> }[];
 
 /** The title of the lesson that a room has just played. */
-export async function titlePlayed(protocols: LessonSources, lesson: LessonView | null): Promise<Text | null> {
+export async function lastLessonTitle(protocols: LessonSources, lesson: LessonView | null): Promise<Text | null> {
   if (lesson === null || lesson.played === null) return null;
   return lesson.own?.id === lesson.played ? lesson.own.title : builtInTitle(protocols, lesson.played);
 }
@@ -22,7 +22,7 @@ export async function titlePlayed(protocols: LessonSources, lesson: LessonView |
  * Adds the lesson's title to a stored game that doesn't say whether it has one. A record names its lesson in its header.
  * A player's own log doesn't, so it takes the title of the same game's record, if that is stored too.
  */
-export async function withLesson(
+export async function withLessonTitle(
   protocols: LessonSources,
   library: Library,
   card: SessionSummary,

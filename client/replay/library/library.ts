@@ -9,7 +9,7 @@ import { localized } from '../../ui/words/lesson-texts.ts';
 import type { StoredBody, SessionSummary, StoredSession } from './stored-session.ts';
 
 /** The reason why a session is held only in memory. */
-export type Trouble = 'full' | 'closed';
+export type StorageTrouble = 'full' | 'closed';
 
 export interface Library {
   /** Newest first. */
@@ -21,7 +21,7 @@ export interface Library {
   /** Resolves to false if the session is still stored. */
   remove(id: string): Promise<boolean>;
   /** Null while all sessions are stored durably. */
-  trouble(): Trouble | null;
+  trouble(): StorageTrouble | null;
 }
 
 export function browserLibrary(): Library {

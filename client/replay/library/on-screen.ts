@@ -4,7 +4,7 @@ import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
 
-export interface OnScreen {
+export interface ShownGame {
   readonly played: SessionRecord;
   readonly lines: readonly SideLine[];
   /** The side line on screen, or null for the game as played. */
@@ -18,23 +18,24 @@ export interface OnScreen {
 }
 
 /** Null outside a replay, and for a reader who has only their own log. */
-type Read = () => OnScreen | null;
+type Read = () => ShownGame | null;
 
 const ON_SCREEN = Symbol('on screen');
 const MOMENT = Symbol('moment');
 
-export function provideOnScreen(read: Read): void {
+export function provideShownGame(read: Read): void {
   setContext(ON_SCREEN, read);
 }
 
 /** Call it during component initialisation. */
-export const onScreenHere = (): Read => getContext<Read | undefined>(ON_SCREEN) ?? (() => null);
+export const useShownGame = (): Read => getContext<Read | undefined>(ON_SCREEN) ?? (() => null);
 
-/** The part of `OnScreen` that a reader with only their own log has too. There, `seq` counts that seat's events. */
-export type Moment = Partial<Pick<OnScreen, 'seq' | 'hidesFuture'>>;
+/** The part of `ShownGame` that a reader with only their own log has too. There, `seq` counts that seat's events. */
+export type ShownMoment = Partial<Pick<ShownGame, 'seq' | 'hidesFuture'>>;
 
-export function provideMoment(read: () => Moment): void {
+export function provideShownMoment(read: () => ShownMoment): void {
   setContext(MOMENT, read);
 }
 
-export const momentHere = (): (() => Moment) => getContext<(() => Moment) | undefined>(MOMENT) ?? (() => ({}));
+export const useShownMoment = (): (() => ShownMoment) =>
+  getContext<(() => ShownMoment) | undefined>(MOMENT) ?? (() => ({}));

@@ -14,21 +14,21 @@ const MOST_BYTES = 160 * 1024;
 const BYTES_AT_A_TIME = 512;
 /** The most events in all side lines. Each is judged as a whole game, so those that it shares with the game count too. */
 const MOST_JUDGED = 6000;
-export const MOST_LINES = 100;
+export const MAX_SIDE_LINES = 100;
 
 /** Endings that Markdown and chat programs may cut from a link as punctuation: up to three of `_` and `-`. */
 const LOST_ENDS = ['', '_', '-', '__', '_-', '-_', '--'].flatMap((end) => [`${end}_`, `${end}-`]);
 /** The most characters of the following text that may have become attached to a link by mistake. */
 const MOST_ADDED = 40;
 
-export type Unpacked =
+export type UnpackResult =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly reason: 'damaged' | 'too-large' };
 
 const checksumOf = (bytes: Uint8Array): Uint8Array => sha256(bytes).subarray(0, CHECKSUM_BYTES);
 
-/** Null if `unpack` would refuse it as too large. Pads the JSON with spaces until the result ends in a letter or a digit. */
-export function pack(value: unknown): string | null {
+/** Null if `unpackFragment` would refuse it as too large. Pads the JSON with spaces until the result ends in a letter or a digit. */
+export function packFragment(value: unknown): string | null {
   for (let text = JSON.stringify(value); ; text += ' ') {
     const json = strToU8(text);
     if (json.length > MOST_BYTES) return null;
@@ -38,14 +38,15 @@ export function pack(value: unknown): string | null {
   }
 }
 
-export const areTooLong = (lines: readonly SideLine[]): boolean =>
-  lines.length > MOST_LINES || lines.reduce((sum, { from, events }) => sum + from + events.length, 0) > MOST_JUDGED;
+export const areLinesTooLong = (lines: readonly SideLine[]): boolean =>
+  lines.length > MAX_SIDE_LINES || lines.reduce((sum, { from, events }) => sum + from + events.length, 0) > MOST_JUDGED;
 
 /** Null if the lines are too long for a URL. */
-export const packLines = (lines: readonly SideLine[]): string | null => (areTooLong(lines) ? null : pack(lines));
+export const packLines = (lines: readonly SideLine[]): string | null =>
+  areLinesTooLong(lines) ? null : packFragment(lines);
 
-/** Reverses `pack`. If characters were lost or added at the end, it tries repairs until the checksum matches. */
-export function unpack(text: string): Unpacked {
+/** Reverses `packFragment`. If characters were lost or added at the end, it tries repairs until the checksum matches. */
+export function unpackFragment(text: string): UnpackResult {
   const shorter = Array.from({ length: MOST_ADDED }, (_, i) => text.slice(0, -1 - i));
   for (const guess of text.startsWith(VERSION) ? [text, ...LOST_ENDS.map((end) => text + end), ...shorter] : []) {
     try {

@@ -9,23 +9,23 @@ import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 import type { Offered, Playable } from '../../protocol.ts';
 import { listed } from '../../ui/words/text.ts';
-import { gamesIn, type Game, type Occasion } from './games.ts';
-import { withLesson } from './lesson-title.ts';
+import { gamesIn, type Game, type GameGroup } from './games.ts';
+import { withLessonTitle } from './lesson-title.ts';
 import { library } from './library.ts';
-import { glanceAt } from './session-summary.ts';
+import { previewOfBody } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
-import { nameOf, subjectOf } from './words.ts';
+import { sessionDisplayName, gameSubjectWords } from './words.ts';
 
 /** Every stored game, including those without a move. */
 export async function storedGames(protocols: readonly Playable[]): Promise<readonly Game[]> {
-  const cards = (await library.list()).map(async (card) => withGlance(await withLesson(protocols, library, card)));
+  const cards = (await library.list()).map(async (card) => withGlance(await withLessonTitle(protocols, library, card)));
   return gamesIn(await Promise.all(cards));
 }
 
 async function withGlance(card: SessionSummary): Promise<SessionSummary> {
   const body = card.hasMove === undefined ? (await library.find(card.id))?.body : undefined;
   try {
-    return { ...card, ...(body && glanceAt(body)) };
+    return { ...card, ...(body && previewOfBody(body)) };
   } catch {
     // A damaged record stays in the list. Its replay reports where the damage is.
     return card;
@@ -35,15 +35,15 @@ async function withGlance(card: SessionSummary): Promise<SessionSummary> {
 /** In a class's meeting, "Room 2: The slow road". */
 export function gameTitle(protocols: readonly Offered[], game: Game): string {
   const { roomNumber: number, battle, night } = game.listed ?? {};
-  if (number === undefined) return nameOf(protocols, game);
-  const [room, subject] = [m.board_room({ number }), subjectOf(protocols, game)];
+  if (number === undefined) return sessionDisplayName(protocols, game);
+  const [room, subject] = [m.board_room({ number }), gameSubjectWords(protocols, game)];
   if (subject !== null) return m.library_in_room({ room, subject });
   if (battle !== undefined) return m.discuss_battle({ room, battle });
   return night === undefined ? room : m.keep_night({ room, night });
 }
 
 /** "Today, with Bo and Eve", or "Jan 4, Distributed Systems, Meeting 1". */
-export function occasionTitle(games: Occasion): string {
+export function gameGroupTitle(games: GameGroup): string {
   const [{ savedAt }] = games;
   const title = [savedAt > 0 && dayWords(savedAt), ...companyWords(games)].filter(Boolean).join(m.library_comma());
   return title.charAt(0).toUpperCase() + title.slice(1);
@@ -56,7 +56,7 @@ function dayWords(at: number): string {
   return day.toLocaleDateString(language.regional, { weekday: 'short', month: 'short', day: 'numeric', year });
 }
 
-function companyWords(games: Occasion): readonly (string | undefined)[] {
+function companyWords(games: GameGroup): readonly (string | undefined)[] {
   const [{ origin, name, about, listed: inClass }] = games;
   const code = inClass?.code ?? about?.codes[1];
   const ofClass = inClass?.name ?? (code && m.desk_title({ code: formatCode(code) }));
@@ -77,7 +77,7 @@ function companyWords(games: Occasion): readonly (string | undefined)[] {
 const STARS_A_NIGHT = 3;
 
 /** The stars earned in a campaign, and the most possible. Null unless these games are one campaign. */
-export function starsOf(games: Occasion): { readonly stars: number; readonly most: number } | null {
+export function campaignStars(games: GameGroup): { readonly stars: number; readonly most: number } | null {
   const [{ night: last }] = games;
   if (last === undefined || games.some(({ night }) => night?.campaign !== last.campaign)) return null;
   const counted = games.flatMap(({ night }) => (night?.stars && !night.replaced ? [{ ...night, ...night.stars }] : []));
@@ -93,10 +93,10 @@ const searchable = (text: string): string => plainKey(plainText(text));
  * The games in which each word is part of a title, protocol, result, code, time or player's name, or is a broken rule's id.
  * Case and accents don't matter.
  */
-export function search(protocols: readonly Offered[], games: Occasion, text: string): readonly Game[] {
+export function searchGames(protocols: readonly Offered[], games: GameGroup, text: string): readonly Game[] {
   const words = searchable(text).split(/\s+/).filter(Boolean);
   if (words.length === 0) return games;
-  const occasion = occasionTitle(games);
+  const occasion = gameGroupTitle(games);
   return games.filter((game) => {
     const { id, name, quadrant, players = [], about } = game;
     const { cast } = protocolIn(protocols, game);

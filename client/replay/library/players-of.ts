@@ -9,7 +9,7 @@ import type { Names } from '../../ui/words/named-cast.ts';
 const nightIn = ({ campaign, game }: RoomView) => campaign?.nights.find(({ session }) => session === game?.session);
 
 /** The names of everyone who is in the room or played its last night, by pseudonym. Empty in a solo game. */
-export function peopleIn(view: RoomView): ReadonlyMap<string, string> {
+export function namesByPseudonym(view: RoomView): ReadonlyMap<string, string> {
   if (isSoloCode(view.code)) return new Map();
   const { seats, watchers, red } = view;
   const people = [
@@ -38,7 +38,7 @@ export function playersOf(
   }
   const members = new Map(seated.map(({ seat, member, bot }) => [seat, bot ? null : member]));
   for (const event of index?.events ?? []) if (event.type === 'seated') members.set(event.seat, personSeated(event));
-  const people = peopleIn(view);
+  const people = namesByPseudonym(view);
   return new Map(
     [...members].flatMap(([seat, member]) => {
       const name = people.get(member ?? '') ?? null;
@@ -48,13 +48,13 @@ export function playersOf(
 }
 
 /** The name of the person who commanded the red army. */
-export function commanderOf(view: RoomView): string | null {
+export function redCommanderName(view: RoomView): string | null {
   const night = nightIn(view);
   return (night === undefined ? view.red : night.players.find(({ place }) => place === 'red'))?.name ?? null;
 }
 
 /** Where the reader played. `seat` is the seat whose log this page has. */
-export function placeIn(view: RoomView, seat: Seat | null): Seat | 'red' | null {
+export function readerPlaceIn(view: RoomView, seat: Seat | null): Seat | 'red' | null {
   const own = nightIn(view)?.players.find(({ member }) => member === view.you.member);
   return own?.place ?? (view.you.role === 'red' ? 'red' : seat);
 }

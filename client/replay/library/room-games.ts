@@ -14,18 +14,18 @@ import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 import { isSoloCode } from '../../platform/net/alone-room-code.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { awaitGame, stopAwaiting } from './awaited-games.ts';
-import { titlePlayed } from './lesson-title.ts';
+import { lastLessonTitle } from './lesson-title.ts';
 import type { Library } from './library.ts';
 import { nameFor, sessionOf } from './session-summary.ts';
-import { annotate, keepOwn, keepRecord, type From } from './store-session.ts';
-import type { Company, Place, Player, SessionSummary } from './stored-session.ts';
+import { addRoomDetails, storeOwnLog, storeRecord, type SaveSource } from './store-session.ts';
+import type { RoomDetails, Place, Player, SessionSummary } from './stored-session.ts';
 import { playersOf } from './players-of.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 
 type Refusal = Exclude<Reply<'record'>, { ok: true }>;
 
 /** The game's id in the library, or the reason why the room didn't give its record. */
-export type Saved = { readonly ok: true; readonly id: string } | Refusal;
+export type SaveResult = { readonly ok: true; readonly id: string } | Refusal;
 
 /** The protocols that a room may play. */
 export type RoomProtocols = readonly {
@@ -36,7 +36,7 @@ export type RoomProtocols = readonly {
 }[];
 
 /** The refusal codes that are worth a retry. Any other request would only be refused again. */
-export const TEMPORARY: ReadonlySet<string> = new Set([
+export const RETRYABLE_REFUSALS: ReadonlySet<string> = new Set([
   'offline',
   'too-many',
   'too-fast',
@@ -52,7 +52,7 @@ const isWhole = ({ seat, ended }: SessionSummary): boolean => seat === null && e
 const playersIn = (seats: RoomView['seats']): readonly Player[] =>
   seats.flatMap(({ seat, member, name }) => (member === null ? [] : [{ place: seat, name }]));
 
-export class RoomGames {
+export class RoomGameSaver {
   readonly #protocols: RoomProtocols;
   readonly #library: Library;
   readonly #fetch: (session: string) => Promise<Reply<'record'>>;
@@ -89,19 +89,19 @@ export class RoomGames {
     if (view.record) this.#once(session, 'over', () => this.keepLast(view, seated, place, true));
   }
 
-  #once(session: string, state: string, save: () => Promise<Saved>): void {
+  #once(session: string, state: string, save: () => Promise<SaveResult>): void {
     if (this.#seen.get(session) === state) return;
     this.#seen.set(session, state);
     const retry = (): void => void this.#seen.delete(session);
-    save().then((saved) => !saved.ok && TEMPORARY.has(saved.code) && retry(), retry);
+    save().then((saved) => !saved.ok && RETRYABLE_REFUSALS.has(saved.code) && retry(), retry);
   }
 
   /** Fetches the night's record, unless it is saved already or a class withholds it. */
-  keepNight(view: RoomView, night: NightView): Promise<Saved> {
+  keepNight(view: RoomView, night: NightView): Promise<SaveResult> {
     return this.#inTurn(async () => {
       const company = companyOf(protocolIn(this.#protocols, view).outline, view, night);
       const cards = await this.#cardsOf(view, night.session);
-      for (const { id } of cards) await annotate(this.#library, id, company);
+      for (const { id } of cards) await addRoomDetails(this.#library, id, company);
       const whole = cards.find(isWhole);
       if (whole !== undefined) return { ok: true, id: whole.id };
       if (!night.open) return CLOSED;
@@ -113,11 +113,16 @@ export class RoomGames {
    * Fetches the last game's record, unless it is saved already. `place`: where the member played. It bypasses the
    * `#inTurn` queue, so that a slow response can't delay saving the player's own log.
    */
-  async keepLast(view: RoomView, seated: RoomView['seats'], place: Place | null, unopened = false): Promise<Saved> {
+  async keepLast(
+    view: RoomView,
+    seated: RoomView['seats'],
+    place: Place | null,
+    unopened = false,
+  ): Promise<SaveResult> {
     if (view.game === null) return CLOSED;
     const whole = (await this.#cardsOf(view, view.game.session)).find(isWhole);
     if (whole !== undefined) return { ok: true, id: whole.id };
-    const lesson = await titlePlayed(this.#protocols, view.lesson);
+    const lesson = await lastLessonTitle(this.#protocols, view.lesson);
     return this.keepGame(view.game.session, (index) => ({
       ...sourceOf(view),
       ...(view.fork !== null && { origin: 'fork' }),
@@ -132,7 +137,7 @@ export class RoomGames {
   }
 
   /** Fetches a record and stores it. It is judged here, because the server sends only the last game's verdict. */
-  async keepGame(session: string, describe: (index: Pick<SessionIndex, 'events'>) => From): Promise<Saved> {
+  async keepGame(session: string, describe: (index: Pick<SessionIndex, 'events'>) => SaveSource): Promise<SaveResult> {
     const reply = await this.#fetch(session);
     if (!reply.ok) return reply;
     // The room may have changed its protocol since.
@@ -142,7 +147,7 @@ export class RoomGames {
     const judged = judge([protocol], read);
     if (!read.ok || !judged.ok) throw new Error(`The record of ${session} is damaged`);
     const from = describe({ events: replayableEvents(protocol, read.record.events, read.record.header) });
-    const id = await keepRecord(this.#library, reply.text, judged, from);
+    const id = await storeRecord(this.#library, reply.text, judged, from);
     stopAwaiting(session);
     return { ok: true, id };
   }
@@ -159,9 +164,9 @@ export class RoomGames {
       const company = night
         ? companyOf(protocolIn(this.#protocols, view).outline, view, night)
         : { place: log.seat, ...(known && among(view, playersIn(seated))) };
-      const from = { ...sourceOf(view), lesson: await titlePlayed(this.#protocols, view.lesson), ...company };
+      const from = { ...sourceOf(view), lesson: await lastLessonTitle(this.#protocols, view.lesson), ...company };
       const { mistakes } = await protocolIn(this.#protocols, log.header).table.load();
-      const id = await keepOwn(this.#library, log, verdict, mistakes?.(log) ?? [], from);
+      const id = await storeOwnLog(this.#library, log, verdict, mistakes?.(log) ?? [], from);
       // Stop only once the own log is stored, because it leads to the record. The player may leave the page before then.
       stopAwaiting(log.header.id);
       return id;
@@ -169,7 +174,7 @@ export class RoomGames {
   }
 }
 
-function sourceOf({ code, class: ofClass }: RoomView): From {
+function sourceOf({ code, class: ofClass }: RoomView): SaveSource {
   return ofClass === null
     ? { origin: 'room', name: code, codes: [code] }
     : { origin: 'class', name: code, codes: [code, ofClass] };
@@ -179,7 +184,7 @@ function sourceOf({ code, class: ofClass }: RoomView): From {
  * Alone among bots, a player is better known by their seat. An instructor's browser keeps no names, so that deleting a
  * student's name leaves no copy there.
  */
-function among(view: RoomView, players: readonly Player[]): Pick<Company, 'players'> {
+function among(view: RoomView, players: readonly Player[]): Pick<RoomDetails, 'players'> {
   if (view.class !== null && view.you.host) return {};
   return { players: isSoloCode(view.code) ? [] : players };
 }
@@ -188,7 +193,7 @@ function companyOf(
   outline: Outline,
   view: RoomView,
   { session, number, stars, progress, players }: NightView,
-): Company {
+): RoomDetails {
   const { round = 1, length = number, nights = [], replaced = [] } = view.campaign ?? {};
   const [first = { session, number }] = [...replaced, ...nights].sort((a, b) => a.number - b.number);
   const place = players.find(({ member }) => member === view.you.member)?.place;

@@ -6,7 +6,7 @@ import { armyOf } from '../../../shared/engine/game/seats.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import { gameLabelIn } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
-import type { Company, Glance, SessionSummary, StoredBody, StoredSession, Origin } from './stored-session.ts';
+import type { RoomDetails, GamePreview, SessionSummary, StoredBody, StoredSession, Origin } from './stored-session.ts';
 
 /** The judge's result for a record. The server and this browser's judge use the same shape. */
 export interface Judgement {
@@ -15,14 +15,14 @@ export interface Judgement {
 }
 
 /** Where a session comes from, and when. */
-export interface Source extends Company, Pick<SessionSummary, 'lesson' | 'unopened'> {
+export interface Source extends RoomDetails, Pick<SessionSummary, 'lesson' | 'unopened'> {
   readonly origin: Origin;
   readonly name: string;
   readonly codes: readonly string[];
   readonly savedAt: number;
 }
 
-export function keptRecord(id: string, text: string, { verdict, extent }: Judgement, source: Source): StoredSession {
+export function recordEntry(id: string, text: string, { verdict, extent }: Judgement, source: Source): StoredSession {
   const { codes, ...from } = source;
   const about = {
     codes,
@@ -32,11 +32,11 @@ export function keptRecord(id: string, text: string, { verdict, extent }: Judgem
   };
   const { outcome, quadrant } = verdict;
   const body = { kind: 'record', text } as const;
-  return { card: { id, ...from, ...glanceAt(body), seat: null, ...extent, outcome, quadrant, about }, body };
+  return { card: { id, ...from, ...previewOfBody(body), seat: null, ...extent, outcome, quadrant, about }, body };
 }
 
 /** `mistakes`: the rules that the log itself shows the player to have broken. */
-export function keptOwn(
+export function ownLogEntry(
   log: PlayerLog,
   verdict: VerdictFrame | null,
   mistakes: readonly string[],
@@ -51,9 +51,9 @@ export function keptOwn(
   );
   return {
     card: {
-      id: ownId(log),
+      id: ownLogId(log),
       ...from,
-      ...glanceAt(body),
+      ...previewOfBody(body),
       seat,
       armies: header.armies,
       events: events.length,
@@ -71,7 +71,7 @@ export function keptOwn(
   };
 }
 
-export function ownId({ header, seat }: Pick<PlayerLog, 'header' | 'seat'>): string {
+export function ownLogId({ header, seat }: Pick<PlayerLog, 'header' | 'seat'>): string {
   return `${nameFor(header.id)}.${seat}`;
 }
 
@@ -91,7 +91,7 @@ export function sessionOf({ id, seat }: Pick<SessionSummary, 'id' | 'seat'>): st
 const distinct = (rules: readonly string[]): readonly string[] => [...new Set(rules)];
 
 /** Reads what a stored game's text shows without judging it. Throws if the record's header is damaged. */
-export function glanceAt(body: StoredBody): Glance {
+export function previewOfBody(body: StoredBody): GamePreview {
   const text = body.kind === 'own' ? JSON.stringify(body.log.events) : body.text;
   const header = body.kind === 'own' ? body.log.header : (JSON.parse(text.trimStart().split('\n', 1).join()) as object);
   return { ...gameLabelIn(header), hasMove: hasMove(text) };

@@ -1,27 +1,40 @@
 /** Stores judged sessions and returns their ids. Different sessions with the same name are all kept. */
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
-import { keptOwn, keptRecord, nameFor, ownId, sessionOf, type Judgement, type Source } from './session-summary.ts';
-import type { Company, SessionSummary, StoredSession } from './stored-session.ts';
+import {
+  ownLogEntry,
+  recordEntry,
+  nameFor,
+  ownLogId,
+  sessionOf,
+  type Judgement,
+  type Source,
+} from './session-summary.ts';
+import type { RoomDetails, SessionSummary, StoredSession } from './stored-session.ts';
 import type { Library } from './library.ts';
 
 /** Above this many own logs, or unopened records, the oldest are deleted. No other record is evicted. */
-export const OWN_LIMIT = 200;
+export const OWN_LOG_LIMIT = 200;
 
 /** The most characters that all unopened records may take together. */
 const UNOPENED_SIZE = 20 << 20;
 
 /** `savedAt` defaults to the current time. A record that is fetched later passes the date of its game. */
-export type From = Omit<Source, 'savedAt'> & { readonly savedAt?: number };
+export type SaveSource = Omit<Source, 'savedAt'> & { readonly savedAt?: number };
 
 /** Stores a judged record. The same text is the same session. A different record with the same name gets a new id. */
-export async function keepRecord(library: Library, text: string, judged: Judgement, from: From): Promise<string> {
+export async function storeRecord(
+  library: Library,
+  text: string,
+  judged: Judgement,
+  from: SaveSource,
+): Promise<string> {
   const name = nameFor(judged.verdict.record);
   const id = await freeId(library, name, (kept) => isSame(kept, text, from));
   const before = await library.find(id);
   // A game that was played here keeps its names and its date when it arrives again.
-  if (before?.card.players !== undefined && before.card.ended) await annotate(library, id, from);
-  else await library.keep(keptRecord(id, text, judged, { savedAt: Date.now(), ...from }));
+  if (before?.card.players !== undefined && before.card.ended) await addRoomDetails(library, id, from);
+  else await library.keep(recordEntry(id, text, judged, { savedAt: Date.now(), ...from }));
   if (from.unopened === true) await evictUnopened(library, id);
   return id;
 }
@@ -31,7 +44,7 @@ async function evictUnopened(library: Library, spared: string): Promise<void> {
   let size = 0;
   for (const [index, { id, about }] of others.entries()) {
     size += about?.size ?? 0;
-    if (index + 1 >= OWN_LIMIT || size > UNOPENED_SIZE) await library.remove(id);
+    if (index + 1 >= OWN_LOG_LIMIT || size > UNOPENED_SIZE) await library.remove(id);
   }
 }
 
@@ -45,7 +58,7 @@ export async function openStored(library: Library, id: string): Promise<StoredSe
 }
 
 /** Adds what a room knows about a stored game. */
-export async function annotate(library: Library, id: string, company: Company): Promise<void> {
+export async function addRoomDetails(library: Library, id: string, company: RoomDetails): Promise<void> {
   const kept = await library.find(id);
   if (kept === null) return;
   const card = { ...kept.card, ...combined(kept.card, company) };
@@ -53,7 +66,7 @@ export async function annotate(library: Library, id: string, company: Company): 
 }
 
 /** Merges new details into the stored ones. Stored values win, because a room forgets the names of those who have left. */
-function combined(stored: Company, news: Company): Company {
+function combined(stored: RoomDetails, news: RoomDetails): RoomDetails {
   const place = stored.place ?? news.place;
   const night = stored.night?.stars && !news.night?.replaced ? stored.night : (news.night ?? stored.night);
   const added = news.players?.filter((player) => !stored.players?.some((other) => other.place === player.place));
@@ -62,12 +75,12 @@ function combined(stored: Company, news: Company): Company {
 }
 
 /** Stores a judged file, unless this browser has its game already. Returns the game's id. */
-export async function keepFile(library: Library, name: string, text: string, judged: Judgement): Promise<string> {
+export async function storeFile(library: Library, name: string, text: string, judged: Judgement): Promise<string> {
   const from = { origin: 'file', name, codes: [] } as const;
   const session = nameFor(judged.verdict.record);
   const known = await openStored(library, await freeId(library, session, (kept) => isSame(kept, text, from)));
   if (known !== null) return known.card.id;
-  for (const card of ownOf(await library.list()).filter((one) => sessionOf(one) === session)) {
+  for (const card of ownLogsIn(await library.list()).filter((one) => sessionOf(one) === session)) {
     const { body } = (await library.find(card.id)) ?? {};
     // A file can claim any id, so it matches a player's own log only if it contains all of that log's letters.
     const isPlayedHere =
@@ -75,40 +88,40 @@ export async function keepFile(library: Library, name: string, text: string, jud
       judged.extent.ended &&
       (await library.find(session)) === null &&
       body.log.events.every((event) => !('letter' in event) || text.includes(JSON.stringify(event.letter)));
-    if (isPlayedHere) return keepRecord(library, text, judged, sourceOf(card));
+    if (isPlayedHere) return storeRecord(library, text, judged, sourceFromOwnLog(card));
   }
-  return keepRecord(library, text, judged, from);
+  return storeRecord(library, text, judged, from);
 }
 
 /** The source under which to store a game's whole record, taken from the player's own log of that game. */
-export function sourceOf(own: SessionSummary): Source {
+export function sourceFromOwnLog(own: SessionSummary): Source {
   const { origin, name, savedAt, lesson, about, place = own.seat } = own;
   const company = combined(own, place === null ? {} : { place });
   return { origin, name, savedAt, codes: about?.codes ?? [name], ...(lesson && { lesson }), ...company };
 }
 
 /** Stores a game that this browser played. A log that arrives again after a reload is not stored twice. */
-export async function keepOwn(
+export async function storeOwnLog(
   library: Library,
   log: PlayerLog,
   verdict: VerdictFrame | null,
   mistakes: readonly string[],
-  from: From,
+  from: SaveSource,
 ): Promise<string> {
-  const id = ownId(log);
+  const id = ownLogId(log);
   const before = await library.find(id);
   const held = before?.body.kind === 'own' ? before.body : null;
   const more = held === null || held.log.events.length < log.events.length;
   if (!more && (verdict === null || held.verdict !== null)) return id;
   const savedAt = before?.card.savedAt ?? Date.now();
   const source = { ...from, ...combined(before?.card ?? {}, from), savedAt };
-  await library.keep(keptOwn(log, verdict ?? held?.verdict ?? null, mistakes, source));
-  for (const { id: oldest } of ownOf(await library.list()).slice(OWN_LIMIT)) await library.remove(oldest);
+  await library.keep(ownLogEntry(log, verdict ?? held?.verdict ?? null, mistakes, source));
+  for (const { id: oldest } of ownLogsIn(await library.list()).slice(OWN_LOG_LIMIT)) await library.remove(oldest);
   return id;
 }
 
 /** Games that this browser played, as one player saw them. */
-export function ownOf(cards: readonly SessionSummary[]): readonly SessionSummary[] {
+export function ownLogsIn(cards: readonly SessionSummary[]): readonly SessionSummary[] {
   return cards.filter(({ seat }) => seat !== null);
 }
 
@@ -122,7 +135,7 @@ async function freeId(library: Library, name: string, mayReplace: (kept: StoredS
 }
 
 /** A game's record only grows. So a record that the server sends again replaces the earlier one. */
-function isSame({ card, body }: StoredSession, text: string, { origin }: From): boolean {
+function isSame({ card, body }: StoredSession, text: string, { origin }: SaveSource): boolean {
   if (body.kind !== 'record') return false;
   return (card.origin === origin && (origin === 'room' || origin === 'class')) || plain(body.text) === plain(text);
 }

@@ -6,18 +6,18 @@ import { nameFor, sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
 import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 
-export function namesOn({ players = [] }: Pick<SessionSummary, 'players'>): Names {
+export function playerNamesOf({ players = [] }: Pick<SessionSummary, 'players'>): Names {
   return new Map(players.flatMap(({ place, name }) => (place === 'red' || name === null ? [] : [[place, name]])));
 }
 
 /** Where the reader played. */
-export const seatOn = ({ seat, place }: Pick<SessionSummary, 'seat' | 'place'>): Seat | null =>
+export const readerSeatOf = ({ seat, place }: Pick<SessionSummary, 'seat' | 'place'>): Seat | null =>
   place === 'red' ? null : (place ?? seat);
 
 /** `session` is the server's id for the game. */
 export async function storedNames(session: string): Promise<Names> {
   const cards = await library.list();
-  return namesOn(
+  return playerNamesOf(
     cards.find((card) => card.players !== undefined && sessionOf(card) === nameFor(splitInstanceId(session).game)) ??
       {},
   );

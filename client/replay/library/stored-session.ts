@@ -9,7 +9,7 @@ import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 export type Origin = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';
 
 /** A session's search terms and size. */
-export interface About {
+export interface SearchFacts {
   /** The codes of the room and the class. Empty if the game was played elsewhere. */
   readonly codes: readonly string[];
   /** Times that were asked for, voted or ordered. */
@@ -29,7 +29,7 @@ export interface Player {
 }
 
 /** A game's part in a campaign. The room's code is the session's `name`. */
-export interface Night {
+export interface CampaignNight {
   /** The session of the campaign's first night. Rounds can repeat in a room, if its host changes the settings. */
   readonly campaign: string;
   /** Which of the room's campaigns it was, counted from 1. */
@@ -49,21 +49,21 @@ export interface Night {
 }
 
 /** What the room knew about a game, and its record doesn't say. Imported files and older entries have none of it. */
-export interface Company {
+export interface RoomDetails {
   /** The people who played. Empty in a solo game. */
   readonly players?: readonly Player[];
   /** Where this browser's member played. */
   readonly place?: Place;
-  readonly night?: Night;
+  readonly night?: CampaignNight;
 }
 
 /** What a game's text says without being judged. Older entries have none of it. */
-export interface Glance extends GameLabel {
+export interface GamePreview extends GameLabel {
   readonly hasMove: boolean;
 }
 
 /** The data that the list of sessions shows. */
-export interface SessionSummary extends Company, Partial<Glance> {
+export interface SessionSummary extends RoomDetails, Partial<GamePreview> {
   /** The session's id, plus the seat for one player's view: `ID` or `ID.A2`. */
   readonly id: string;
   /** Left out for Paxos. */
@@ -86,7 +86,7 @@ export interface SessionSummary extends Company, Partial<Glance> {
   readonly outcome: string | null;
   readonly quadrant: Quadrant | null;
   /** Absent if the session was stored without being read. */
-  readonly about?: About;
+  readonly about?: SearchFacts;
 }
 
 export type StoredBody =

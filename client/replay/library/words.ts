@@ -10,7 +10,7 @@ import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
 import type { SessionSummary } from './stored-session.ts';
 
 /** The night, lesson, scene or battle that was played. Null for a free game. */
-export function subjectOf(protocols: readonly Offered[], card: SessionSummary): string | null {
+export function gameSubjectWords(protocols: readonly Offered[], card: SessionSummary): string | null {
   const { lesson, night, scene, trick } = card;
   if (night !== undefined) return nightTitle(protocolIn(protocols, card).cast, night.number, isFirstEdition(night));
   if (lesson) return localized(lesson);
@@ -19,17 +19,17 @@ export function subjectOf(protocols: readonly Offered[], card: SessionSummary): 
 }
 
 /** A game's display name. An imported game uses its file's name, which the reader will recognise. */
-export function nameOf(protocols: readonly Offered[], card: SessionSummary): string {
+export function sessionDisplayName(protocols: readonly Offered[], card: SessionSummary): string {
   const { origin, name, about } = card;
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
   if (origin === 'file') return name;
   const room = isSoloCode(name) ? m.library_solo() : m.room_title({ code: formatCode(name) });
-  return subjectOf(protocols, card) ?? (about?.codes.includes(name) === true ? room : name);
+  return gameSubjectWords(protocols, card) ?? (about?.codes.includes(name) === true ? room : name);
 }
 
 /** Also says whose view it is, if it is only one seat's. */
-export function titleOf(protocols: readonly Offered[], card: SessionSummary): string {
-  const room = nameOf(protocols, card);
+export function sessionTitle(protocols: readonly Offered[], card: SessionSummary): string {
+  const room = sessionDisplayName(protocols, card);
   if (card.seat === null || card.night !== undefined) return room;
   return m.library_own_title({ room, who: protocolIn(protocols, card).cast.label(card.seat) });
 }

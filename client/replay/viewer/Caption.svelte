@@ -2,10 +2,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { useCast } from '../../ui/parts/cast.ts';
   import { sentences } from '../../ui/words/text.ts';
-  import type { Position } from './position.svelte.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
 
   /** Says what happens at the playhead, and why it matters. `quiet`: somebody else moves the playhead. */
-  let { position, quiet }: { position: Position; quiet: boolean } = $props();
+  let { position, quiet }: { position: ReplayPosition; quiet: boolean } = $props();
 
   const cast = useCast();
   const { head, here, line, caption } = $derived(position);

@@ -4,14 +4,14 @@
   import EventLink from '../../ui/parts/EventLink.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import RuleMark from '../../ui/parts/RuleMark.svelte';
-  import type { Charge } from './story.ts';
+  import type { RuleCharge } from './story.ts';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import { eventNumbersWords, SHOWN } from '../../ui/words/events.ts';
   import { listed } from '../../ui/words/text.ts';
 
   /** Mistakes, what the rain did, and safe moves that differ from the textbook's. A safe move gets no warning sign. */
   interface Props {
-    charges: readonly Charge[];
+    charges: readonly RuleCharge[];
     /** Whether to show rule ids and event numbers. A player's own verdict has neither. */
     showsId?: boolean;
   }
@@ -29,7 +29,7 @@
   };
 </script>
 
-{#snippet list(some: readonly Charge[])}
+{#snippet list(some: readonly RuleCharge[])}
   <ul class="tiles">
     {#each some as { kind, words, rule, severity, seqs, sequels, isBlamed, isOwn }, i (i)}
       <!-- Explain each rule once, and skip the reader's own mistakes, which their own verdict has explained already. -->

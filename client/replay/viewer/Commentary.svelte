@@ -1,14 +1,14 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Analysis } from './analysis.svelte.ts';
+  import type { GameAnalysis } from './analysis.svelte.ts';
   import Caption from './Caption.svelte';
-  import type { Position } from './position.svelte.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
 
   /** The caption, with buttons under it to continue or leave a side line. */
   interface Props {
-    position: Position;
-    analysis: Analysis;
+    position: ReplayPosition;
+    analysis: GameAnalysis;
     /** The viewer follows a presenter. */
     led: boolean;
     canMove: boolean;

@@ -2,12 +2,12 @@
   import type { Snippet } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import type { Position } from './position.svelte.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
   import Timeline from './Timeline.svelte';
 
   /** Back, play and next, and the timeline. */
   interface Props {
-    position: Position;
+    position: ReplayPosition;
     /** Nothing after the playhead is shown. */
     veiled: boolean;
     /** More controls. Without them, a phone has room for the timeline between the buttons. */

@@ -6,13 +6,13 @@
   import { fortBody } from './forts.ts';
   import type { Session } from './open-session.ts';
   import { downloadSession } from '../library/library.ts';
-  import { onScreenHere } from '../library/on-screen.ts';
+  import { useShownGame } from '../library/on-screen.ts';
   import type { StoredSession } from '../library/stored-session.ts';
 
   /** Downloads the game on screen. A stored game that is open as `session`, or one of its forts, keeps its name. */
   let { stored, session, fort = null }: { stored?: StoredSession; session?: Session; fort?: number | null } = $props();
 
-  const onScreen = onScreenHere();
+  const onScreen = useShownGame();
 
   function download(): void {
     const shown = onScreen();

@@ -1,9 +1,9 @@
 <script lang="ts">
   import EventLink from '../../ui/parts/EventLink.svelte';
   import SeatName from '../../ui/parts/SeatName.svelte';
-  import type { Fact } from './story.ts';
+  import type { VerdictFact } from './story.ts';
 
-  let { facts }: { facts: readonly Fact[] } = $props();
+  let { facts }: { facts: readonly VerdictFact[] } = $props();
 </script>
 
 {#if facts.length > 0}

@@ -11,15 +11,15 @@
   import { chargeGroundOf, sidesOf } from '../../ui/board/layout.ts';
   import { useCast, useOwnSeat } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { keyOf, type RoadLetter } from './letters-on-roads.ts';
+  import { roadLetterKey, type RoadLetter } from './letters-on-roads.ts';
   import LetterSlip from './LetterSlip.svelte';
-  import type { Standing } from './replay-part.ts';
+  import type { SeatCard } from './replay-part.ts';
   import SeatStanding from './SeatStanding.svelte';
 
   /** The board without fog: every notebook under its name, the newest letters in their lanes, and at dawn the battle. */
   interface Props {
     setting: Pick<Setting, 'protocol' | 'armies'>;
-    standing?: (seat: Seat) => Standing | null;
+    standing?: (seat: Seat) => SeatCard | null;
     letters?: readonly RoadLetter[];
     down?: readonly Seat[];
     battle?: DawnBattle | null;
@@ -144,11 +144,11 @@
       <div class="lanes">
         {#each lanes as lane, i (i)}
           <div>
-            {#each lane as one (keyOf(one))}
+            {#each lane as one (roadLetterKey(one))}
               <LetterSlip
                 {...one}
                 isUp={sides.far.includes(one.letter.to)}
-                picked={hand?.picked === keyOf(one)}
+                picked={hand?.picked === roadLetterKey(one)}
                 onpress={hand && (() => hand.onletter(one))}
               />
             {/each}

@@ -4,7 +4,7 @@
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { partiesTo } from '../../ui/words/vanguard.ts';
-  import { keyOf, type RoadLetter } from './letters-on-roads.ts';
+  import { roadLetterKey, type RoadLetter } from './letters-on-roads.ts';
 
   /** Every letter that is under way, including those for which the board has no room. */
   let { letters, onpick }: { letters: readonly RoadLetter[]; onpick: ((letter: RoadLetter) => void) | undefined } =
@@ -17,7 +17,7 @@
 {#if letters.length === 0}<p class="muted">{m.replay_no_letters()}</p>
 {:else}
   <ul class="stack-1" aria-label={m.replay_show_letters()}>
-    {#each letters as one (keyOf(one))}
+    {#each letters as one (roadLetterKey(one))}
       {@const { letter, fate, copies = 1 } = one}
       <li>
         <svelte:element

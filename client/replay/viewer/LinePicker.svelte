@@ -1,10 +1,10 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { useCast } from '../../ui/parts/cast.ts';
-  import type { Analysis } from './analysis.svelte.ts';
+  import type { GameAnalysis } from './analysis.svelte.ts';
 
   /** Switches between a game's lines, once it has several. */
-  let { analysis }: { analysis: Analysis } = $props();
+  let { analysis }: { analysis: GameAnalysis } = $props();
 
   const cast = useCast();
   const games = $derived(analysis.isEmptyBoard ? analysis.lines : [analysis.played, ...analysis.lines]);
@@ -14,7 +14,7 @@
   <select
     class="select screen-only"
     aria-label={m.line_pick()}
-    bind:value={() => analysis.game, (game: Analysis['game']) => analysis.switchTo(game)}
+    bind:value={() => analysis.game, (game: GameAnalysis['game']) => analysis.switchTo(game)}
   >
     {#each games as game (game)}<option value={game}>
         {analysis.nameOf(game, cast)}{analysis.hidesFuture ? '' : ` · ${game.result(cast)}`}

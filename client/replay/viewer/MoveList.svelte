@@ -7,15 +7,15 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { ruleWords } from '../../ui/words/by-id.ts';
-  import type { Analysis } from './analysis.svelte.ts';
+  import type { GameAnalysis } from './analysis.svelte.ts';
   import { lineIndexAt, moverIn, seqOfLine, type MoveLine } from './moves.ts';
-  import type { Position } from './position.svelte.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
   import type { Stop } from './replay-part.ts';
 
   /** The moves of the game on screen, which follow the playhead. Every other line is listed where it branches off. */
   interface Props {
-    position: Position;
-    analysis: Analysis;
+    position: ReplayPosition;
+    analysis: GameAnalysis;
     blocked: readonly BlockedMove[];
     /** The list ends at the playhead. */
     led: boolean;

@@ -1,24 +1,24 @@
 <script lang="ts" module>
-  export const PICTURES = ['board', 'diagram', 'both'] as const;
-  export type Shown = (typeof PICTURES)[number];
+  export const PICTURE_MODES = ['board', 'diagram', 'both'] as const;
+  export type PictureMode = (typeof PICTURE_MODES)[number];
   /** The media query of a screen on which both pictures fit side by side. */
-  export const ROOM_FOR_BOTH = '(min-width: 78rem)';
+  export const SIDE_BY_SIDE_QUERY = '(min-width: 78rem)';
 </script>
 
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import Later from '../../ui/parts/Later.svelte';
-  import type { Analysis } from './analysis.svelte.ts';
-  import type { Position } from './position.svelte.ts';
+  import type { GameAnalysis } from './analysis.svelte.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
   import PositionBoard from './PositionBoard.svelte';
 
   /** The board, the space-time diagram or both, at the playhead. One seat's view has only its board. It fills its container. */
   interface Props {
-    position: Position;
-    shown: Shown;
+    position: ReplayPosition;
+    shown: PictureMode;
     /** Nothing after the playhead is shown. */
     veiled: boolean;
-    analysis?: Analysis | undefined;
+    analysis?: GameAnalysis | undefined;
     only?: ComponentProps<typeof PositionBoard>['only'];
     /** The name of an exported diagram. Without it, there is no export. */
     name?: string;

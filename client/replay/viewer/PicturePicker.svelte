@@ -1,15 +1,15 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { PICTURES, type Shown } from './Picture.svelte';
+  import { PICTURE_MODES, type PictureMode } from './Picture.svelte';
 
   /** `roomy`: both pictures fit side by side. */
-  let { shown = $bindable(), roomy }: { shown: Shown; roomy: boolean } = $props();
+  let { shown = $bindable(), roomy }: { shown: PictureMode; roomy: boolean } = $props();
 
   const NAMES = { board: m.replay_show_board, diagram: m.replay_show_diagram, both: m.replay_show_both };
 </script>
 
 <div role="group" aria-label={m.replay_picture()}>
-  {#each PICTURES.filter((one) => roomy || one !== 'both') as one (one)}
+  {#each PICTURE_MODES.filter((one) => roomy || one !== 'both') as one (one)}
     <button class="bare-button" aria-pressed={one === shown} onclick={() => (shown = one)}>{NAMES[one]()}</button>
   {/each}
 </div>

@@ -5,7 +5,7 @@
   import type { ReplayedGame } from './game.svelte.ts';
   import type { Viewpoint } from './track.ts';
   import Caption from './Caption.svelte';
-  import { Position } from './position.svelte.ts';
+  import { ReplayPosition } from './position.svelte.ts';
   import PositionBoard from './PositionBoard.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
 
@@ -25,7 +25,7 @@
   let { game, as = 'all', led = false, controls = true, picture, children }: Props = $props();
 
   const cast = useCast();
-  const position = new Position(() => ({ game, as, cast }));
+  const position = new ReplayPosition(() => ({ game, as, cast }));
 </script>
 
 <div class="player" role="group" aria-label={m.replay_stage()}>

@@ -7,17 +7,17 @@
   import { useCast, provideCast } from '../../ui/parts/cast.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
-  import type { Analysis } from './analysis.svelte.ts';
+  import type { GameAnalysis } from './analysis.svelte.ts';
   import GameBoard from './GameBoard.svelte';
   import LetterList from './LetterList.svelte';
-  import { keyOf, lettersOnRoads, type RoadLetter } from './letters-on-roads.ts';
-  import type { Position } from './position.svelte.ts';
+  import { roadLetterKey, lettersOnRoads, type RoadLetter } from './letters-on-roads.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
   import SeatTable from './SeatTable.svelte';
 
   /** The board at the playhead: without fog, or as one player's table. With `analysis`, its pieces can be moved. */
   interface Props {
-    position: Position;
-    analysis?: Analysis | undefined;
+    position: ReplayPosition;
+    analysis?: GameAnalysis | undefined;
     /** Makes the board non-interactive. */
     still?: boolean;
     /** A phone shows one part of the board at a time. */
@@ -66,7 +66,7 @@
     listsLetters = false;
     if (analysis === undefined) return;
     head.pause();
-    analysis.letter = analysis.letter && keyOf(analysis.letter) === keyOf(one) ? null : one;
+    analysis.letter = analysis.letter && roadLetterKey(analysis.letter) === roadLetterKey(one) ? null : one;
   }
 
   function ask(seat: Seat): void {
@@ -107,7 +107,7 @@
     battle={only === 'notebooks' ? null : battle}
     lit={analysis?.isAsking && analysis.seat ? [analysis.seat] : []}
     table={hasTable ? table : undefined}
-    hand={analysis && { picked: analysis.letter ? keyOf(analysis.letter) : undefined, onseat: ask, onletter }}
+    hand={analysis && { picked: analysis.letter ? roadLetterKey(analysis.letter) : undefined, onseat: ask, onletter }}
   />
 {/if}
 {#if listsLetters}

@@ -3,15 +3,15 @@
   import type { SideLine } from '../../../shared/engine/replay/side-line.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { useCast } from '../../ui/parts/cast.ts';
-  import type { Analysis } from './analysis.svelte.ts';
-  import type { Position } from './position.svelte.ts';
-  import { letterQuestion, questionOf, type Fate } from './questions.ts';
-  import { Suggester } from './suggester.ts';
+  import type { GameAnalysis } from './analysis.svelte.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
+  import { letterQuestion, sideLineQuestion, type Fate } from './questions.ts';
+  import { WhatIfSuggester } from './suggester.ts';
 
   /** The questions that lead into a side line: about the letter that the reader has pressed, or else about the move on screen. */
   interface Props {
-    position: Position;
-    analysis: Analysis;
+    position: ReplayPosition;
+    analysis: GameAnalysis;
     /** Runs a button's action, and then moves the focus, since the button disappears. */
     run: (act: () => unknown) => void;
   }
@@ -26,7 +26,7 @@
   const { letter, hidesFuture } = $derived(analysis);
   const { played, analyser } = untrack(() => analysis);
   const record = played.session.kind === 'record' ? played.session.record : null;
-  const suggester = record && !played.isOpen ? new Suggester(played, record, analyser) : null;
+  const suggester = record && !played.isOpen ? new WhatIfSuggester(played, record, analyser) : null;
   const suggests = $derived(game === played && track.log === null && played.verdict !== null);
   const fates = $derived<readonly Fate[]>(letter?.fate === 'captured' ? ['deliver'] : ['deliver', 'capture', 'copy']);
 
@@ -62,7 +62,7 @@
 {:else}
   {#each lines as line (line)}
     <button class="button question" onclick={() => run(() => analysis.add(line))}>
-      {questionOf({ played, line }, cast)}
+      {sideLineQuestion({ played, line }, cast)}
     </button>
   {/each}
 {/if}

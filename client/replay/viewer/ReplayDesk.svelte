@@ -12,8 +12,8 @@
   import Soon from '../../ui/parts/Soon.svelte';
   import { viewerProtocol } from '../../protocol.ts';
   import type { Names } from '../../ui/words/named-cast.ts';
-  import { provideOnScreen } from '../library/on-screen.ts';
-  import { Analysis } from './analysis.svelte.ts';
+  import { provideShownGame } from '../library/on-screen.ts';
+  import { GameAnalysis } from './analysis.svelte.ts';
   import Commentary from './Commentary.svelte';
   import Controls from './Controls.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
@@ -21,15 +21,15 @@
   import { runShortcut, shortcutOf } from './keys.ts';
   import MoveList from './MoveList.svelte';
   import type { BlockedMove } from '../../../shared/class/marks/blocked-moves.ts';
-  import { keepOwnLines, sideLinesOf } from './own-lines.ts';
-  import Picture, { PICTURES, ROOM_FOR_BOTH, type Shown } from './Picture.svelte';
+  import { syncOwnLines, sideLinesOf } from './own-lines.ts';
+  import Picture, { PICTURE_MODES, SIDE_BY_SIDE_QUERY, type PictureMode } from './Picture.svelte';
   import PicturePicker from './PicturePicker.svelte';
-  import { Position } from './position.svelte.ts';
+  import { ReplayPosition } from './position.svelte.ts';
   import Questions from './Questions.svelte';
   import ReplayMenu from './ReplayMenu.svelte';
   import ResultLine from './ResultLine.svelte';
   import { swipe } from './swipe.ts';
-  import { keepAddress } from './sync-address.svelte.ts';
+  import { syncAddress } from './sync-address.svelte.ts';
   import type { Viewpoint } from './track.ts';
   import VerdictPanel from './VerdictPanel.svelte';
   import ViewTabs, { type View } from './ViewTabs.svelte';
@@ -78,12 +78,12 @@
   }: Props = $props();
 
   const { replay } = viewerProtocol();
-  const analysis = untrack(() => new Analysis(played, replay?.analyser?.(played.setting)));
+  const analysis = untrack(() => new GameAnalysis(played, replay?.analyser?.(played.setting)));
   const { game, head } = $derived(analysis);
-  untrack(() => keepOwnLines(analysis, !addressed));
+  untrack(() => syncOwnLines(analysis, !addressed));
   // svelte-ignore state_referenced_locally
   const address = addressed
-    ? keepAddress(
+    ? syncAddress(
         analysis,
         () => as,
         (to) => (as = to),
@@ -94,7 +94,7 @@
     () => played.setting,
     () => names,
   );
-  provideOnScreen(() => {
+  provideShownGame(() => {
     const [original, { session, side }] = [played.session, game];
     if (original.kind !== 'record' || session.kind !== 'record') return null;
     return {
@@ -109,14 +109,14 @@
   });
   const cast = useCast();
   const wide = new MediaQuery('(min-width: 62rem)');
-  const roomy = new MediaQuery(ROOM_FOR_BOTH);
+  const roomy = new MediaQuery(SIDE_BY_SIDE_QUERY);
   const phone = new MediaQuery('(max-width: 36rem), (max-height: 500px)');
   const printed = new MediaQuery('print');
   const isTabbed = $derived(!wide.current && !printed.current);
 
   const led = $derived(presenter?.follows === true);
   const veiled = $derived(led || analysis.hidesFuture);
-  const position = new Position(() => ({ game, as, cast }));
+  const position = new ReplayPosition(() => ({ game, as, cast }));
   const withheld = $derived(veiled && position.move < position.moves);
   provideEventNamer((seq) => game.momentWords(seq));
   const whole = $derived(game.session.kind === 'record' && position.track.log === null ? game.session : null);
@@ -127,7 +127,7 @@
     if (led) untrack(() => analysis.leave());
   });
 
-  let wanted = $state<Shown>(PICTURES.find((one) => one === recall('replay-picture')) ?? 'board');
+  let wanted = $state<PictureMode>(PICTURE_MODES.find((one) => one === recall('replay-picture')) ?? 'board');
   const shown = $derived(wanted === 'both' && !roomy.current && !printed.current ? 'board' : wanted);
   const facts = $derived(whole === null || game.followsPlan || game.isPlain(cast) ? undefined : replay?.facts);
   const isJudged = $derived(whole !== null && !withheld && game.verdict !== null);
@@ -152,7 +152,7 @@
     head.go(seq);
   });
 
-  function show(one: Shown): void {
+  function show(one: PictureMode): void {
     wanted = one;
     remember('replay-picture', one);
   }

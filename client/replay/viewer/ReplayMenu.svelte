@@ -7,15 +7,15 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
-  import type { Analysis } from './analysis.svelte.ts';
+  import type { GameAnalysis } from './analysis.svelte.ts';
   import LinePicker from './LinePicker.svelte';
   import { seatsIn } from './open-session.ts';
-  import { SPEEDS } from './playhead.svelte.ts';
+  import { PLAYBACK_SPEEDS } from './playhead.svelte.ts';
   import type { Viewpoint } from './track.ts';
 
   /** The menu of seldom-used replay options. `actions` may open dialogs, so the menu stays open behind those. */
   interface Props {
-    analysis: Analysis;
+    analysis: GameAnalysis;
     as: Viewpoint;
     /** There is room to show the viewpoint picker beside the menu instead of inside it. */
     wide: boolean;
@@ -121,7 +121,7 @@
     <label class="spread">
       {m.replay_speed()}
       <select class="select" bind:value={head.speed}>
-        {#each SPEEDS as speed (speed)}<option value={speed}>{m.replay_times({ speed })}</option>{/each}
+        {#each PLAYBACK_SPEEDS as speed (speed)}<option value={speed}>{m.replay_times({ speed })}</option>{/each}
       </select>
     </label>
     <label class="spread tap-line">

@@ -2,11 +2,12 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { useCast } from '../../ui/parts/cast.ts';
   import { sentenceGap, sentences } from '../../ui/words/text.ts';
-  import type { Position } from './position.svelte.ts';
-  import { questionOf } from './questions.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
+  import { sideLineQuestion } from './questions.ts';
 
   /** How the game ended, or a side line's question and its answer. `withheld`: the reader mustn't know the result yet. */
-  let { position, withheld, isEmptyBoard }: { position: Position; withheld: boolean; isEmptyBoard: boolean } = $props();
+  let { position, withheld, isEmptyBoard }: { position: ReplayPosition; withheld: boolean; isEmptyBoard: boolean } =
+    $props();
 
   const cast = useCast();
   const { game, story, track } = $derived(position);
@@ -29,9 +30,9 @@
 <div class="breaks" aria-live="polite">
   {#if track.log !== null}
     <h2>{m.replay_seen_by({ who: cast.label(track.log.seat) })}</h2>
-    {#if side !== null}<p>{questionOf(side, cast)}</p>{/if}
+    {#if side !== null}<p>{sideLineQuestion(side, cast)}</p>{/if}
   {:else if side !== null}
-    <h2>{questionOf(side, cast)}</h2>
+    <h2>{sideLineQuestion(side, cast)}</h2>
     {#if !withheld && story !== null}
       <p><b class:fault-text={isBroken}>{m.dawn_sentence({ words: game.result(cast) })}</b>{sentenceGap()}{aside}</p>
     {/if}

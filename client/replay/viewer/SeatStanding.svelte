@@ -1,17 +1,17 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Standing } from './replay-part.ts';
+  import type { SeatCard } from './replay-part.ts';
 
   /** A seat's state, shown under its name on a board without fog. At dawn, the army's `order` replaces the note. */
   interface Props {
-    standing: Standing | null | undefined;
+    standing: SeatCard | null | undefined;
     order?: string | undefined;
     /** Only the note. */
     brief?: boolean;
   }
   let { standing, order, brief = false }: Props = $props();
 
-  const { title = '', label, detail = '', look, note } = $derived<Partial<Standing>>(standing ?? {});
+  const { title = '', label, detail = '', look, note } = $derived<Partial<SeatCard>>(standing ?? {});
 </script>
 
 {#if !brief && (title !== '' || detail !== '')}

@@ -14,7 +14,7 @@
   import NightStars from '../library/NightStars.svelte';
   import { gameTitle } from '../library/past-games.ts';
   import type { SessionSummary } from '../library/stored-session.ts';
-  import { storyOfGame, type Told } from './story-of-game.ts';
+  import { storyOfGame, type PastGameStory } from './story-of-game.ts';
 
   /** A past game. It is read and judged only when it comes near the screen. */
   interface Props {
@@ -29,7 +29,7 @@
 
   let isNear = $state(false);
   let fetched = $state.raw<SessionSummary>();
-  let told = $state.raw<Told>({});
+  let told = $state.raw<PastGameStory>({});
 
   const game = $derived({ ...card, ...fetched });
   const { cast, full } = $derived(protocolIn(protocols, game));

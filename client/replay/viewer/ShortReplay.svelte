@@ -4,7 +4,7 @@
   import RecordDiagram from '../../ui/diagram/RecordDiagram.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { library } from '../library/library.ts';
-  import { keepRecord } from '../library/store-session.ts';
+  import { storeRecord } from '../library/store-session.ts';
   import { provideCast } from '../../ui/parts/cast.ts';
   import { ReplayedGame } from './game.svelte.ts';
   import type { FullSession } from './open-session.ts';
@@ -26,7 +26,7 @@
 
   /** The full replay opens games from the library, so the game is stored there first. */
   async function open(): Promise<void> {
-    if (judged.ok) await goToReplay(await keepRecord(library, text, judged, { origin: 'example', name, codes: [] }));
+    if (judged.ok) await goToReplay(await storeRecord(library, text, judged, { origin: 'example', name, codes: [] }));
   }
 </script>
 

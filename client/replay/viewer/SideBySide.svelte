@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  export interface Side {
+  export interface ComparedGame {
     readonly heading: string;
     readonly caption: string;
     /** A whole record of any protocol, as JSON Lines. */
@@ -16,7 +16,7 @@
   import ShortReplay from './ShortReplay.svelte';
 
   /** Short games beside each other, or stacked on a phone. Each can be stepped through, and opened in the full replay. */
-  let { sides }: { sides: readonly Side[] } = $props();
+  let { sides }: { sides: readonly ComparedGame[] } = $props();
 
   const protocols = playableProtocols();
   const id = $props.id();

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lineIndexAt } from './moves.ts';
-  import type { Position } from './position.svelte.ts';
+  import type { ReplayPosition } from './position.svelte.ts';
 
   /** A slider over the game's moves, coloured by how the game stood. A triangle marks each mistake. */
-  let { position, veiled }: { position: Position; veiled: boolean } = $props();
+  let { position, veiled }: { position: ReplayPosition; veiled: boolean } = $props();
 
   const { game, head, as, lines, move, moves, caption } = $derived(position);
   /** The last move that may be shown. */

@@ -14,7 +14,7 @@ export interface ReplayPlace {
 }
 
 /** An invalid URL gives the nearest valid position. */
-export function placeIn(search: string, session: Session): ReplayPlace {
+export function replayPlaceIn(search: string, session: Session): ReplayPlace {
   const query = new URLSearchParams(search);
   const at = Number(plainText(query.get('at') ?? ''));
   const seq = Number.isFinite(at) ? Math.min(lastOf(session), Math.max(0, Math.trunc(at))) : 0;
@@ -39,26 +39,26 @@ export function searchWith(search: string, { seq, as, line = 0, hidesFuture = fa
 
 const partsOf = (hash: string): readonly string[] => repairGameFragment(hash).slice(1).split('~');
 
-export const linesIn = (hash: string): string => partsOf(hash)[1] ?? '';
+export const packedLinesIn = (hash: string): string => partsOf(hash)[1] ?? '';
 
 /** Replaces the fragment's side lines, and keeps the game or grant before them. A fragment without either gets `copy`. */
-export function hashWith(hash: string, lines: string, copy = ''): string {
+export function hashWithLines(hash: string, lines: string, copy = ''): string {
   const [first = ''] = partsOf(hash);
   const text = (first === '' || first.startsWith(COPY) ? copy : first) + (lines && `~${lines}`);
   return text && `#${text}`;
 }
 
 /** The parts of an address that say which game it shows. */
-export function gameAt({ pathname, search, hash }: Location): string {
+export function gameAddressOf({ pathname, search, hash }: Location): string {
   const query = new URLSearchParams(search);
-  return [pathname, query.get('armies'), query.get('fort'), hashWith(hash, '')].join(' ');
+  return [pathname, query.get('armies'), query.get('fort'), hashWithLines(hash, '')].join(' ');
 }
 
 /** The address of the same page once the replay is closed, or shows another game. */
 export function withoutPlace(address: string | URL): URL {
   const url = new URL(address);
   for (const name of ['at', 'as', 'line', 'hide']) url.searchParams.delete(name);
-  url.hash = hashWith(url.hash, '');
+  url.hash = hashWithLines(url.hash, '');
   return url;
 }
 

@@ -9,16 +9,16 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 import type { RoadLetter } from './letters-on-roads.ts';
-import { partingOf, seqOfLine, type MoveLine } from './moves.ts';
+import { divergenceOf, seqOfLine, type MoveLine } from './moves.ts';
 import type { Playhead } from './playhead.svelte.ts';
-import type { Position } from './position.svelte.ts';
-import { questionOf } from './questions.ts';
-import { answerTo, type Engine } from './suggester.ts';
+import type { ReplayPosition } from './position.svelte.ts';
+import { sideLineQuestion } from './questions.ts';
+import { playWhatIf, type WhatIfEngine } from './suggester.ts';
 
 /** Plays a protocol's side lines. It includes the engine, so it loads only after the picture is shown. */
-export interface Analyser extends Engine {
+export interface SideLineAnalyser extends WhatIfEngine {
   /** Lists every move that can be made at the playhead. */
-  readonly moves: () => Promise<{ readonly default: Component<{ analysis: Analysis; position: Position }> }>;
+  readonly moves: () => Promise<{ readonly default: Component<{ analysis: GameAnalysis; position: ReplayPosition }> }>;
 }
 
 interface Snapshot {
@@ -42,10 +42,10 @@ const eventsOf = ({ session }: ReplayedGame): readonly RecordEvent[] =>
 const beginsWith = (game: ReplayedGame, start: ReplayedGame): boolean =>
   sharedBy(eventsOf(start), eventsOf(game)) === eventsOf(start).length;
 
-export class Analysis {
+export class GameAnalysis {
   readonly played: ReplayedGame;
   /** Undefined if no move can be made in this game. */
-  readonly analyser: Lazy<Analyser> | undefined;
+  readonly analyser: Lazy<SideLineAnalyser> | undefined;
   /** Nothing was played, so there are only side lines. */
   readonly isEmptyBoard: boolean;
   /** The game or line on screen. The playhead of the game as played stays where it was, since others may be following it. */
@@ -64,7 +64,7 @@ export class Analysis {
   onchange?: (before: readonly ReplayedGame[], after: readonly ReplayedGame[]) => void;
   #history = $state.raw<readonly Snapshot[]>([]);
 
-  constructor(played: ReplayedGame, analyser?: Lazy<Analyser>) {
+  constructor(played: ReplayedGame, analyser?: Lazy<SideLineAnalyser>) {
     this.played = played;
     this.game = $state.raw(played);
     this.analyser = played.session.kind === 'record' && !played.followsPlan ? analyser : undefined;
@@ -91,7 +91,7 @@ export class Analysis {
 
   readonly branches: readonly Branch[] = $derived.by(() =>
     [this.played, ...this.lines].flatMap((game) => {
-      const parting = game === this.game ? null : partingOf(game.lines('all'), this.game.lines('all'));
+      const parting = game === this.game ? null : divergenceOf(game.lines('all'), this.game.lines('all'));
       return parting === null ? [] : [{ game, ...parting }];
     }),
   );
@@ -110,7 +110,7 @@ export class Analysis {
     if (game.side === null) return m.why_as_played();
     return this.isEmptyBoard
       ? m.line_board_name({ number: this.lines.indexOf(game) + 1 })
-      : questionOf(game.side, cast);
+      : sideLineQuestion(game.side, cast);
   }
 
   /** Shows another line: at the same moment if both share it, at its end if the playhead is at the end, else where they diverge. */
@@ -149,7 +149,7 @@ export class Analysis {
   /** Changes one thing, and lets correct players finish. */
   ask(action: Action): Promise<void> {
     const { seq } = this;
-    return this.#playWith((engine, record) => answerTo(engine, record, seq, action), true, 'change');
+    return this.#playWith((engine, record) => playWhatIf(engine, record, seq, action), true, 'change');
   }
 
   finish(): Promise<void> {
@@ -169,7 +169,8 @@ export class Analysis {
     const known = [game, ...lines].find((one) => one.side !== null && beginsWith(one, made));
     const goesOn = game.side !== null && beginsWith(made, game);
     if (known === undefined) this.#change(goesOn ? lines.map((one) => (one === game ? made : one)) : [...lines, made]);
-    const move = (at === 'change' && partingOf(made.lines('all'), game.lines('all'))?.move) || made.lines('all').at(-1);
+    const move =
+      (at === 'change' && divergenceOf(made.lines('all'), game.lines('all'))?.move) || made.lines('all').at(-1);
     this.show(known ?? made, move ? seqOfLine(move) : 0);
   }
 
@@ -212,7 +213,7 @@ export class Analysis {
   }
 
   async #playWith(
-    play: (engine: Analyser, record: SessionRecord) => ReturnType<Analyser['playOn']>,
+    play: (engine: SideLineAnalyser, record: SessionRecord) => ReturnType<SideLineAnalyser['playOn']>,
     isChange: boolean,
     at: 'change' | 'end',
   ): Promise<void> {

@@ -3,7 +3,7 @@ import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { StoredBody } from '../library/stored-session.ts';
 import { openSession, settingOf, type ReplayProtocols, type Session } from './open-session.ts';
-import { eventsAt } from './road-part.ts';
+import { fortEventsIn } from './road-part.ts';
 
 /** Empty for an ordinary game. */
 export const fortNames = (night: Session): readonly string[] => night.protocol.road?.names(settingOf(night)) ?? [];
@@ -19,7 +19,7 @@ export function fortBody(night: Session, fort: number): StoredBody | null {
   const { header, seat, events } = night.log;
   return {
     kind: 'own',
-    log: { header: road.headerOf(header, fort), seat, events: eventsAt(road, events, fort) },
+    log: { header: road.headerOf(header, fort), seat, events: fortEventsIn(road, events, fort) },
     verdict: null,
   };
 }
@@ -31,12 +31,12 @@ export async function fortSession(protocols: ReplayProtocols, night: Session, fo
 }
 
 /** The fort of one of the night's events, and the event's number there. Null unless it belongs to exactly one. */
-export function placeOfEvent(night: Session, seq: number): { readonly fort: number; readonly seq: number } | null {
+export function fortEventOf(night: Session, seq: number): { readonly fort: number; readonly seq: number } | null {
   const { road } = night.protocol;
   const events: readonly { readonly type: string }[] = (night.kind === 'own' ? night.log : night.record).events;
   const event = events[seq - 1];
   const fort = event && road?.fortOf(event);
-  return road && typeof fort === 'number' ? { fort, seq: eventsAt(road, events.slice(0, seq), fort).length } : null;
+  return road && typeof fort === 'number' ? { fort, seq: fortEventsIn(road, events.slice(0, seq), fort).length } : null;
 }
 
 /** Puts a fort's name before its night's. Any other game keeps its name. */

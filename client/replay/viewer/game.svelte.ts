@@ -13,18 +13,18 @@ import { sentences } from '../../ui/words/text.ts';
 import { vanguardCast } from '../../ui/words/vanguard.ts';
 import { sessionFrom, type FullSession, type Session } from './open-session.ts';
 import { Playhead } from './playhead.svelte.ts';
-import { followsPlan, replayFor } from './plan-game.ts';
-import { mistakeStop, type Phase, type ReplayPart, type Stop } from './replay-part.ts';
+import { followsPlan, replayPartForGame } from './plan-game.ts';
+import { mistakeStop, type TimelinePhase, type ReplayPart, type Stop } from './replay-part.ts';
 import type { Story } from './story.ts';
-import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
-import { moverOf } from './voice.ts';
-import { lineIndexAt, linesOf, moveWords, noteChanges, partingOf, type MoveLine } from './moves.ts';
+import { trackOfRecord, trackOfSeat, type Track, type Viewpoint } from './track.ts';
+import { moverNameAt } from './voice.ts';
+import { lineIndexAt, moveLinesOf, moveLineWords, noteChanges, divergenceOf, type MoveLine } from './moves.ts';
 
 const judge = judgeInWorker();
 /** Up to this many events, judging takes less time than fetching and starting the worker. */
 const JUDGED_IN_PAGE = 10_000;
 
-export interface Side {
+export interface SideLineOfGame {
   readonly played: ReplayedGame;
   readonly line: SideLine;
 }
@@ -37,7 +37,7 @@ export class ReplayedGame<S extends Session = Session> {
   /** The game comes from a puzzle or the workshop, so the referee's rules don't apply. */
   readonly followsPlan: boolean;
   /** Null for the game as played. */
-  readonly side: Side | null;
+  readonly side: SideLineOfGame | null;
   /** True for a side line that can still go on, and for an empty board. No ending is shown for it. */
   readonly isOpen: boolean;
   /** Null until the record is judged. A player's own log is never judged here. */
@@ -49,7 +49,7 @@ export class ReplayedGame<S extends Session = Session> {
   #lines: readonly MoveLine[] | null = null;
 
   /** `verdict`: the caller has it already. */
-  constructor(session: S, verdict?: Verdict, side: Side | null = null) {
+  constructor(session: S, verdict?: Verdict, side: SideLineOfGame | null = null) {
     this.side = side;
     this.session = session;
     const { header, events } = session.kind === 'own' ? session.log : session.record;
@@ -64,7 +64,7 @@ export class ReplayedGame<S extends Session = Session> {
         ? { officers: [...session.index.drawing.active].filter(isProposer) }
         : {};
     this.setting = { ...header, ...cast };
-    this.part = replayFor(session.protocol, header);
+    this.part = replayPartForGame(session.protocol, header);
     if (verdict !== undefined) this.verdict = verdict;
     else if (session.kind === 'record') void this.#judge(session);
   }
@@ -136,7 +136,7 @@ export class ReplayedGame<S extends Session = Session> {
 
   /** A side line's first move that differs from the game as played. */
   get firstChange(): MoveLine | undefined {
-    return this.side ? partingOf(this.lines('all'), this.side.played.lines('all'))?.move : undefined;
+    return this.side ? divergenceOf(this.lines('all'), this.side.played.lines('all'))?.move : undefined;
   }
 
   momentWords(seq: number): string {
@@ -161,7 +161,7 @@ export class ReplayedGame<S extends Session = Session> {
   #linesAs(as: Viewpoint): readonly MoveLine[] {
     const [track, stops] = [this.track(as), this.stops(as)];
     const rain = track.log === null ? (this.account?.blame.filter(({ world }) => world) ?? []) : [];
-    const lines = linesOf(track, stops, [...this.#mistakes(track), ...rain]);
+    const lines = moveLinesOf(track, stops, [...this.#mistakes(track), ...rain]);
     if (this.side?.line.corrects) noteChanges(lines, this.side.played.lines(as));
     return lines;
   }
@@ -171,12 +171,12 @@ export class ReplayedGame<S extends Session = Session> {
     const named = this.account === null ? cast : namedCastAt(this.account, cast, { seq: line.first });
     const track = this.track(as);
     return cast.sentence(
-      moveWords(line, this.session, track, line.first <= track.vanguard ? vanguardCast(cast) : named),
+      moveLineWords(line, this.session, track, line.first <= track.vanguard ? vanguardCast(cast) : named),
     );
   }
 
   /** The timeline's phases, in order. Once safety is broken, only `broken` phases follow. A seat's show only what it learned. */
-  phases(as: Viewpoint): readonly Phase[] {
+  phases(as: Viewpoint): readonly TimelinePhase[] {
     const [{ session, account }, { log }] = [this, this.track(as)];
     if (log !== null)
       return [...(this.part.learned?.(log) ?? [])].map(([value, count]) => ({
@@ -248,7 +248,7 @@ export class ReplayedGame<S extends Session = Session> {
 /** Gives each seat the name of the player who had it at that moment. */
 function namedCastAt(account: Account, cast: NamedCast, { seq, moves = [] }: Pick<Stop, 'seq' | 'moves'>): NamedCast {
   const label: NamedCast['label'] = (by) =>
-    moverOf(account, { cast }, by, moves.find(({ seat }) => seat === by)?.seq ?? seq).name;
+    moverNameAt(account, { cast }, by, moves.find(({ seat }) => seat === by)?.seq ?? seq).name;
   return Object.create(cast, { label: { value: label } }) as NamedCast;
 }
 
@@ -256,8 +256,8 @@ const endingWords = (story: Story | null): string => (story ? m.dawn_sentence({ 
 
 function trackOf(session: Session, as: Viewpoint): Track {
   if (session.kind === 'own')
-    return trackOfOne(session.protocol, { ...session.log, seqs: session.log.events.map((_, i) => i + 1) });
+    return trackOfSeat(session.protocol, { ...session.log, seqs: session.log.events.map((_, i) => i + 1) });
   return as === 'all'
-    ? trackOfAll(session.protocol, session.index)
-    : trackOfOne(session.protocol, perspectiveOf(session.index, as));
+    ? trackOfRecord(session.protocol, session.index)
+    : trackOfSeat(session.protocol, perspectiveOf(session.index, as));
 }

@@ -1,6 +1,6 @@
 /** Keyboard shortcuts for the replay, like those of video players. */
 import { pressedKey } from '../../platform/browser/keyboard.ts';
-import type { Position } from './position.svelte.ts';
+import type { ReplayPosition } from './position.svelte.ts';
 
 type Shortcut =
   | { readonly type: 'toggle' | 'first' | 'last' | 'rejoin' | 'keys' | 'ask' | 'undo' }
@@ -52,7 +52,7 @@ export function shortcutOf(event: KeyboardEvent, fits = false): Shortcut | null 
 }
 
 /** Carries out the shortcuts that move the playhead. */
-export function runShortcut(shortcut: Shortcut, position: Position): void {
+export function runShortcut(shortcut: Shortcut, position: ReplayPosition): void {
   const { head, track, halts, moves } = position;
   switch (shortcut.type) {
     case 'toggle':

@@ -34,7 +34,7 @@ export function lettersOnRoads(index: SessionIndex): (seq: number, since: number
     const letters = new Map<string, RoadLetter>();
     const highest = rounds[binarySearch(rounds, (round) => round.seq > seq) - 1]?.n ?? 0;
     function add(letter: Letter, fate: RoadLetter['fate']): void {
-      const key = keyOf({ letter, fate });
+      const key = roadLetterKey({ letter, fate });
       const isStale = fate === 'held' && roundOf(letter) > 0 && roundOf(letter) < highest;
       letters.set(key, { letter, fate, isStale, copies: (letters.get(key)?.copies ?? 0) + 1 });
     }
@@ -48,4 +48,4 @@ export function lettersOnRoads(index: SessionIndex): (seq: number, since: number
   };
 }
 
-export const keyOf = ({ letter, fate }: RoadLetter): string => `${letter.id} ${fate}`;
+export const roadLetterKey = ({ letter, fate }: RoadLetter): string => `${letter.id} ${fate}`;

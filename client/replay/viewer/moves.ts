@@ -26,7 +26,7 @@ export interface MoveLine {
   dropped?: MoveLine[];
 }
 
-export function linesOf(
+export function moveLinesOf(
   track: Track,
   stops: readonly Stop[],
   faults: readonly (Violation & Partial<Mistake>)[],
@@ -79,7 +79,7 @@ function identityOf(event: GameEvent): string {
 const contentOf = ({ events }: MoveLine): string => JSON.stringify({ ...events[0], seq: 0 });
 
 /** Where a game diverges from `other`: its first move that differs, and the seq in `other` of the last shared move. */
-export function partingOf(
+export function divergenceOf(
   lines: readonly MoveLine[],
   other: readonly MoveLine[],
 ): { readonly move: MoveLine; readonly after: number } | null {
@@ -120,7 +120,7 @@ export function moverIn({ events: [event] }: MoveLine): Seat | null {
   return event.type === 'sent' ? event.letter.from : 'by' in event ? event.by : null;
 }
 
-export function moveWords({ first, events }: MoveLine, session: Session, track: Track, cast: NamedCast): string {
+export function moveLineWords({ first, events }: MoveLine, session: Session, track: Track, cast: NamedCast): string {
   const { words, replay } = session.protocol;
   const [event] = events;
   if (event?.type === 'delivered' && events.length > 1) {

@@ -10,7 +10,7 @@ import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import { viewerOf, type Lazy } from '../../platform/browser/lazy.svelte.ts';
 import type { StoredBody } from '../library/stored-session.ts';
-import { puzzleOf, replayFor } from './plan-game.ts';
+import { puzzleIdOfGame, replayPartForGame } from './plan-game.ts';
 import type { ReplayProtocol } from './replay-part.ts';
 
 export interface FullSession {
@@ -30,7 +30,7 @@ export interface OwnSession {
 
 export type Session = FullSession | OwnSession;
 
-export type Opened<S extends Session = Session> =
+export type OpenSessionResult<S extends Session = Session> =
   | { readonly ok: true; readonly session: S }
   | { readonly ok: false; readonly flaw: RecordError };
 
@@ -42,29 +42,29 @@ export type ReplayProtocols = readonly {
 }[];
 
 /** Loads the session's protocol, and then reads the session. */
-export async function openSession(protocols: ReplayProtocols, body: StoredBody): Promise<Opened> {
+export async function openSession(protocols: ReplayProtocols, body: StoredBody): Promise<OpenSessionResult> {
   if (body.kind === 'record') return openRecord(protocols, body.text);
   const protocol = await viewerOf(protocolIn(protocols, body.log.header)).load();
   return { ok: true, session: { kind: 'own', protocol, log: body.log } };
 }
 
 /** Like `openSession`, for the text of a whole record. */
-export async function openRecord(protocols: ReplayProtocols, text: string): Promise<Opened<FullSession>> {
+export async function openRecord(protocols: ReplayProtocols, text: string): Promise<OpenSessionResult<FullSession>> {
   const named = protocolOfRecord(protocols, text);
   if (named === undefined) return sessionFrom([], text);
   const opened = sessionFrom([await viewerOf(named).load()], text);
   // Only the full protocol has the puzzles, and can tell what is wrong with a puzzle's plan.
-  const isPuzzle = opened.ok && puzzleOf(named.outline, opened.session.record.header) !== undefined;
+  const isPuzzle = opened.ok && puzzleIdOfGame(named.outline, opened.session.record.header) !== undefined;
   return isPuzzle ? sessionFrom([await named.full.load()], text) : opened;
 }
 
 /** Like `openRecord`, for a caller that has loaded the protocol already. */
-export function sessionFrom(protocols: readonly ReplayProtocol[], text: string): Opened<FullSession> {
+export function sessionFrom(protocols: readonly ReplayProtocol[], text: string): OpenSessionResult<FullSession> {
   const read = readRecord(protocols, text);
   if (!read.ok) return read;
   const { record } = read;
   const protocol = protocolIn(protocols, record.header);
-  const index = replayFor(protocol, record.header).index(record);
+  const index = replayPartForGame(protocol, record.header).index(record);
   return { ok: true, session: { kind: 'record', protocol, text, record, index } };
 }
 

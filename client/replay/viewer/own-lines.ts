@@ -7,10 +7,10 @@ import { isFramed } from '../../platform/browser/base.ts';
 import { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { savedLines, saveLines } from '../library/saved-lines.ts';
-import type { Analysis } from './analysis.svelte.ts';
+import type { GameAnalysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 
-export const packing = new Lazy(async () => ({ default: await import('../library/packing.ts') }));
+export const lazyPacking = new Lazy(async () => ({ default: await import('../library/packing.ts') }));
 
 export const sideLinesOf = (games: readonly ReplayedGame[]): readonly SideLine[] =>
   games.flatMap(({ side }) => side?.line ?? []);
@@ -30,7 +30,7 @@ function saved(played: ReplayedGame): readonly SideLine[] {
   return savedLines(keyOf(played))
     .split('~')
     .flatMap((packed) => {
-      const lines = packing.value?.unpack(packed);
+      const lines = lazyPacking.value?.unpackFragment(packed);
       return lines?.ok && Array.isArray(lines.value) ? lines.value.filter(isSideLine) : [];
     });
 }
@@ -38,10 +38,10 @@ function saved(played: ReplayedGame): readonly SideLine[] {
 export const hasOwnLines = (played: ReplayedGame): boolean => savedLines(keyOf(played)) !== '';
 
 /**
- * The saved lines that aren't `shown` already. It needs `packing` to have loaded. Lines that don't fit this game are
+ * The saved lines that aren't `shown` already. It needs `lazyPacking` to have loaded. Lines that don't fit this game are
  * skipped, since another game with the same id may have saved them.
  */
-export function ownLines(played: ReplayedGame, shown: readonly ReplayedGame[]): readonly ReplayedGame[] {
+export function loadOwnLines(played: ReplayedGame, shown: readonly ReplayedGame[]): readonly ReplayedGame[] {
   const known = sideLinesOf(shown);
   return saved(played).flatMap((line) => (known.some((one) => isSame(one, line)) ? [] : (played.along(line) ?? [])));
 }
@@ -66,17 +66,17 @@ async function saveChange(
   before: readonly ReplayedGame[],
   after: readonly ReplayedGame[],
 ): Promise<void> {
-  const { pack } = packing.value ?? (await packing.load());
-  const packs = withChange(saved(played), sideLinesOf(before), sideLinesOf(after)).map((line) => pack([line]));
+  const { packFragment } = lazyPacking.value ?? (await lazyPacking.load());
+  const packs = withChange(saved(played), sideLinesOf(before), sideLinesOf(after)).map((line) => packFragment([line]));
   if (packs.includes(null)) throw new Error('A side line is too long.');
   saveLines(keyOf(played), [...new Set(packs)].join('~'));
 }
 
 /** Saves the reader's changes. With `loads`, it also loads the saved lines, for a page that doesn't use `keepAddress`. */
-export function keepOwnLines(analysis: Analysis, loads: boolean): void {
+export function syncOwnLines(analysis: GameAnalysis, loads: boolean): void {
   const { played } = analysis;
-  const load = (): void => analysis.adopt([...analysis.lines, ...ownLines(played, analysis.lines)]);
-  if (loads && hasOwnLines(played)) packing.load().then(load, () => undefined);
+  const load = (): void => analysis.adopt([...analysis.lines, ...loadOwnLines(played, analysis.lines)]);
+  if (loads && hasOwnLines(played)) lazyPacking.load().then(load, () => undefined);
   analysis.onchange = (before, after) => {
     saveChange(played, before, after).catch(() => (analysis.error = m.line_unsaved));
   };

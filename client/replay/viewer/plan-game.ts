@@ -5,21 +5,21 @@
 import { findItem } from '../../../shared/learning/course/course.ts';
 import type { BaseHeader } from '../../../shared/engine/game/header.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
-import { replayOf, type ReplayPart, type ReplayProtocol } from './replay-part.ts';
+import { replayPartOf, type ReplayPart, type ReplayProtocol } from './replay-part.ts';
 
 type Named = Pick<BaseHeader, 'id'>;
 
-export const puzzleOf = ({ puzzles }: Outline, { id }: Named): string | undefined =>
+export const puzzleIdOfGame = ({ puzzles }: Outline, { id }: Named): string | undefined =>
   puzzles?.find((one) => id === `puzzle-${one}`);
 
 export const followsPlan = (outline: Outline, header: Named): boolean =>
-  puzzleOf(outline, header) !== undefined || header.id === 'sandbox' || findItem(header.id)?.kind === 'workshop';
+  puzzleIdOfGame(outline, header) !== undefined || header.id === 'sandbox' || findItem(header.id)?.kind === 'workshop';
 
 /** The protocol's `ReplayPart` for this game. If the game follows a plan, it describes what happened and blames nobody. */
-export function replayFor(protocol: ReplayProtocol, header: Named): ReplayPart {
-  const part = replayOf(protocol);
+export function replayPartForGame(protocol: ReplayProtocol, header: Named): ReplayPart {
+  const part = replayPartOf(protocol);
   if (!followsPlan(protocol.outline, header)) return part;
-  const puzzle = puzzleOf(protocol.outline, header);
+  const puzzle = puzzleIdOfGame(protocol.outline, header);
   return {
     ...part,
     index(record) {

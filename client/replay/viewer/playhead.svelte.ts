@@ -4,7 +4,7 @@ import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import { adjacentStop } from '../../../shared/engine/replay/steps.ts';
 
 /** Playback speeds, as multiples of the original speed. */
-export const SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
+export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
 
 /** The longest wait for the next event, in milliseconds of game time. The diagram folds time in the same way. */
 const LONGEST_WAIT = 8000;
@@ -98,8 +98,8 @@ export class Playhead {
 
   /** Selects the next faster or slower speed. */
   changeSpeed(by: 1 | -1): void {
-    const at = SPEEDS.findIndex((speed) => speed >= this.speed);
-    this.speed = SPEEDS[at + by] ?? this.speed;
+    const at = PLAYBACK_SPEEDS.findIndex((speed) => speed >= this.speed);
+    this.speed = PLAYBACK_SPEEDS[at + by] ?? this.speed;
   }
 
   #goTo(count: number, moment?: number): void {

@@ -13,7 +13,7 @@ interface Source {
   readonly cast: NamedCast;
 }
 
-export class Position {
+export class ReplayPosition {
   readonly #read: () => Source;
 
   constructor(read: () => Source) {

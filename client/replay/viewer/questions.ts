@@ -6,7 +6,7 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
 import { partiesTo } from '../../ui/words/vanguard.ts';
-import type { ReplayedGame, Side } from './game.svelte.ts';
+import type { ReplayedGame, SideLineOfGame } from './game.svelte.ts';
 
 export type Fate = 'deliver' | 'capture' | 'copy';
 
@@ -27,7 +27,7 @@ export function letterQuestion(fate: Fate, letter: Letter, game: ReplayedGame, c
 const unstamped = (event: RecordEvent): string => JSON.stringify({ ...event, seq: 0 });
 
 /** A side line stores only events, so its question is derived from the first event that differs from the game as played. */
-export function questionOf({ played, line }: Side, cast: NamedCast): string {
+export function sideLineQuestion({ played, line }: SideLineOfGame, cast: NamedCast): string {
   if (played.session.kind !== 'record') return '';
   const { events } = played.session.record;
   const known = new Set(events.slice(line.from).map(unstamped));

@@ -6,10 +6,10 @@ import type { Verdict } from '../../../shared/engine/game/verdict.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
-import type { Analyser } from './analysis.svelte.ts';
+import type { SideLineAnalyser } from './analysis.svelte.ts';
 import type { Session } from './open-session.ts';
 
-export interface TableProps<I = SessionIndex, V = Verdict, A = Account> {
+export interface ReplayTableProps<I = SessionIndex, V = Verdict, A = Account> {
   readonly index: I;
   readonly verdict: V;
   readonly account: A;
@@ -26,11 +26,11 @@ export interface TableProps<I = SessionIndex, V = Verdict, A = Account> {
 
 export interface ReplayPanels {
   /** A table that is drawn in the board's valley. */
-  readonly Table?: Component<TableProps>;
+  readonly Table?: Component<ReplayTableProps>;
   /** The pseudocode of the move on screen, and what else holds that the board doesn't show. */
   readonly facts?: () => Promise<{ readonly default: Component<{ index: SessionIndex; seq: number }> }>;
   /** Undefined if a reader can make no moves in such a game. */
-  readonly analyser?: (setting: Setting) => Lazy<Analyser> | undefined;
+  readonly analyser?: (setting: Setting) => Lazy<SideLineAnalyser> | undefined;
   /** Plays live from the moment on screen, or retries an own log's mistakes. `id` is null outside the library. */
   readonly PlayLive?: Component<{ session: Session; id: string | null }>;
 }

@@ -33,14 +33,14 @@ export interface Stop {
 }
 
 /** A stretch of the timeline, from the event `seq` to the next phase. */
-export interface Phase {
+export interface TimelinePhase {
   readonly seq: number;
   readonly look: 'open' | 'chosen' | 'known' | 'broken';
   readonly words: () => string;
 }
 
 /** What the board shows under a seat's name: its notebook, or how far its round has come. */
-export interface Standing extends LetterFace {
+export interface SeatCard extends LetterFace {
   /** Says what the detail is, if the title doesn't. */
   readonly label?: string;
   /** `chosen`: a majority has accepted the detail under one number. `conflict`: so has another value. `blank`: nothing written. */
@@ -64,9 +64,9 @@ export interface ReplayPart {
   /** What is wrong with a puzzle's plan, in the puzzle's own words. */
   puzzleFault?(id: string): readonly string[];
   /** How the game stood, for the timeline. */
-  phases(index: SessionIndex, account: Account): readonly Phase[];
+  phases(index: SessionIndex, account: Account): readonly TimelinePhase[];
   /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
-  standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
+  standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard | null;
 
   /** What a player does by sending a letter, in plain words. `earlier` lists the letters that they sent before it. */
   moveWords?(
@@ -98,7 +98,7 @@ export interface ReplayProtocol extends Protocol, DiagramProtocol {
 }
 
 /** A protocol's part, with plain defaults for whatever it leaves out. */
-export function replayOf(protocol: ReplayProtocol): ReplayPart {
+export function replayPartOf(protocol: ReplayProtocol): ReplayPart {
   return {
     index: (record) => indexRecord(protocol, record, diagramPartOf(protocol).notation),
     account: (verdict, index) => defaultAccount(verdict, protocol.stars(verdict), index),

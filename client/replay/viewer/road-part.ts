@@ -43,7 +43,7 @@ export interface RoadPart {
   }>;
 }
 
-export function eventsAt<Event extends { readonly type: string }>(
+export function fortEventsIn<Event extends { readonly type: string }>(
   road: RoadPart,
   events: readonly Event[],
   fort: number,

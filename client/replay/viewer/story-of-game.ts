@@ -3,12 +3,12 @@ import type { PlayerHeader } from '../../../shared/engine/game/header.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import type { Playable, ThumbnailProps } from '../../protocol.ts';
 import { sessionFrom } from './open-session.ts';
-import { replayFor } from './plan-game.ts';
+import { replayPartForGame } from './plan-game.ts';
 import type { Story } from './story.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
 import type { StoredSession } from '../library/stored-session.ts';
 
-export interface Told extends Partial<ThumbnailProps> {
+export interface PastGameStory extends Partial<ThumbnailProps> {
   /** Reads the current language. Missing if the game has no verdict. */
   readonly story?: () => Story;
 }
@@ -16,7 +16,10 @@ export interface Told extends Partial<ThumbnailProps> {
 /** Judging a record of more characters would hold up the list, so its card shows only the stored outcome. */
 const LONGEST = 1 << 18;
 
-export async function storyOfGame(protocols: readonly Playable[], { card, body }: StoredSession): Promise<Told> {
+export async function storyOfGame(
+  protocols: readonly Playable[],
+  { card, body }: StoredSession,
+): Promise<PastGameStory> {
   const { cast, full } = protocolIn(protocols, card);
   const protocol = await full.load();
   const opened = body.kind === 'record' && body.text.length <= LONGEST ? sessionFrom([protocol], body.text) : null;
@@ -24,7 +27,7 @@ export async function storyOfGame(protocols: readonly Playable[], { card, body }
   const own = body.kind === 'own' ? { game: { log: body.log } } : {};
   const verdict = body.kind === 'own' ? body.verdict?.verdict : session && protocol.judge(session.record);
   if (!verdict) return own;
-  const part = replayFor(protocol, { id: verdict.record });
+  const part = replayPartForGame(protocol, { id: verdict.record });
   const index = session?.index ?? null;
   const header = body.kind === 'own' ? body.log.header : (index?.header as PlayerHeader | undefined);
   const plain = header !== undefined && cast.isPlain?.(header) === true;

@@ -10,7 +10,7 @@ import type { Headline } from '../../ui/words/protocol-words.ts';
 import { listed } from '../../ui/words/text.ts';
 
 /** A turning point. The board shows the game as it stood after the event `seq`. */
-export interface Beat {
+export interface StoryBeat {
   readonly seq: number;
   readonly words: string;
   /** Whom it is about. */
@@ -20,7 +20,7 @@ export interface Beat {
   readonly tone?: 'chosen' | 'known' | 'warning' | 'captured';
 }
 
-export interface Credit {
+export interface PlayerCredit {
   readonly seat: Seat;
   readonly who: string;
   readonly isOwn: boolean;
@@ -29,7 +29,7 @@ export interface Credit {
 }
 
 /** One of the verdict's facts, such as what was chosen. */
-export interface Fact {
+export interface VerdictFact {
   readonly label: string;
   readonly lines: readonly {
     readonly who?: Violation['by'];
@@ -41,7 +41,7 @@ export interface Fact {
 }
 
 /** The moves in which one player departed from one rule in the same way. */
-export interface Charge {
+export interface RuleCharge {
   readonly kind: 'mistake' | 'safe' | 'rain';
   readonly words: string;
   /** Who made these moves. */
@@ -72,14 +72,14 @@ export interface Story {
   /** The outcome in the terms of a puzzle's goal. */
   readonly outcome: string;
   readonly cause: readonly string[];
-  readonly beats: readonly Beat[];
+  readonly beats: readonly StoryBeat[];
   /** What the armies do at dawn, as a caption and on the board. Both are null if the game stopped before that. */
   readonly charge: string | null;
   readonly battle: DawnBattle | null;
   readonly stars: Readonly<Record<keyof Stars, Star>>;
-  readonly credits: readonly Credit[];
-  readonly facts: readonly Fact[];
-  readonly charges: readonly Charge[];
+  readonly credits: readonly PlayerCredit[];
+  readonly facts: readonly VerdictFact[];
+  readonly charges: readonly RuleCharge[];
   /** What the reader could know. */
   readonly insight: string | null;
   /** `broken`: safety failed. `lucky`: the armies attacked together, but not at a time that was chosen. */
@@ -107,17 +107,17 @@ export interface Reader {
   readonly moment?: (seq: number) => string;
 }
 
-export function toneOf({ outcome, stars }: Account, won: boolean, isParted = false): Pick<Headline, 'tone'> {
+export function headlineTone({ outcome, stars }: Account, won: boolean, isParted = false): Pick<Headline, 'tone'> {
   if (outcome === 'broken' || isParted) return { tone: 'broken' };
   if (won) return stars.clean && stars.together ? {} : { tone: 'flawed' };
   return stars.clean ? {} : { tone: 'mistaken' };
 }
 
-export const countMistakes = (charges: readonly Charge[]): number =>
+export const countMistakes = (charges: readonly RuleCharge[]): number =>
   charges.reduce((count, { kind, seqs }) => count + (kind === 'mistake' ? seqs.length : 0), 0);
 
 /** The red army's commander wins whenever the armies don't. */
-export function asRed(story: Story): Story {
+export function storyForRedArmy(story: Story): Story {
   const { headline, cause, upset, catches } = story;
   // A game that was stopped has no winner.
   if (headline.won === null) return story;

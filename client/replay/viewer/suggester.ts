@@ -13,7 +13,7 @@ import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 import type { NamedCast } from '../../ui/words/named-cast.ts';
 import type { ReplayedGame } from './game.svelte.ts';
 import type { MoveLine } from './moves.ts';
-import { questionOf } from './questions.ts';
+import { sideLineQuestion } from './questions.ts';
 
 /** An action in place of what happened after an event. */
 export interface Alternative {
@@ -22,7 +22,7 @@ export interface Alternative {
 }
 
 /** The engine functions that are needed to answer a "What if?" question. */
-export interface Engine {
+export interface WhatIfEngine {
   /** The game's events after an action at the event `seq`, or why it is impossible. */
   playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
   /** What could have gone otherwise in the move that consists of these events. */
@@ -32,8 +32,8 @@ export interface Engine {
 }
 
 /** The events of a game in which one action is changed, and correct players play the rest. */
-export function answerTo(
-  analyser: Engine,
+export function playWhatIf(
+  analyser: WhatIfEngine,
   record: SessionRecord,
   after: number,
   action: Action | null,
@@ -58,13 +58,13 @@ const [OFFERED, SEARCHED] = [3, 24];
 const LONGEST = 1000;
 
 /** Finds questions about a game as played, by trying them. */
-export class Suggester {
+export class WhatIfSuggester {
   readonly #played: ReplayedGame;
   readonly #record: SessionRecord;
-  readonly #analyser: Lazy<Engine> | undefined;
+  readonly #analyser: Lazy<WhatIfEngine> | undefined;
   readonly #trials = new Map<MoveLine, readonly Trial[]>();
 
-  constructor(played: ReplayedGame, record: SessionRecord, analyser: Lazy<Engine> | undefined) {
+  constructor(played: ReplayedGame, record: SessionRecord, analyser: Lazy<WhatIfEngine> | undefined) {
     this.#played = played;
     this.#record = record;
     this.#analyser = record.events.length <= LONGEST ? analyser : undefined;
@@ -76,7 +76,7 @@ export class Suggester {
     const now = this.#played.lines('all')[move]?.last ?? 0;
     const revealsMore = ({ from, corrects = [] }: SideLine): boolean => veiled && Math.max(from, ...corrects) > now;
     for await (const line of this.#candidates(move, veiled)) {
-      const question = line && !revealsMore(line) && questionOf({ played: this.#played, line }, cast);
+      const question = line && !revealsMore(line) && sideLineQuestion({ played: this.#played, line }, cast);
       if (line && question && !found.has(question)) found.set(question, line);
       yield [...found.values()];
       if (found.size === OFFERED) return;
@@ -112,16 +112,16 @@ export class Suggester {
   }
 
   /** A battle ends as soon as the armies disagree, so the corrected game may still have to be played to its end. */
-  #correction(mistake: number, analyser: Engine | undefined): SideLine | null {
+  #correction(mistake: number, analyser: WhatIfEngine | undefined): SideLine | null {
     const line = this.#played.correctionOf(mistake);
     const events = line && analyser?.playOn(recordOfLine(this.#record, line), Infinity, { type: 'finish' });
     return Array.isArray(events) ? { ...line, ...sideLineOf(this.#record, events) } : line;
   }
 
-  #try(move: MoveLine, analyser: Engine): readonly Trial[] {
+  #try(move: MoveLine, analyser: WhatIfEngine): readonly Trial[] {
     const record = this.#record;
     const play = (after: number, action: Action | null) => {
-      const events = answerTo(analyser, record, after, action);
+      const events = playWhatIf(analyser, record, after, action);
       return typeof events === 'function' ? null : { events, gist: analyser.gist({ ...record, events }) };
     };
     let usual: readonly (string | undefined)[] | undefined;

@@ -5,11 +5,11 @@
 import { untrack } from 'svelte';
 import { isSideLine } from '../../../shared/engine/replay/side-line.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { provideMoment } from '../library/on-screen.ts';
-import { gameAt, hashWith, linesIn, placeIn, searchWith } from './address.ts';
-import type { Analysis } from './analysis.svelte.ts';
+import { provideShownMoment } from '../library/on-screen.ts';
+import { gameAddressOf, hashWithLines, packedLinesIn, replayPlaceIn, searchWith } from './address.ts';
+import type { GameAnalysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';
-import { hasOwnLines, ownLines, packing, sideLinesOf } from './own-lines.ts';
+import { hasOwnLines, loadOwnLines, lazyPacking, sideLinesOf } from './own-lines.ts';
 import type { Viewpoint } from './track.ts';
 
 /** The debounce for URL updates. On each change the browser looks up the page's icon again, and it refuses too many changes. */
@@ -19,8 +19,8 @@ const MOVES_MS = 2000;
 const MOST_COPIED = 2000;
 
 /** Runs while the calling component is mounted. `isReading` is true while the address's lines are being unpacked. */
-export function keepAddress(
-  analysis: Analysis,
+export function syncAddress(
+  analysis: GameAnalysis,
   viewpoint: () => Viewpoint,
   view: (as: Viewpoint) => void,
 ): { readonly isReading: boolean } {
@@ -33,25 +33,25 @@ export function keepAddress(
   let behind = 0;
   let isMounted = true;
   const { played } = analysis;
-  const own = gameAt(location);
-  const isHere = (): boolean => isMounted && gameAt(location) === own;
+  const own = gameAddressOf(location);
+  const isHere = (): boolean => isMounted && gameAddressOf(location) === own;
 
   async function read(): Promise<void> {
     if (!isHere()) return;
     const { search, hash } = location;
     // eslint-disable-next-line svelte/prefer-svelte-reactivity -- It is only read.
     const query = new URLSearchParams(search);
-    if (packing.value === undefined && (linesIn(hash) !== '' || hasOwnLines(played))) {
+    if (lazyPacking.value === undefined && (packedLinesIn(hash) !== '' || hasOwnLines(played))) {
       status.isReading = true;
-      await packing.load().catch(() => undefined);
+      await lazyPacking.load().catch(() => undefined);
       status.isReading = false;
     }
-    const linked = linesIn(hash) === '' ? [] : unpackLines(played, linesIn(hash));
+    const linked = packedLinesIn(hash) === '' ? [] : unpackLines(played, packedLinesIn(hash));
     const shown = linked?.[Number(query.get('line')) - 1];
     ofLink = linked ?? [];
-    analysis.restore([...ofLink, ...ownLines(played, ofLink)], shown);
+    analysis.restore([...ofLink, ...loadOwnLines(played, ofLink)], shown);
     standIns = linked === null ? analysis.lines : null;
-    const { seq, as } = placeIn(search, analysis.game.session);
+    const { seq, as } = replayPlaceIn(search, analysis.game.session);
     view(as);
     analysis.hidesFuture = query.has('hide');
     if (analysis.hidesFuture) analysis.isAsking = false;
@@ -64,11 +64,11 @@ export function keepAddress(
     session.kind === 'record' &&
     !played.isOpen &&
     session.record.events.length <= MOST_COPIED &&
-    hashWith(location.hash, '') === '';
+    hashWithLines(location.hash, '') === '';
   let copier = $state.raw<typeof import('../library/share/lasting-link.ts')>();
   const copy = $derived(
     session.kind === 'record'
-      ? copier?.copyOf(session.protocol, { played: session.record, line: analysis.game.side?.line ?? null })
+      ? copier?.packedGameCopy(session.protocol, { played: session.record, line: analysis.game.side?.line ?? null })
       : undefined,
   );
 
@@ -81,17 +81,17 @@ export function keepAddress(
   async function write(): Promise<void> {
     timer = null;
     if (isCopied && copier === undefined) addCopy().catch(() => undefined);
-    if (analysis.lines.length > 0 && packing.value === undefined) await packing.load();
+    if (analysis.lines.length > 0 && lazyPacking.value === undefined) await lazyPacking.load();
     const { lines, game, head, hidesFuture } = analysis;
     if (status.isReading || lines === standIns || !isHere()) return;
     // If they don't all fit, a reload finds the others in the browser's storage.
     const withLink = lines.filter((one) => one === game || ofLink.includes(one));
     for (const some of [lines, withLink, lines.filter((one) => one === game)]) {
-      const packed = some.length === 0 ? '' : packing.value?.packLines(sideLinesOf(some));
+      const packed = some.length === 0 ? '' : lazyPacking.value?.packLines(sideLinesOf(some));
       if (typeof packed !== 'string') continue;
       const { pathname, search, hash } = location;
       const place = { seq: head.seq, as: viewpoint(), line: some.indexOf(game) + 1, hidesFuture };
-      const wanted = searchWith(search, place) + hashWith(hash, packed, copy);
+      const wanted = searchWith(search, place) + hashWithLines(hash, packed, copy);
       if (wanted !== search + hash) history.replaceState(history.state, '', pathname + wanted);
       return;
     }
@@ -100,7 +100,7 @@ export function keepAddress(
   /** Without the network, the packer may not load. The next change tries again. */
   const save = (): void => void write().catch(() => undefined);
 
-  provideMoment(() => ({ seq: analysis.head.seq, hidesFuture: analysis.hidesFuture }));
+  provideShownMoment(() => ({ seq: analysis.head.seq, hidesFuture: analysis.hidesFuture }));
   untrack(() => void read());
   $effect(() => {
     void [analysis.head.seq, analysis.hidesFuture, viewpoint()];
@@ -112,7 +112,7 @@ export function keepAddress(
   });
   // Save side lines at once, so that a reload straight after a move doesn't lose it.
   $effect(() => {
-    if (analysis.game.side !== null || analysis.lines.length > 0 || linesIn(location.hash) !== '') untrack(save);
+    if (analysis.game.side !== null || analysis.lines.length > 0 || packedLinesIn(location.hash) !== '') untrack(save);
   });
   $effect(() => {
     const obey = (): void => void read();
@@ -127,9 +127,10 @@ export function keepAddress(
 
 /** Null if any of the packed lines isn't a valid side line of this game. */
 function unpackLines(played: ReplayedGame, packed: string): readonly ReplayedGame[] | null {
-  if (packing.value === undefined) return null;
-  const unpacked = packing.value.unpack(packed);
-  if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value.length > packing.value.MOST_LINES) return null;
+  if (lazyPacking.value === undefined) return null;
+  const unpacked = lazyPacking.value.unpack(packed);
+  if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value.length > lazyPacking.value.MOST_LINES)
+    return null;
   const lines = unpacked.value.map((line) => (isSideLine(line) ? played.along(line) : null));
   return lines.every((line) => line !== null) ? lines : null;
 }

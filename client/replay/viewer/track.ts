@@ -31,7 +31,7 @@ export interface Track {
 
 type Find = (id: string) => Letter | null;
 
-export function trackOfAll({ words }: ReplayProtocol, { events, seqs, drawing, seen }: SessionIndex): Track {
+export function trackOfRecord({ words }: ReplayProtocol, { events, seqs, drawing, seen }: SessionIndex): Track {
   const find: Find = (id) => drawing.posted.get(id)?.letter ?? null;
   const seating = seatingTime(seen);
   return {
@@ -44,7 +44,7 @@ export function trackOfAll({ words }: ReplayProtocol, { events, seqs, drawing, s
     words: (seq, cast) => {
       // Events added to a record without messengers come after the original event with the same seq.
       const event = events[binarySearch(events, (each) => each.seq >= seq)];
-      return event === undefined ? '' : wordsOf({ ...words, cast }, event, find, seating);
+      return event === undefined ? '' : anyEventWords({ ...words, cast }, event, find, seating);
     },
   };
 }
@@ -52,7 +52,7 @@ export function trackOfAll({ words }: ReplayProtocol, { events, seqs, drawing, s
 /** A scene's prompts and questions are in a player's log, but are not part of the game. */
 const ASIDES: ReadonlySet<string> = new Set(['narrated', 'cued', 'chose']);
 
-export function trackOfOne({ words, replay }: ReplayProtocol, log: Perspective): Track {
+export function trackOfSeat({ words, replay }: ReplayProtocol, log: Perspective): Track {
   const { seat, events } = log;
   const numbered = events.flatMap((event, i) => (ASIDES.has(event.type) ? [] : [{ ...event, seq: log.seqs[i] ?? 0 }]));
   const seqs = numbered.map(({ seq }) => seq);
@@ -77,13 +77,13 @@ export function trackOfOne({ words, replay }: ReplayProtocol, log: Perspective):
       const at = countUpTo(seqs, seq) - 1;
       const [own, event] = [numbered[at], whole[at]];
       if (own === undefined || event === undefined) return '';
-      return replay?.ownWords?.(own) ?? wordsOf({ ...words, cast }, event, find);
+      return replay?.ownWords?.(own) ?? anyEventWords({ ...words, cast }, event, find);
     },
   };
 }
 
 /** Describes every event, including minor events that lists leave out. */
-export function wordsOf(words: Words, event: GameEvent, find: Find, seating?: number): string {
+export function anyEventWords(words: Words, event: GameEvent, find: Find, seating?: number): string {
   const listed = eventWords(words, event, find, seating);
   if (listed !== null) return listed;
   if (event.type === 'seated') return m.replay_event_seated({ who: words.cast.label(event.seat) });

@@ -14,7 +14,7 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleWords } from '../../ui/words/by-id.ts';
 import type { Words } from '../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../ui/words/text.ts';
-import type { Beat, Charge, Credit, Reader, Story } from './story.ts';
+import type { StoryBeat, RuleCharge, PlayerCredit, Reader, Story } from './story.ts';
 
 /** A star's reason names this many kinds of mistake. The verdict has them all. */
 const NAMED_MISTAKES = 3;
@@ -31,7 +31,7 @@ export function isOwnMove(account: Pick<Account, 'seatings'>, move: Move): boole
  * Names the player who had a seat at an event. A bot that covered for a person isn't given that person's name. `isOwn`:
  * it was the reader.
  */
-export function moverOf(
+export function moverNameAt(
   account: Pick<Account, 'seatings' | 'prelude'>,
   { cast, seat: own, people }: Reader,
   by: Violation['by'],
@@ -54,10 +54,10 @@ export function moverOf(
 }
 
 /** Sentences are in the past tense, so that "you" fits wherever a name does. */
-export function voiceOf<L extends Letter>(account: Account, reader: Reader, label: (letter: L) => string) {
+export function storyPhrases<L extends Letter>(account: Account, reader: Reader, label: (letter: L) => string) {
   const { cast, seat, red = null } = reader;
   function who(by: Violation['by'], seq: number): string {
-    const { name, isOwn } = moverOf(account, reader, by, seq);
+    const { name, isOwn } = moverNameAt(account, reader, by, seq);
     return isOwn && by === seat && (reader.isAddressed === true || name === cast.seat(by)) ? m.valley_you() : name;
   }
   // A person who commands the red army gets no credit for what the valley did.
@@ -85,7 +85,7 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
     }
   }
 
-  function hitchBeat(one: Hitch<L>): Pick<Beat, 'words' | 'seats' | 'tone'> {
+  function hitchBeat(one: Hitch<L>): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
     const { type, letter } = one;
     return {
       words: hitch(one, true),
@@ -94,12 +94,12 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
     };
   }
 
-  /** Groups the moves that are described in the same words into one `Charge`. */
+  /** Groups the moves that are described in the same words into one `RuleCharge`. */
   function chargesOf<V extends Violation & Partial<Mistake>>(
-    kind: Charge['kind'],
+    kind: RuleCharge['kind'],
     violations: readonly V[],
     say: (violation: V) => string,
-  ): readonly Charge[] {
+  ): readonly RuleCharge[] {
     const blamed = new Set(blamedMovesIn(account).map(({ seq }) => seq));
     const groups = new Map<string, { readonly words: string; readonly first: V; readonly all: V[] }>();
     for (const first of violations) {
@@ -111,8 +111,8 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
     }
     return [...groups.values()].map(({ words, first: { by, seq, rule, severity }, all }) => ({
       ...{ kind, words, rule, severity },
-      who: moverOf(account, reader, by, seq).name,
-      isOwn: kind !== 'rain' && moverOf(account, reader, by, seq).isOwn,
+      who: moverNameAt(account, reader, by, seq).name,
+      isOwn: kind !== 'rain' && moverNameAt(account, reader, by, seq).isOwn,
       seqs: all.map((one) => one.seq),
       sequels: [...new Set(all.flatMap(({ sequels = [] }) => sequels.map((one) => one.rule)))].filter(
         (id) => id !== rule,
@@ -154,8 +154,8 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
   }
 
   /** One line for each player: the reader first, and people before bots. */
-  function credits<D extends Move>(deeds: readonly D[], say: (deed: D) => string): readonly Credit[] {
-    const made = deeds.map((deed) => ({ deed, ...moverOf(account, reader, deed.seat, deed.seq) }));
+  function credits<D extends Move>(deeds: readonly D[], say: (deed: D) => string): readonly PlayerCredit[] {
+    const made = deeds.map((deed) => ({ deed, ...moverNameAt(account, reader, deed.seat, deed.seq) }));
     const rank = ({ deed, name, isOwn }: (typeof made)[number]): number =>
       isOwn ? 0 : seatingAt(account, deed)?.player === null || name === cast.seat(deed.seat) ? 2 : 1;
     const players = new Map(made.map((one) => [`${one.deed.seat} ${one.name}`, one]));
@@ -184,11 +184,11 @@ export function voiceOf<L extends Letter>(account: Account, reader: Reader, labe
   return { who, all, charged, broke, rained, captor, raided, hitch, hitchBeat, common, credits, blame };
 }
 
-export type Voice<L extends Letter> = ReturnType<typeof voiceOf<L>>;
+export type StoryPhrases<L extends Letter> = ReturnType<typeof storyPhrases<L>>;
 
 /** The story of a protocol that tells none of its own: the outcome, and who broke which rule. */
 export function plainStory(account: Account, reader: Reader, words: Words): Story {
-  const voice = voiceOf(account, reader, words.kind);
+  const voice = storyPhrases(account, reader, words.kind);
   const { won, outcome } = account;
   const result = won ? m.outcome_decided() : outcome === 'broken' ? m.quadrant_fatal() : m.outcome_undecided();
   const miss = m.dawn_sentence({ words: result });

@@ -7,8 +7,8 @@ import { rememberOwnClass } from '../../../client/platform/net/instructor-creden
 import { classCredentials } from '../../../client/platform/net/student-credentials.ts';
 import * as worker from '../../../client/replay/judge/judge-in-worker.ts';
 import { library } from '../../../client/replay/library/library.ts';
-import { keepOwn, keepRecord } from '../../../client/replay/library/store-session.ts';
-import { findWhole } from '../../../client/replay/library/whole-game.ts';
+import { storeOwnLog, storeRecord } from '../../../client/replay/library/store-session.ts';
+import { findFullestGame } from '../../../client/replay/library/whole-game.ts';
 import { judgeText } from '../../../shared/engine/judge/judge.ts';
 import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
@@ -25,9 +25,9 @@ function recordOf(id: string, header: object = {}, example = 'story-stubborn'): 
   return [JSON.stringify({ ...JSON.parse(first), id, ...header }), ...events].join('\n');
 }
 const unplayed = (id: string): string => `${recordOf(id).split('\n')[0]}\n{"seq":1,"at":0,"type":"ended"}\n`;
-const keep = (text: string, from: object = ROOM) => keepRecord(library, text, judgeText(PROTOCOLS, text), from);
+const keep = (text: string, from: object = ROOM) => storeRecord(library, text, judgeText(PROTOCOLS, text), from);
 const keepSeat = (id: string, seat: string, from: object = ROOM) =>
-  keepOwn(library, perspectiveOf(sessionOf(recordOf(id)).index, seat), null, [], from);
+  storeOwnLog(library, perspectiveOf(sessionOf(recordOf(id)).index, seat), null, [], from);
 
 const links = () => screen.queryAllByRole('link', { name: /^Replay/ }).map((link) => link.getAttribute('href'));
 const headings = (level: number) => screen.getAllByRole('heading', { level }).map(({ textContent }) => textContent);
@@ -160,7 +160,7 @@ describe('a class’s games', () => {
     await waitFor(() => expect(document.querySelectorAll('.rounds')).toHaveLength(2));
     expect(headings(2).slice(0, -1).sort()).toEqual(['Today, Systems, Homework 1', 'Today, Systems, Meeting 3']);
     expect(headings(3)).toContain('Room 2, battle 1');
-    expect(await findWhole(OFFERED, 'g2')).toMatchObject({ body: { text: recordOf('g2') }, isFetched: true });
+    expect(await findFullestGame(OFFERED, 'g2')).toMatchObject({ body: { text: recordOf('g2') }, isFetched: true });
     expect(await library.list()).toEqual([]);
   });
 

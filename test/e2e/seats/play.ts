@@ -6,7 +6,7 @@ import '../../../client/ui/styles/parts.css';
 import '../../../client/platform/i18n/preloaded.ts';
 import { fakeClock } from '../../../bench/support/fake-clock.ts';
 import { LivePlayerGame } from '../../../client/game/model/live-player-game.svelte.ts';
-import { RedGame } from '../../../client/game/model/red-army-game.svelte.ts';
+import { RedArmyGame } from '../../../client/game/model/red-army-game.svelte.ts';
 import RedTable from '../../../client/game/red-army/RedTable.svelte';
 import { language } from '../../../client/platform/i18n/language.svelte.ts';
 import MarchSeat from '../../../client/protocols/paxos/march/seat/Seat.svelte';
@@ -102,7 +102,7 @@ const GAMES = {
   },
   'the valley'(_, armies, dice) {
     const game = paxos('P1', { armies });
-    const [red, seenBy] = [new RedGame(), newRedactor(protocol, game.state.referee)];
+    const [red, seenBy] = [new RedArmyGame(), newRedactor(protocol, game.state.referee)];
     const model = { red, rule() {}, now: () => game.now, ends: null, lesson: null };
     const view = roomView({ seat: null, role: 'red', game: { header: game.play.header }, rest: { armies } });
     render(RedTable, { model, view });

@@ -8,7 +8,7 @@ import type { Credential } from '../../../platform/net/credentials.ts';
 import { askOnce } from '../../../platform/net/join-requests.ts';
 import { openSocket } from '../../../platform/net/open-socket.ts';
 import { withRetry } from '../../../platform/net/retry-when-busy.ts';
-import { TEMPORARY } from '../../../replay/library/room-games.ts';
+import { RETRYABLE_REFUSALS } from '../../../replay/library/room-games.ts';
 import type { Names } from '../../../ui/words/named-cast.ts';
 import { rosterNames } from '../../model/roster-names.ts';
 import { hidden } from '../../model/hidden.svelte.ts';
@@ -26,7 +26,7 @@ type Fetched = TeamReplay | 'unreachable' | null;
 /** How long to wait for the names before opening the replay without them. */
 const PATIENCE_MS = 5000;
 
-const failure = ({ code }: { readonly code: string }): Fetched => (TEMPORARY.has(code) ? 'unreachable' : null);
+const failure = ({ code }: { readonly code: string }): Fetched => (RETRYABLE_REFUSALS.has(code) ? 'unreachable' : null);
 
 export function fetchTeamReplay(desk: Credential, session: string): Promise<Fetched> {
   async function ask(connection: Connection): Promise<Fetched> {

@@ -12,7 +12,7 @@
   import Later from '../../../ui/parts/Later.svelte';
   import { pageProtocol, playableProtocols } from '../../../protocol.ts';
   import { openRecord, type FullSession } from '../../../replay/viewer/open-session.ts';
-  import { replayOf } from '../../../replay/viewer/replay-part.ts';
+  import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
   import { firstShot, partOfStory } from './shots.ts';
 
   /** The dawn of the night under discussion. It has seats and no names. A different game creates a new component. */
@@ -48,7 +48,7 @@
   <h1 class="hidden">{m.discuss_played()}</h1>
   <Later part={open}>
     {#snippet children({ session: { protocol, index }, verdict }: { session: FullSession; verdict: Verdict })}
-      {@const part = replayOf(protocol)}
+      {@const part = replayPartOf(protocol)}
       {@const account = part.account(verdict, index)}
       {@const whole = part.story(account, { cast })}
       {#snippet board(until: number, battle: DawnBattle | null)}

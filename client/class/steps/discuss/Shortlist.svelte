@@ -8,7 +8,7 @@
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DeskProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { replayOf } from '../../../replay/viewer/replay-part.ts';
+  import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
   import { namedCast } from '../../../ui/words/named-cast.ts';
   import { playedProtocols, type ClassProtocol } from '../../model/class-protocols.ts';
   import { offeredProtocols } from '../../../protocol.ts';
@@ -116,7 +116,7 @@
       {@const { question, origin, game } = chosen}
       <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
         {#if game !== null && !origin?.similar}
-          {@const part = replayOf(protocolIn(played, view.settings.room))}
+          {@const part = replayPartOf(protocolIn(played, view.settings.room))}
           {@const { outcome } = part.story(part.account(game.verdict, null), { cast: namedCast(protocol.cast) })}
           <p class="small muted">{outcome}</p>
         {/if}

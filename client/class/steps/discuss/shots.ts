@@ -5,7 +5,7 @@ import { trailsOf } from '../../../../shared/engine/replay/letter-trails.ts';
 import type { SessionIndex } from '../../../../shared/engine/replay/session-index.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
-import type { Beat, Story } from '../../../replay/viewer/story.ts';
+import type { StoryBeat, Story } from '../../../replay/viewer/story.ts';
 import { originWords } from '../../../ui/words/discussion.ts';
 import type { Words } from '../../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
@@ -32,7 +32,7 @@ export function partOfStory(
     trails.filter(({ sent }) => sent > from && sent <= to).map(({ letter }) => letter);
   const earlier = new Set(sentIn(0, seq).map(({ id }) => id));
 
-  function plain(beat: Beat): Beat {
+  function plain(beat: StoryBeat): StoryBeat {
     const letters = beat.letters.filter(({ id }) => earlier.has(id));
     if (beat.tone === 'captured') return { ...beat, letters };
     const all = (end: 'from' | 'to') => [...new Set(letters.map((letter) => letter[end]))].sort();
@@ -45,7 +45,7 @@ export function partOfStory(
   }
 
   /** The beat for picture `i`, taken at the matching point in the sequence of letters that the seat has sent and read. */
-  function ownBeat(i: number): Beat {
+  function ownBeat(i: number): StoryBeat {
     const own = trails
       .map(({ letter, sent, arrived = Infinity }) => ({ letter, at: letter.from === seat ? sent : arrived }))
       .filter(({ letter, at }) => [letter.from, letter.to].includes(seat) && at <= seq)
@@ -58,7 +58,7 @@ export function partOfStory(
     return plain({ seq: shown.at(-1)?.at ?? 0, words: '', seats: [], letters: shown.map(({ letter }) => letter) });
   }
 
-  function beatsOf(shot: FilmShot, i: number): readonly Beat[] {
+  function beatsOf(shot: FilmShot, i: number): readonly StoryBeat[] {
     if (shot === 'pause') {
       const arrivals = trails.filter(({ letter, arrived = Infinity }) => letter.to === seat && arrived <= seq);
       const latest = arrivals.toSorted((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0)).map(({ letter }) => letter);

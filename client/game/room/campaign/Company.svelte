@@ -5,7 +5,7 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
-  import { peopleIn } from '../../model/people.ts';
+  import { roomMembersOf } from '../../model/people.ts';
   import PlaceBadge from '../lobby/PlaceBadge.svelte';
 
   /** Each player's crest for the next night, with whether they are ready and their reaction. */
@@ -19,7 +19,7 @@
     sorry: ['😅', m.reaction_sorry],
   };
 
-  const people = $derived(peopleIn(view));
+  const people = $derived(roomMembersOf(view));
 </script>
 
 {#if people.length > 1}

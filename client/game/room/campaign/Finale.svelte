@@ -7,7 +7,7 @@
   import PinnedBar from '../PinnedBar.svelte';
   import Choice from '../../../ui/parts/Choice.svelte';
   import { formatGameTime } from '../../../ui/words/events.ts';
-  import { roomEditor } from '../settings/settings-editor.svelte.ts';
+  import { roomSettingsEditor } from '../settings/settings-editor.svelte.ts';
   import BestMarch from '../BestMarch.svelte';
   import ShareRoad from './ShareRoad.svelte';
   import ComingNight from './ComingNight.svelte';
@@ -15,9 +15,9 @@
   import NightTrack from '../NightTrack.svelte';
   import PlaceBadge from '../lobby/PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
-  import { conductOf, type NightConduct } from './conduct.ts';
+  import { fetchNightConduct, type NightConduct } from './conduct.ts';
   import { honoursOf } from './honours.ts';
-  import { marchSoFar, rankOf, STARS_A_NIGHT, totalStars } from './score.ts';
+  import { marchTotals, teamRankOf, STARS_A_NIGHT, totalStars } from './score.ts';
 
   /** The end of a campaign: the team's score and rank, and an honour for each player. */
   let { model, view, campaign, seconds }: ComponentProps<typeof ComingNight> = $props();
@@ -28,11 +28,11 @@
   const stars = $derived(totalStars(campaign.nights));
   const skipped = $derived(firstNightOf(campaign) - 1);
   const most = $derived(STARS_A_NIGHT * (campaign.length - skipped));
-  const rank = $derived(rankOf(stars, most));
+  const rank = $derived(teamRankOf(stars, most));
   const isJudged = $derived(campaign.nights.every((night) => night.stars !== null));
-  const march = $derived(marchSoFar(campaign.nights));
+  const march = $derived(marchTotals(campaign.nights));
   const isBest = $derived(campaign.nights.some(({ session }) => session === campaign.best?.session));
-  const editor = roomEditor(protocols, () => model);
+  const editor = roomSettingsEditor(protocols, () => model);
 
   /** Null while the records are read. They are read again if a class releases them. */
   let records = $state.raw<readonly (NightConduct | null)[] | null>(null);
@@ -40,11 +40,11 @@
   $effect(() => {
     void available;
     let current = true;
-    void untrack(() => Promise.all(campaign.nights.map((night) => conductOf(protocols, model, view, night)))).then(
-      (read) => {
-        if (current) records = read;
-      },
-    );
+    void untrack(() =>
+      Promise.all(campaign.nights.map((night) => fetchNightConduct(protocols, model, view, night))),
+    ).then((read) => {
+      if (current) records = read;
+    });
     return () => (current = false);
   });
 </script>

@@ -8,11 +8,11 @@
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import { firstNightOf } from '../../model/room-view.ts';
   import { playableProtocols } from '../../../protocol.ts';
-  import { roomEditor } from '../settings/settings-editor.svelte.ts';
+  import { roomSettingsEditor } from '../settings/settings-editor.svelte.ts';
   import TableFields from '../settings/TableFields.svelte';
   import { mayTakeSeat } from '../lobby/free-seats.ts';
   import { listed } from '../../../ui/words/text.ts';
-  import { peopleIn } from '../../model/people.ts';
+  import { roomMembersOf } from '../../model/people.ts';
 
   /** The button that moves the room on, with who is still awaited. The host sets the pace beside it. */
   interface Props extends RoomProps {
@@ -25,9 +25,9 @@
   let { model, view, campaign, seconds, unseen }: Props = $props();
 
   const cast = useCast();
-  const editor = roomEditor(playableProtocols(), () => model);
+  const editor = roomSettingsEditor(playableProtocols(), () => model);
 
-  const people = $derived(peopleIn(view));
+  const people = $derived(roomMembersOf(view));
   const isSolo = $derived(isSoloCode(view.code) || people.length === 1);
   const plays = $derived(people.some(({ member, place }) => member === view.you.member && place !== null));
   const isReady = $derived(campaign.ready.includes(view.you.member));

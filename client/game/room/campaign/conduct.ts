@@ -8,10 +8,10 @@ import { library } from '../../../replay/library/library.ts';
 import type { StoredBody } from '../../../replay/library/stored-session.ts';
 import type { RoomModel } from '../../model/room-model.svelte.ts';
 import { seatsIn, openSession, type ReplayProtocols } from '../../../replay/viewer/open-session.ts';
-import { replayOf } from '../../../replay/viewer/replay-part.ts';
+import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
 
 /** One person's part in one night. */
-export interface Conduct {
+export interface PlayerConduct {
   /** The types of the deeds for which dawn credited the person. */
   readonly deeds: readonly string[];
   /** The person made at least one move. */
@@ -21,13 +21,13 @@ export interface Conduct {
 }
 
 export interface NightConduct {
-  readonly seats: ReadonlyMap<Seat, Conduct>;
+  readonly seats: ReadonlyMap<Seat, PlayerConduct>;
   /** How many messengers the red army's commander caught. */
   readonly catches: number;
 }
 
 /** Null if the record is withheld or can't be read. */
-export async function conductOf(
+export async function fetchNightConduct(
   protocols: ReplayProtocols,
   model: RoomModel,
   view: RoomView,
@@ -35,7 +35,7 @@ export async function conductOf(
 ): Promise<NightConduct | null> {
   try {
     const body = await recordOf(model, view, night);
-    return body && (await conductIn(protocols, body));
+    return body && (await nightConductIn(protocols, body));
   } catch {
     return null;
   }
@@ -51,16 +51,16 @@ async function recordOf(model: RoomModel, view: RoomView, night: NightView): Pro
   return reply?.ok === true ? { kind: 'record', text: reply.text } : null;
 }
 
-export async function conductIn(protocols: ReplayProtocols, body: StoredBody): Promise<NightConduct | null> {
+export async function nightConductIn(protocols: ReplayProtocols, body: StoredBody): Promise<NightConduct | null> {
   const opened = await openSession(protocols, body);
   if (!opened.ok || opened.session.kind !== 'record') return null;
   const { protocol, record, index } = opened.session;
   const judged = judge([protocol], { ok: true, record });
   if (!judged.ok) return null;
-  const account = replayOf(protocol).account(judged.verdict, index);
+  const account = replayPartOf(protocol).account(judged.verdict, index);
   const isByHand = (move: Move): boolean => seatingAt(account, move)?.player !== null;
 
-  function conduct(seat: Seat): Conduct {
+  function conduct(seat: Seat): PlayerConduct {
     const own = account.mistakes.filter(({ by, seq }) => by === seat && isByHand({ seat, seq }));
     const isBlamed = own
       .flatMap((one) => [one, ...one.sequels])

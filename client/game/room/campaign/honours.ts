@@ -3,13 +3,13 @@ import type { Member } from '../../../../shared/engine/room/events.ts';
 import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
 import type { NightPlayer, NightView } from '../../../../shared/wire/room-view.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Conduct, NightConduct } from './conduct.ts';
+import type { PlayerConduct, NightConduct } from './conduct.ts';
 import { sum } from './score.ts';
 
 /** One person's night. */
 interface Turn extends NightPlayer, Pick<NightView, 'stars'> {
   /** Undefined without the record, and for the red army. */
-  readonly conduct: Conduct | undefined;
+  readonly conduct: PlayerConduct | undefined;
   readonly catches: number;
 }
 

@@ -11,7 +11,7 @@ export function totalStars(nights: readonly Pick<NightView, 'stars'>[]): number 
 }
 
 /** The totals of a march, and its latest road. Null in any other campaign. */
-export function marchSoFar(nights: readonly NightView[]): NonNullable<NightView['progress']> | null {
+export function marchTotals(nights: readonly NightView[]): NonNullable<NightView['progress']> | null {
   const all = nights.flatMap(({ progress }) => progress ?? []);
   const total = (field: 'taken' | 'of' | 'length'): number => sum(all.map((one) => one[field]));
   const road = all.at(-1)?.road;
@@ -27,7 +27,7 @@ const RANKS = [
 ] as const;
 
 /** The team's title, and the stars that the next one needs. */
-export function rankOf(stars: number, most: number): { readonly title: string; readonly next: number | null } {
+export function teamRankOf(stars: number, most: number): { readonly title: string; readonly next: number | null } {
   const needed = RANKS.map(([share]) => Math.ceil(share * most));
   const title = RANKS[needed.findIndex((least) => stars >= least)]?.[1] ?? m.campaign_rank_poor;
   return { title: title(), next: needed.findLast((least) => least > stars) ?? null };

@@ -4,13 +4,13 @@
   import type { RoomModel } from '../../model/room-model.svelte.ts';
   import { playableProtocols } from '../../../protocol.ts';
   import Notice from './Notice.svelte';
-  import { roomEditor } from '../settings/settings-editor.svelte.ts';
+  import { roomSettingsEditor } from '../settings/settings-editor.svelte.ts';
 
   /** Tells the host that a program couldn't play the room's game, and offers the game that every program knows. */
   let { model, playing }: { model: RoomModel; playing: boolean } = $props();
 
   const protocols = playableProtocols();
-  const editor = roomEditor(protocols, () => model);
+  const editor = roomSettingsEditor(protocols, () => model);
 
   let isDismissed = $state(false);
 </script>

@@ -7,14 +7,14 @@
   import { playableProtocols } from '../../../protocol.ts';
   import { scenePremise, sceneTitle } from '../../../ui/words/story.ts';
   import GamePicture, { type GameKind } from './GamePicture.svelte';
-  import { roomEditor } from './settings-editor.svelte.ts';
+  import { roomSettingsEditor } from './settings-editor.svelte.ts';
 
   /** What the room plays next. The host chooses, and everyone else sees the choice. */
   let { model, view }: RoomProps = $props();
 
   const uid = $props.id();
   const protocols = playableProtocols();
-  const editor = roomEditor(protocols, () => model);
+  const editor = roomSettingsEditor(protocols, () => model);
 
   const { outline, cast } = $derived(subjectOf(protocols, view));
   const campaign = $derived(protocolIn(protocols, { protocol: campaignOutline(protocols, outline).id }));

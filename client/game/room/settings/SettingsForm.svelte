@@ -8,7 +8,7 @@
   import { awaitsFirstNight } from '../../model/room-view.ts';
   import { playableProtocols } from '../../../protocol.ts';
   import { messageFor } from '../../../ui/words/by-id.ts';
-  import { roomEditor } from './settings-editor.svelte.ts';
+  import { roomSettingsEditor } from './settings-editor.svelte.ts';
   import NightChoice from './NightChoice.svelte';
   import SettingsFields from './SettingsFields.svelte';
   import TableFields from './TableFields.svelte';
@@ -17,7 +17,7 @@
 
   const protocols = playableProtocols();
 
-  const draft = roomEditor(protocols, () => model);
+  const draft = roomSettingsEditor(protocols, () => model);
 
   /** A class chooses the protocol of its rooms, and when they play a campaign. */
   const isFree = $derived(model.view?.class === null);

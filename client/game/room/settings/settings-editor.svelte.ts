@@ -26,7 +26,7 @@ interface Settled {
 }
 
 /** The editor of a room's own settings. Call it while a component is being created. */
-export function roomEditor(protocols: Outlined, model: () => RoomModel): SettingsEditor {
+export function roomSettingsEditor(protocols: Outlined, model: () => RoomModel): SettingsEditor {
   return new SettingsEditor(protocols, {
     settings: () => model().view?.settings ?? null,
     waits: () => model().pending.length > 0,

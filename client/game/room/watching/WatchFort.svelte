@@ -2,7 +2,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { HostView } from '../../model/host-view.svelte.ts';
   import { pageProtocol } from '../../../protocol.ts';
-  import { eventsAt, type RoadPart } from '../../../replay/viewer/road-part.ts';
+  import { fortEventsIn, type RoadPart } from '../../../replay/viewer/road-part.ts';
 
   /** Follows one fort of a running night as an ordinary game. Its events are numbered as in the fort's record. */
   let {
@@ -21,7 +21,7 @@
     read += news.length;
     untrack(() => {
       const { length } = watch.game.seen;
-      watch.take(eventsAt(road, news, fort).map((event, i) => ({ ...event, seq: length + i + 1 })));
+      watch.take(fortEventsIn(road, news, fort).map((event, i) => ({ ...event, seq: length + i + 1 })));
     });
   });
 </script>

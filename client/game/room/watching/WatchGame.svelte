@@ -15,7 +15,7 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { pageProtocol } from '../../../protocol.ts';
   import LiveBoard from '../../red-army/LiveBoard.svelte';
-  import type { Walking } from '../../red-army/Messengers.svelte';
+  import type { MessengerInFlight } from '../../red-army/Messengers.svelte';
   import { redGoalOf } from '../../red-army/red-goal.ts';
   import RedBar from '../../red-army/RedBar.svelte';
   import SeatStanding from '../../../replay/viewer/SeatStanding.svelte';
@@ -81,7 +81,7 @@
     return fate === 'capture' ? m.watch_is_doomed({ seconds }) : m.watch_arrives({ seconds });
   }
 
-  const messengers = (): readonly Walking[] =>
+  const messengers = (): readonly MessengerInFlight[] =>
     [...watch.game.walkers].map(([key, walker]) => {
       const { id, from, to } = walker.letter;
       const { copy, due, fate } = walker.messenger;

@@ -3,10 +3,10 @@
   import { allRounds, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import GaugeCard from './GaugeCard.svelte';
-  import type { StateProps } from '../../../game/room/protocol-parts.ts';
+  import type { TrueStateProps } from '../../../game/room/protocol-parts.ts';
 
   /** What is chosen, and what can still be chosen. */
-  let { referee }: StateProps<Referee> = $props();
+  let { referee }: TrueStateProps<Referee> = $props();
 
   /** The times that can still be chosen, sorted. "open" comes last if any other time can be chosen too. */
   const reading = $derived.by(() => {

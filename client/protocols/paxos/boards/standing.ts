@@ -6,13 +6,13 @@ import { BLANK_GENERAL, NO_KNOWLEDGE, BLANK_OFFICER } from '../../../../shared/p
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import { valueAt, type ValueTimeline } from '../../../../shared/engine/replay/value-timeline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Standing } from '../../../replay/viewer/replay-part.ts';
+import type { SeatCard } from '../../../replay/viewer/replay-part.ts';
 import { ballotLabel, pairSign } from '../words/letters.ts';
 
 const at = <T>(timeline: ValueTimeline<T> | undefined, seq: number, blank: T): T =>
   timeline === undefined ? blank : valueAt(timeline, seq);
 
-export function standingOf(index: SessionIndex, seat: Seat, seq: number): Standing | null {
+export function standingOf(index: SessionIndex, seat: Seat, seq: number): SeatCard | null {
   if (index.header.letters === 'announcements') return null;
   const { known, told } = at(index.minds.get(seat), seq, NO_KNOWLEDGE);
   const own = isAcceptor(seat) ? generalAt(index, seat, seq) : officerAt(index, seat, seq);
@@ -21,10 +21,10 @@ export function standingOf(index: SessionIndex, seat: Seat, seq: number): Standi
   return told.length > 0 ? { ...own, note: { words: m.replay_told({ value: told.join(m.list_comma()) }) } } : own;
 }
 
-export const knowsNote = (known: readonly string[]): Standing['note'] =>
+export const knowsNote = (known: readonly string[]): SeatCard['note'] =>
   known.length === 0 ? undefined : { words: m.watch_knows({ value: known.join(m.list_comma()) }), look: 'known' };
 
-function generalAt(index: SessionIndex, seat: Acceptor, seq: number): Standing {
+function generalAt(index: SessionIndex, seat: Acceptor, seq: number): SeatCard {
   const { notebook, owed } = at(index.generals.get(seat), seq, BLANK_GENERAL);
   return generalStanding(
     notebook,
@@ -34,7 +34,7 @@ function generalAt(index: SessionIndex, seat: Acceptor, seq: number): Standing {
 }
 
 /** `owed`: what the notebook must hold, given the letters that the general sent. `chosen`: every majority so far, in order. */
-export function generalStanding({ promised, accepted }: Notebook, owed: Notebook, chosen: readonly Pair[]): Standing {
+export function generalStanding({ promised, accepted }: Notebook, owed: Notebook, chosen: readonly Pair[]): SeatCard {
   const duty = samePair(accepted, owed.accepted)
     ? promised !== owed.promised && ballotLabel(owed.promised)
     : owed.accepted === null
@@ -55,7 +55,7 @@ export function lookOf(pair: Pair, chosen: readonly Pair[]): 'chosen' | 'conflic
   return pair.value === chosen[0]?.value ? 'chosen' : 'conflict';
 }
 
-function officerAt({ header, officers, drawing }: SessionIndex, seat: Proposer, seq: number): Standing {
+function officerAt({ header, officers, drawing }: SessionIndex, seat: Proposer, seq: number): SeatCard {
   const { n, value, promises } = at(officers.get(seat), seq, BLANK_OFFICER);
   if (n === 0) return { title: m.replay_no_number(), look: 'blank' };
   const left = at(officers.get(seat), Math.min(seq, drawing.prelude ?? 0), BLANK_OFFICER);

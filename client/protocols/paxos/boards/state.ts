@@ -1,13 +1,13 @@
 /** A running game of Paxos, for a host who sees everything. */
 import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { generalIn, knowledgeOf, type Referee } from '../../../../shared/protocols/paxos/referee.ts';
-import type { Standing } from '../../../replay/viewer/replay-part.ts';
-import type { StatePart } from '../../../game/room/protocol-parts.ts';
+import type { SeatCard } from '../../../replay/viewer/replay-part.ts';
+import type { TrueStatePart } from '../../../game/room/protocol-parts.ts';
 import Table from './LiveTable.svelte';
 import { generalStanding, knowsNote } from './standing.ts';
 import StatePanel from './StatePanel.svelte';
 
-function standing(referee: Referee, seat: Seat): Standing {
+function standing(referee: Referee, seat: Seat): SeatCard {
   const note = knowsNote([...knowledgeOf(referee, seat).known.keys()]);
   if (!isAcceptor(seat)) return { title: '', note };
   const { notebook, acceptor } = generalIn(referee, seat);
@@ -15,4 +15,4 @@ function standing(referee: Referee, seat: Seat): Standing {
   return { ...own, note: own.note ?? note };
 }
 
-export default { StatePanel, Table, standing } satisfies StatePart<Referee>;
+export default { StatePanel, Table, standing } satisfies TrueStatePart<Referee>;

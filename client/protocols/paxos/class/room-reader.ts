@@ -7,7 +7,7 @@ import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { letterOf } from '../../../../shared/engine/game/message-log.ts';
 import { bitCount } from '../../../../shared/protocols/paxos/tally.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
-import { lessonAt } from '../../../game/model/room-view.ts';
+import { lessonFromView } from '../../../game/model/room-view.ts';
 import type { WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
 import { holdingOf } from './seat-words.ts';
 import { taskOf } from './seat-task.ts';
@@ -144,6 +144,6 @@ function outbiddingIn({ armies, lesson }: RoomView, trace: Trace): Outbidding | 
   const before = bids.findLast(({ seat }) => seat !== last?.seat);
   if (first === undefined || last === undefined || before === undefined || !isDuel(trace, armies)) return null;
   const isTold = seats.scripts.hasCues(last.seat);
-  const isWanted = lessonAt(lessons, lesson)?.goals.some(({ kind }) => kind === 'undecided') === true;
+  const isWanted = lessonFromView(lessons, lesson)?.goals.some(({ kind }) => kind === 'undecided') === true;
   return isTold || isWanted ? null : { seat: last.seat, over: before.seat, since: first.at };
 }

@@ -14,12 +14,12 @@
   import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
   import LessonQuestion from '../../../compat/lessons/LessonQuestion.svelte';
   import type { DeskProps } from '../../../game/seat/desk-props.ts';
-  import { Drafts } from '../../../game/seat/drafts.svelte.ts';
+  import { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
   import { Inbox } from '../../../game/seat/inbox.svelte.ts';
   import type { Offer } from '../../../game/seat/offer.ts';
-  import PlayerBoard, { type Help } from '../../../game/seat/PlayerBoard.svelte';
+  import PlayerBoard, { type StepwiseHelp } from '../../../game/seat/PlayerBoard.svelte';
   import Stamps from '../../../game/seat/Stamps.svelte';
-  import { Submission } from '../../../game/seat/submission.svelte.ts';
+  import { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
   import { isChosenWell, noteShown } from '../../../learning/lessons/choices.ts';
   import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
   import { tabStorage } from '../../../platform/browser/storage.ts';
@@ -77,7 +77,7 @@
 
   const here = room === null ? NO_LESSON : lessonIn(room);
   const practice = new Practice(play);
-  const drafts = new Drafts(play, isLive);
+  const drafts = new MoveDrafts(play, isLive);
   const asides = new Asides(() => agenda);
   const inbox = new Inbox<Letter>({
     drafts,
@@ -87,7 +87,7 @@
     isTaken: (): boolean => agenda.isUrgent || retry !== undefined,
     displaces: (): boolean => agenda.offersOrders || agenda.offersDawn || play.view.order !== lastOrder,
   });
-  const submission = new Submission({
+  const submission = new MoveSubmitter({
     props: () => desk,
     hintsOn: (view, command) => retry?.hintsOn(command) ?? hintsOn(view, command),
     isGuided: () => retry !== undefined,
@@ -161,7 +161,7 @@
     return steps.includes('propose') ? helpWords('accept') : steps.includes('announce') ? helpWords('claim') : null;
   });
 
-  const help = $derived.by((): Help | null => {
+  const help = $derived.by((): StepwiseHelp | null => {
     if (retry) return retry.next ? null : { steps: retry.hints, show: retry.show };
     const { move } = step;
     return hints && { steps: hints, show: header.level === 'guided' && move ? (isSent) => show(move, isSent) : null };

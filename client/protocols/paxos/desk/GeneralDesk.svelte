@@ -8,7 +8,7 @@
   import Slip from '../../../ui/board/Slip.svelte';
   import Stamp from '../../../ui/board/Stamp.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
+  import type { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
   import Panels from '../../../game/seat/Panels.svelte';
   import Row from '../../../game/seat/Row.svelte';
   import type { PlayerGame, Submission } from '../player-game.ts';
@@ -20,7 +20,7 @@
     play: Pick<PlayerGame, 'view' | 'notebooks'>;
     letter: Request | null;
     submission: Pick<Submission, 'pending' | 'submit' | 'remind' | 'dismiss'>;
-    drafts: Drafts;
+    drafts: MoveDrafts;
     /** A battle's stamps write and reply at once, so they are the caller's `children`. */
     inBattle?: boolean;
     /** Whether the letter can be left without a reply. */

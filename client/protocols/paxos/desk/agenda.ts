@@ -9,7 +9,7 @@ import type { PlayerHeader } from '../../../../shared/protocols/paxos/play/heade
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { Detail } from '../../../../shared/protocols/paxos/table/seen.ts';
 import { scriptedCommand, isBoundToScript, scriptedStep } from '../../../compat/lessons/script.ts';
-import type { Retry } from '../../../game/seat/desk-props.ts';
+import type { MoveRetry } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
@@ -24,7 +24,7 @@ export interface DeskState {
   /** True if the player's decisions are graded, so the table must give none of them away. */
   readonly isMarked: boolean;
   /** Set while the player retries a mistake. */
-  readonly retry?: Pick<Retry<PlayerCommand>, 'moves' | 'wait'> | undefined;
+  readonly retry?: Pick<MoveRetry<PlayerCommand>, 'moves' | 'wait'> | undefined;
   /** No other player has to agree to dawn. */
   readonly mayCallDawn: boolean;
   /** An officer has waited long enough to ask again. */

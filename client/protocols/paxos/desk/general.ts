@@ -8,7 +8,7 @@ import {
   type PlayerCommand,
 } from '../../../../shared/protocols/paxos/play/commands.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { Drafts } from '../../../game/seat/drafts.svelte.ts';
+import type { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { pairSign } from '../words/letters.ts';
@@ -76,7 +76,7 @@ interface Sheet {
 }
 
 /** Each letter has drafts of its own: one for each line of the notebook, and one for what is enclosed. */
-export function sheetFor(drafts: Drafts, { notebook, acceptor }: PlayerView, letter: Request | null): Sheet {
+export function sheetFor(drafts: MoveDrafts, { notebook, acceptor }: PlayerView, letter: Request | null): Sheet {
   if (letter === null) return { entry: {} };
   const { id, n } = letter;
   const drafted = (part: keyof Notebook | 'report'): string | undefined => drafts.get(`${id} ${part}`);
@@ -99,7 +99,7 @@ export interface Progress {
 }
 
 /** The general's next step in answering. It depends only on their taps, so it doesn't reveal that a letter should be refused. */
-export function generalProgress(view: PlayerView, letter: Request | null, drafts: Drafts): Progress | null {
+export function generalProgress(view: PlayerView, letter: Request | null, drafts: MoveDrafts): Progress | null {
   if (letter === null) return null;
   const { entry, report } = sheetFor(drafts, view, letter);
   const { promised, accepted } = applyNotebookChange(view.notebook, entry);

@@ -5,7 +5,7 @@ import { samePair, voteIn } from '../../../../shared/protocols/paxos/letters.ts'
 import type { AnnounceLetter, Letter, Pair, Reply, Request } from '../../../../shared/protocols/paxos/letters.ts';
 import { ownNumbers } from '../../../../shared/protocols/paxos/own-numbers.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
-import type { Hint } from '../../../game/seat/desk-props.ts';
+import type { MoveWarning } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { PinnedCard } from '../../../ui/board/pieces.ts';
 import { faceOf, letterWords } from '../words/letters.ts';
@@ -42,7 +42,7 @@ export function sendersOf(view: PlayerView, kind: Reply['kind']): readonly Accep
 }
 
 /** The number of the row that a warning is about. */
-export function roundWarnedOf({ rule, facts }: Hint): number | null {
+export function roundWarnedOf({ rule, facts }: MoveWarning): number | null {
   const fact = { G1: 'promised', G3: 'promised', G4: 'accepted_n', G5: 'accepted_n', O3: 'highest_n', O4: 'highest_n' }[
     rule
   ];

@@ -8,7 +8,7 @@
   import type { Verdict } from '../../../../shared/protocols/paxos/judge/verdict.ts';
   import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
   import ResultHeader from '../../../game/dawn/ResultHeader.svelte';
-  import { TICK_MS } from '../../../game/dawn/timeline.ts';
+  import { FILM_TICK_MS } from '../../../game/dawn/timeline.ts';
   import type { BattleDawnProps } from '../../../game/room/protocol-parts.ts';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -48,7 +48,7 @@
   let lag = 0;
   let pausedAt = $state<number | null>(untrack(() => (account.isStopped ? Infinity : null)));
   const elapsed = (): number => performance.now() - (startedAt ?? -Infinity) - lag;
-  const clock = new PolledValue(() => untrack(() => (pausedAt === Infinity ? 0 : elapsed())), TICK_MS);
+  const clock = new PolledValue(() => untrack(() => (pausedAt === Infinity ? 0 : elapsed())), FILM_TICK_MS);
   const scene = $derived(
     startedAt === null ? undefined : reveal.scenes.find(({ ends }) => (pausedAt ?? clock.now) < ends),
   );

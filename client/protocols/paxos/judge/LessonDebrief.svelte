@@ -6,12 +6,12 @@
   import { delayScoreOf } from '../../../../shared/protocols/paxos/lessons/score.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Debrief from '../../../learning/course/Debrief.svelte';
-  import { roleIn } from '../../../game/model/room-view.ts';
+  import { lessonRoleIn } from '../../../game/model/room-view.ts';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import Fold from '../../../ui/parts/Fold.svelte';
   import { stopsBefore } from '../../../game/model/red-army-view.ts';
   import { redGoalOf } from '../../../game/red-army/red-goal.ts';
-  import type { EndingProps } from '../../../game/room/protocol-parts.ts';
+  import type { LessonEndingProps } from '../../../game/room/protocol-parts.ts';
   import type { Headline } from '../../../ui/words/protocol-words.ts';
   import SeatName from '../../../ui/parts/SeatName.svelte';
   import AnswerLines from '../../../compat/lessons/AnswerLines.svelte';
@@ -23,7 +23,7 @@
   import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
-  let { model, view, lesson, verdict, session, game, story: told, layout, next }: EndingProps<Verdict> = $props();
+  let { model, view, lesson, verdict, session, game, story: told, layout, next }: LessonEndingProps<Verdict> = $props();
 
   const index = $derived(game && indexOf(game.session));
   /** The game time at which a time was first chosen, if the record shows one. */
@@ -34,7 +34,7 @@
    * a lesson about preventing agreement.
    */
   const role = $derived.by(() => {
-    const played = model.play?.seat ?? roleIn(view);
+    const played = model.play?.seat ?? lessonRoleIn(view);
     return played === 'red' && redGoalOf(lesson, view) === null ? null : played;
   });
   const plain = $derived(lesson.letters === 'announcements');

@@ -6,20 +6,20 @@ import type { Mistake } from '../../../../shared/protocols/paxos/account/mistake
 import type { Point } from '../../../../shared/protocols/paxos/account/points.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Beat, Reader } from '../../../replay/viewer/story.ts';
-import { voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
+import type { StoryBeat, Reader } from '../../../replay/viewer/story.ts';
+import { storyPhrases, type StoryPhrases } from '../../../replay/viewer/voice.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 
-export interface Telling extends Voice<Letter> {
+export interface Telling extends StoryPhrases<Letter> {
   readonly account: Account;
   readonly cast: NamedCast;
 }
 
 export function tellingOf(account: Account, reader: Reader): Telling {
   const red = reader.red ?? (account.fort?.night === 'turncoat' ? m.fort_turncoat() : null);
-  return { ...voiceOf(account, { ...reader, red }, letterLabel), account, cast: reader.cast };
+  return { ...storyPhrases(account, { ...reader, red }, letterLabel), account, cast: reader.cast };
 }
 
 /** Describes a turning point for a reader who doesn't see the board. */
@@ -27,7 +27,7 @@ export function pointWords(point: Point, telling: Telling): string {
   return point.type === 'stall' ? stallWords(point.stall, telling) : beatOf(point, telling).words;
 }
 
-export function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'seats' | 'tone'> {
+export function beatOf(point: Point, telling: Telling): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
   const { who, all } = telling;
   const { seq } = point;
   switch (point.type) {

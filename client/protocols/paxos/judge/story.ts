@@ -6,7 +6,7 @@ import type { Insight } from '../../../../shared/protocols/paxos/account/insight
 import { seatingAt } from '../../../../shared/engine/replay/account.ts';
 import type { DawnBattle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { toneOf, type Fact, type Reader, type Story } from '../../../replay/viewer/story.ts';
+import { headlineTone, type VerdictFact, type Reader, type Story } from '../../../replay/viewer/story.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
@@ -88,7 +88,7 @@ function headlineOf(account: Account, { captor }: Telling): Story['headline'] {
   const times = timesOf(account);
   const [value] = times;
   const hours = [...new Set(armies.flatMap((one) => one.value ?? []))].sort();
-  const failure = (words: string) => ({ words, won: false, ...toneOf(account, false, isParted) });
+  const failure = (words: string) => ({ words, won: false, ...headlineTone(account, false, isParted) });
   const flawed = (words: string) => ({ words, won: true, tone: 'flawed' }) as const;
   if (account.isOutOfTime && attacked === null && times.length < 2 && !isParted)
     return failure(m.dawn_head_out_of_time({ red: captor }));
@@ -266,7 +266,7 @@ function sequelOf({ armies, known, outcome }: Account): DawnBattle | null {
 /** The most times that the same chosen time is listed. */
 const SHOWN = 3;
 
-function factsOf(account: Account, { moment = (seq) => m.at_event({ seq }) }: Reader): readonly Fact[] {
+function factsOf(account: Account, { moment = (seq) => m.at_event({ seq }) }: Reader): readonly VerdictFact[] {
   const { fort, chosen, known, told, armies } = account;
   const since = ({ seat, value, seq }: Account['known'][number]) => ({
     who: seat,

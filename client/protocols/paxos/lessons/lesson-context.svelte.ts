@@ -8,7 +8,7 @@ import { decisionAt } from '../../../../shared/learning/lessons/decisions.ts';
 import { actIn, classDecisions, missionDecisions } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
 import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
 import { noteChoice } from '../../../learning/lessons/choices.ts';
-import { hasCompany } from '../../../game/model/room-view.ts';
+import { hasOtherPlayers } from '../../../game/model/room-view.ts';
 import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
 import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
 
@@ -70,7 +70,7 @@ export function lessonIn(room: RoomModel): LessonContext {
   return new LessonContext(
     () => (room.view === null || (room.view.lesson ?? room.view.story) === null ? null : room.view.you.part),
     () => decisions,
-    () => room.view !== null && hasCompany(room.view, room.view.battle ? isProposer : undefined),
+    () => room.view !== null && hasOtherPlayers(room.view, room.view.battle ? isProposer : undefined),
   );
 }
 

@@ -9,7 +9,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { recallName } from '../../../platform/net/credentials.ts';
   import { forksToStart, openFork, type ForkReply } from '../../../platform/net/fork-game.ts';
-  import { onScreenHere, type OnScreen } from '../../../replay/library/on-screen.ts';
+  import { useShownGame, type ShownGame } from '../../../replay/library/on-screen.ts';
   import { seatsIn, type Session } from '../../../replay/viewer/open-session.ts';
   import { useCast } from '../../../ui/parts/cast.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
@@ -24,16 +24,16 @@
   let { session, id }: { session: Session; id: string | null } = $props();
 
   const cast = useCast();
-  const onScreen = onScreenHere();
+  const onScreen = useShownGame();
 
   /** What was on screen when the dialog was opened. */
-  let asked = $state.raw<OnScreen | null>(null);
+  let asked = $state.raw<ShownGame | null>(null);
   /** The seat to play, or null to watch. */
   let seat = $derived<Seat | null>(asked === null || asked.as === 'all' ? null : asked.as);
   let opening = $state(false);
   let refusal = $state.raw<Exclude<ForkReply, { ok: true }> | null>(null);
 
-  async function go({ record: { header, events }, seq }: OnScreen): Promise<void> {
+  async function go({ record: { header, events }, seq }: ShownGame): Promise<void> {
     if (opening) return;
     [opening, refusal] = [true, null];
     const end = endOfMove({ events: events as readonly GameEvent[], seqs: events.map((one) => one.seq) }, seq);

@@ -8,14 +8,14 @@
   import type { Cell, Row } from '../../../../shared/protocols/paxos/table/table.ts';
   import { wholeGameTable } from '../../../../shared/protocols/paxos/table/whole.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { TableProps } from '../../../replay/viewer/replay-panels.ts';
+  import type { ReplayTableProps } from '../../../replay/viewer/replay-panels.ts';
   import { useCast } from '../../../ui/parts/cast.ts';
   import type { Press } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { cellFace } from '../boards/table-words.ts';
 
   /** The table of rounds at a replay's playhead. A cell leads to the move that filled it. */
-  let { index, verdict, account, seq, events, room, slack, onpick }: TableProps<SessionIndex, Verdict, Account> =
+  let { index, verdict, account, seq, events, room, slack, onpick }: ReplayTableProps<SessionIndex, Verdict, Account> =
     $props();
 
   /** A longer game shows this many of its latest rounds, and those that decided it. */

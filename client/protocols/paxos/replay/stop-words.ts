@@ -6,7 +6,7 @@ import { samePair } from '../../../../shared/protocols/paxos/letters.ts';
 import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/session-index.ts';
 import type { Move } from '../../../../shared/engine/replay/account.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Phase, Stop } from '../../../replay/viewer/replay-part.ts';
+import type { TimelinePhase, Stop } from '../../../replay/viewer/replay-part.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
 import { listed } from '../../../ui/words/text.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
@@ -94,10 +94,10 @@ function reasonOf(point: Point, { tainted, armies }: Account, { label }: Cast): 
 /** Joins the words with no-break spaces. A narrow stretch of the timeline drops words, and half of some labels would mislead. */
 const whole = (words: string): string => words.replaceAll(' ', '\u00a0');
 
-export function phasesOf({ header }: SessionIndex, { chosen, known: [knower] }: Account): readonly Phase[] {
+export function phasesOf({ header }: SessionIndex, { chosen, known: [knower] }: Account): readonly TimelinePhase[] {
   if (header.letters === 'announcements') return [];
   const [first, ...others] = firstOfEachValue(chosen);
-  const phases: Phase[] = [{ seq: 0, look: 'open', words: () => whole(m.phase_open()) }];
+  const phases: TimelinePhase[] = [{ seq: 0, look: 'open', words: () => whole(m.phase_open()) }];
   if (first === undefined) return phases;
   phases.push({ seq: first.seq, look: 'chosen', words: () => m.phase_chosen(first) });
   if (knower !== undefined) phases.push({ seq: knower.seq, look: 'known', words: () => m.phase_known(knower) });

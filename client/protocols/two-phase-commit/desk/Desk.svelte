@@ -19,12 +19,12 @@
   import { noteChoice } from '../../../learning/lessons/choices.ts';
   import { useCast } from '../../../ui/parts/cast.ts';
   import type { DeskProps } from '../../../game/seat/desk-props.ts';
-  import { Drafts } from '../../../game/seat/drafts.svelte.ts';
+  import { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
   import { Inbox } from '../../../game/seat/inbox.svelte.ts';
   import Panels from '../../../game/seat/Panels.svelte';
   import PlayerBoard from '../../../game/seat/PlayerBoard.svelte';
   import Row from '../../../game/seat/Row.svelte';
-  import { Submission } from '../../../game/seat/submission.svelte.ts';
+  import { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
   import HowToPlay from '../HowToPlay.svelte';
   import words, { glossWords, kindWords, meansWords, stateWords } from '../words.ts';
   import { addressable, adviceFor, isDue, stampsOf, stampsOfStep, taskOf, usualAddressees } from './turn.ts';
@@ -46,7 +46,7 @@
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
 
-  const drafts = new Drafts(play, past === null);
+  const drafts = new MoveDrafts(play, past === null);
   const inbox = new Inbox<Letter>({
     drafts,
     view: () => play.view,
@@ -55,7 +55,7 @@
     displaces: ({ kind }): boolean =>
       REPLIES[kind].length > 0 && (mayFinish || stampsOf(play.view, null, task, directed).kinds.length > 0),
   });
-  const submission = new Submission({
+  const submission = new MoveSubmitter({
     props: () => desk,
     // The referee gives no warning on a decision that the lesson leaves to the player.
     hintsOn: (view, command) => (view.cue?.open === true ? [] : hintsOn(view, command)),

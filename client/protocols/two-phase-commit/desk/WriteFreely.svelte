@@ -15,7 +15,7 @@
   import { useCast } from '../../../ui/parts/cast.ts';
   import type { PlayerGame } from '../../../ui/board/player-game.ts';
   import FreeForm from '../../../game/seat/FreeForm.svelte';
-  import type { Submission } from '../../../game/seat/submission.svelte.ts';
+  import type { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
   import Ticks from '../../../game/seat/Ticks.svelte';
   import { kindWords, stateWords } from '../words.ts';
   import { addressable } from './turn.ts';
@@ -24,7 +24,7 @@
   let {
     play,
     submission,
-  }: { play: PlayerGame<PlayerView, PlayerCommand>; submission: Submission<PlayerView, PlayerCommand> } = $props();
+  }: { play: PlayerGame<PlayerView, PlayerCommand>; submission: MoveSubmitter<PlayerView, PlayerCommand> } = $props();
 
   const cast = useCast();
 

@@ -7,14 +7,14 @@ import { accountOf, type Account } from '../../../../shared/protocols/two-phase-
 import { isProtocolEvent } from '../../../../shared/protocols/two-phase-commit/record.ts';
 import { advance, newReferee, type Referee } from '../../../../shared/protocols/two-phase-commit/referee.ts';
 import { faultWords } from '../../../learning/puzzles/fault-words.ts';
-import type { ReplayPart, Standing } from '../../../replay/viewer/replay-part.ts';
+import type { ReplayPart, SeatCard } from '../../../replay/viewer/replay-part.ts';
 import kit from '../puzzles/kit.ts';
 import { storyOf } from '../verdict/story.ts';
 import { standingOf } from '../standing.ts';
 import { phases, stops } from './stops.ts';
 import { repairedGame } from '../../../../shared/protocols/two-phase-commit/blame.ts';
 
-function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null {
+function standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard | null {
   const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];
   const seqs = events.map((event) => event.seq);
   const fold = new CheckpointedFold<Referee, ProtocolEvent>(events, {

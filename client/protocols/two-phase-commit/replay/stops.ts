@@ -5,8 +5,8 @@ import type { JudgedEvent } from '../../../../shared/protocols/two-phase-commit/
 import { STATE_OF, type Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Phase, Stop } from '../../../replay/viewer/replay-part.ts';
-import { voiceOf } from '../../../replay/viewer/voice.ts';
+import type { TimelinePhase, Stop } from '../../../replay/viewer/replay-part.ts';
+import { storyPhrases } from '../../../replay/viewer/voice.ts';
 import { ruleWords } from '../../../ui/words/by-id.ts';
 import { beatOf } from '../verdict/story.ts';
 import { kindWords, stateWords } from '../words.ts';
@@ -29,7 +29,7 @@ export function stops({ header: { armies } }: SessionIndex, account: Account): r
     words: (cast) =>
       beatOf(
         point,
-        voiceOf<Letter>(account, { cast }, ({ kind }) => kindWords(kind)),
+        storyPhrases<Letter>(account, { cast }, ({ kind }) => kindWords(kind)),
       ).words,
     reason: () => reasonOf(point),
   }));
@@ -57,13 +57,13 @@ function reasonOf(point: AccountPoint): string | null {
   }
 }
 
-export function phases({ seen }: SessionIndex, { decided }: Account): readonly Phase[] {
+export function phases({ seen }: SessionIndex, { decided }: Account): readonly TimelinePhase[] {
   const decision = decided[OFFICER];
   const [told] = Object.entries(decided)
     .flatMap(([seat, one]) => (seat !== OFFICER && one && decision && one.seq > decision.seq ? one : []))
     .sort((a, b) => a.seq - b.seq);
   const broken = (seen as readonly JudgedEvent[]).find(({ outcome }) => outcome === 'broken')?.event;
-  const found: readonly (Phase | null | undefined)[] = [
+  const found: readonly (TimelinePhase | null | undefined)[] = [
     { seq: 0, look: 'open', words: () => m.tpc_phase_undecided() },
     decision && { seq: decision.seq, look: 'chosen', words: () => stateWords(STATE_OF[decision.value]) },
     told && { seq: told.seq, look: 'known', words: () => m.tpc_phase_told() },

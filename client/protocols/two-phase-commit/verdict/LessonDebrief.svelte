@@ -2,11 +2,11 @@
   import type { GoalResult } from '../../../../shared/learning/lessons/goals.ts';
   import type { Verdict } from '../../../../shared/protocols/two-phase-commit/judge.ts';
   import Debrief from '../../../learning/course/Debrief.svelte';
-  import type { EndingProps } from '../../../game/room/protocol-parts.ts';
+  import type { LessonEndingProps } from '../../../game/room/protocol-parts.ts';
   import { goalsHeadline } from '../../../ui/words/lesson-result.ts';
   import type { Headline } from '../../../ui/words/protocol-words.ts';
 
-  let { model, view, lesson, session, verdict, story, layout, next }: EndingProps<Verdict> = $props();
+  let { model, view, lesson, session, verdict, story, layout, next }: LessonEndingProps<Verdict> = $props();
 
   const seat = $derived(model.play?.seat ?? null);
   /** A split matters more than which goal was missed. */

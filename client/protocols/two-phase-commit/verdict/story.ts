@@ -6,8 +6,8 @@ import type { Decision, Letter } from '../../../../shared/protocols/two-phase-co
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import type { DawnBattle } from '../../../ui/board/battle.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { toneOf, type Beat, type Reader, type Story } from '../../../replay/viewer/story.ts';
-import { voiceOf, type Voice } from '../../../replay/viewer/voice.ts';
+import { headlineTone, type StoryBeat, type Reader, type Story } from '../../../replay/viewer/story.ts';
+import { storyPhrases, type StoryPhrases } from '../../../replay/viewer/voice.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { kindWords } from '../words.ts';
 
@@ -22,7 +22,7 @@ const generalsWho = (account: Account, decision: Decision | undefined): readonly
 /** The armies succeed whenever they all decide alike, even to go home. */
 export function storyOf(account: Account, reader: Reader): Story {
   const { outcome, won, decided } = account;
-  const voice = voiceOf<Letter>(account, reader, ({ kind }) => kindWords(kind));
+  const voice = storyPhrases<Letter>(account, reader, ({ kind }) => kindWords(kind));
   const isPartial = won && !account.stars.together;
   const words = isPartial ? m.tpc_dawn_head_most() : messageFor(`tpc_headline_${outcome}`);
   const waiting = generalsWho(account, undefined);
@@ -35,7 +35,7 @@ export function storyOf(account: Account, reader: Reader): Story {
       agreed: [m.tpc_dawn_star_agreed(), outcome === 'broken' ? m.tpc_dawn_miss_split() : m.tpc_dawn_miss_undecided()],
       together: waiting.length === 0 ? m.dawn_miss_no_plan() : m.tpc_dawn_miss_waiting({ who: voice.all(waiting) }),
     }),
-    headline: { words, won, ...toneOf(account, won) },
+    headline: { words, won, ...headlineTone(account, won) },
     won,
     outcome: words,
     cause: causeWords(account, voice),
@@ -49,7 +49,7 @@ export function storyOf(account: Account, reader: Reader): Story {
   };
 }
 
-function chargeWords(account: Account, { all }: Voice<Letter>): string {
+function chargeWords(account: Account, { all }: StoryPhrases<Letter>): string {
   const attack = generalsWho(account, 'commit');
   if (account.outcome === 'committed') return m.tpc_dawn_all_attack();
   if (account.outcome === 'aborted') return m.tpc_dawn_all_home();
@@ -70,7 +70,7 @@ function battleOf(account: Account): DawnBattle {
   return { won, orders };
 }
 
-function causeWords(account: Account, voice: Voice<Letter>): readonly string[] {
+function causeWords(account: Account, voice: StoryPhrases<Letter>): readonly string[] {
   const { who, all } = voice;
   const { outcome, decided, inDoubt, broken, veto } = account;
   const [hitch] = account.hitches;
@@ -111,7 +111,7 @@ function causeWords(account: Account, voice: Voice<Letter>): readonly string[] {
   }
 }
 
-export function beatOf(point: AccountPoint, voice: Voice<Letter>): Pick<Beat, 'words' | 'seats' | 'tone'> {
+export function beatOf(point: AccountPoint, voice: StoryPhrases<Letter>): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
   const who = (seat: Seat): string => voice.who(seat, point.seq);
   switch (point.type) {
     case 'asked':

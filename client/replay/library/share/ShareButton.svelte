@@ -4,7 +4,7 @@
   import { recallPlace, type Credential } from '../../../platform/net/credentials.ts';
   import { recallOwnClass } from '../../../platform/net/instructor-credentials.ts';
   import { classCredentials } from '../../../platform/net/student-credentials.ts';
-  import { onScreenHere } from '../on-screen.ts';
+  import { useShownGame } from '../on-screen.ts';
   import { sessionOf } from '../session-summary.ts';
   import type { SessionSummary } from '../stored-session.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -15,7 +15,7 @@
   let { card, fort = null }: { card?: SessionSummary; fort?: number | null } = $props();
 
   const place = $derived(credentialFor(card?.about?.codes ?? []));
-  const onScreen = onScreenHere();
+  const onScreen = useShownGame();
   const whole = $derived(onScreen() ?? (card?.seat === null ? card.id : null));
 
   const dialog = () => import('./ShareDialog.svelte');

@@ -20,15 +20,15 @@
   import { seatLabel } from '../../../ui/words/seats.ts';
   import { sentences } from '../../../ui/words/text.ts';
   import { library } from '../library.ts';
-  import { momentHere, type OnScreen } from '../on-screen.ts';
+  import { useShownMoment, type ShownGame } from '../on-screen.ts';
   import CopyField from './CopyField.svelte';
   import { expiringLinkTo } from './expiring-link.ts';
-  import { addressEnd, linkTo, withoutMarkup } from './lasting-link.ts';
+  import { queryAndFragment, lastingLinkTo, escapeLinkMarkup } from './lasting-link.ts';
 
   /** The share dialog. It shows one link at first, and the other ways to share are collapsed. */
   interface Props {
     /** The game on screen, or its id in the library. Null for a reader who has only the log of `ownSeat`. */
-    whole: OnScreen | string | null;
+    whole: ShownGame | string | null;
     ownSeat: Seat | null;
     /** The requester's credential, and the game to share. Null if no server has it. */
     asking: ShareRequests['shares/offer'] | null;
@@ -49,7 +49,7 @@
 
   const protocols = playableProtocols();
   // Both are read once, so the link holds still while the replay plays on behind the dialog.
-  const moment = momentHere()();
+  const moment = useShownMoment()();
   const opening = open();
 
   let offer = $state.raw<ShareOptions | null>(null);
@@ -107,17 +107,17 @@
       if (!reply.ok) return { way, seat, fault: refusalWords(reply) };
       const end = game
         ? expiringLinkTo(game.protocol, game, reply.link, seat)
-        : addressEnd(seat === ownSeat ? moment : {}, [reply.link]);
+        : queryAndFragment(seat === ownSeat ? moment : {}, [reply.link]);
       const shows = seat ? m.share_shows_seat({ who: seatLabel(seat) }) : m.share_shows({ count: game?.line ? 1 : 0 });
       const note = [shows, m.share_until({ time: deadlineWords(reply.until) })];
-      return { way, seat, note, text: end && addressOf('/replay/shared', withoutMarkup(end)) };
+      return { way, seat, note, text: end && addressOf('/replay/shared', escapeLinkMarkup(end)) };
     }
     if (game === null) return { way, seat, fault: m.share_nothing() };
     const { lines, ...alone } = game;
-    const withAll = linkTo(game.protocol, game);
-    const end = withAll ?? linkTo(game.protocol, alone);
+    const withAll = lastingLinkTo(game.protocol, game);
+    const end = withAll ?? lastingLinkTo(game.protocol, alone);
     const shows = withAll === null ? m.share_one_line() : m.share_shows({ count: lines.length });
-    const text = end && (way === 'embed' ? frameOf(end) : addressOf('/board', withoutMarkup(end)));
+    const text = end && (way === 'embed' ? frameOf(end) : addressOf('/board', escapeLinkMarkup(end)));
     return { way, seat: null, note: [shows, m.share_for_good()], text };
   }
 

@@ -5,7 +5,7 @@ import { stripPseudonyms } from '../../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
 import { packLines } from '../packing.ts';
-import { addressEnd, type Linked } from './lasting-link.ts';
+import { queryAndFragment, type Linked } from './lasting-link.ts';
 
 /**
  * The query and the fragment that follow `/replay/shared`, for a `grant` of one `seat` or of everything. Null if the side
@@ -15,11 +15,11 @@ export function expiringLinkTo(protocol: Protocol, game: Linked, grant: string, 
   const { played, line, seq, hidesFuture = false } = game;
   if (seat === null) {
     const lines = line === null ? [] : [packLines([{ ...line, events: line.events.map(stripPseudonyms) }])];
-    return addressEnd({ ...game, line: lines.length }, [grant, ...lines]);
+    return queryAndFragment({ ...game, line: lines.length }, [grant, ...lines]);
   }
-  if (seq === undefined) return addressEnd({}, [grant]);
+  if (seq === undefined) return queryAndFragment({}, [grant]);
   // A side line would show what the others did, so the link opens where it branches off. `at` counts the seat's events.
   const events = played.events.slice(0, Math.min(seq, line?.from ?? seq)) as readonly GameEvent[];
   const { seqs } = perspectiveOf({ protocol, header: played.header, events }, seat);
-  return addressEnd({ seq: seqs.length, hidesFuture }, [grant]);
+  return queryAndFragment({ seq: seqs.length, hidesFuture }, [grant]);
 }

@@ -2,45 +2,45 @@
 import type { Protocol } from '../../../../shared/engine/game/protocol.ts';
 import { isObject } from '../../../../shared/engine/game/record-validation.ts';
 import { COPY } from '../../../platform/browser/game-copy.ts';
-import type { OnScreen } from '../on-screen.ts';
-import { pack, packLines, unpack, type Unpacked } from '../packing.ts';
+import type { ShownGame } from '../on-screen.ts';
+import { packFragment, packLines, unpackFragment, type UnpackResult } from '../packing.ts';
 import { anonymise } from './anonymise.ts';
 
 /** In characters. Browsers take far more, but mail and chat programs may not. */
 const LONGEST_FRAGMENT = 16_000;
 
 /** Without `seq`, the link opens at a replay's default position. Without `lines`, it has only the side line on screen. */
-export type Linked = Pick<OnScreen, 'played' | 'line'> &
-  Partial<Pick<OnScreen, 'lines' | 'seq' | 'as' | 'hidesFuture'>>;
+export type Linked = Pick<ShownGame, 'played' | 'line'> &
+  Partial<Pick<ShownGame, 'lines' | 'seq' | 'as' | 'hidesFuture'>>;
 
 /** The query and the fragment that follow `/board` or `/embed`. Null if the game is too long. */
-export function linkTo(protocol: Protocol, game: Linked): string | null {
+export function lastingLinkTo(protocol: Protocol, game: Linked): string | null {
   const { line } = game;
   const all = game.lines ?? (line === null ? [] : [line]);
   const parts = packGame(protocol, game.played, all);
-  return addressEnd({ ...game, line: line === null ? 0 : all.indexOf(line) + 1 }, parts);
+  return queryAndFragment({ ...game, line: line === null ? 0 : all.indexOf(line) + 1 }, parts);
 }
 
 /** The packed copy of the game that goes in a replay's own URL. Empty if the game is too long. */
-export function copyOf(protocol: Protocol, { played, line }: Linked): string {
+export function packedGameCopy(protocol: Protocol, { played, line }: Linked): string {
   const parts = packGame(protocol, played, line === null ? [] : [line]);
   const copy = COPY + parts.join('.');
   return parts.includes(null) || copy.length > LONGEST_FRAGMENT ? '' : copy;
 }
 
 /** Anonymises and packs the game, and then its side lines if it has any. A part is null if it is too large. */
-function packGame(protocol: Protocol, record: Linked['played'], all: OnScreen['lines']): readonly (string | null)[] {
+function packGame(protocol: Protocol, record: Linked['played'], all: ShownGame['lines']): readonly (string | null)[] {
   const { played, lines } = anonymise(protocol, { played: record, lines: all });
   // Drop the seqs, which compress badly and follow from the events' order.
   const rows = [played.header, ...played.events.map((event) => ({ ...event, seq: undefined }))];
-  return lines.length === 0 ? [pack(rows)] : [pack(rows), packLines(lines)];
+  return lines.length === 0 ? [packFragment(rows)] : [packFragment(rows), packLines(lines)];
 }
 
 /** `line` counts the link's side lines from 1. */
 type Place = Pick<Linked, 'seq' | 'as' | 'hidesFuture'> & { readonly line?: number };
 
 /** The query and the fragment of either kind of link. Null if a part is missing, or they are too long. */
-export function addressEnd(
+export function queryAndFragment(
   { seq, as = 'all', line = 0, hidesFuture }: Place,
   parts: readonly (string | null)[],
 ): string | null {
@@ -56,17 +56,17 @@ export function addressEnd(
 }
 
 /** Escapes runs of `_` and `-`, which formatted text may turn into italics or a dash. A lone `_` or `-` is safe. */
-export const withoutMarkup = (link: string): string =>
+export const escapeLinkMarkup = (link: string): string =>
   link.replaceAll(/[_-]{2,}/g, (run) => run.replaceAll('_', '%5F').replaceAll('-', '%2D'));
 
-export type LinkRefusal = Extract<Unpacked, { ok: false }>;
-export const DAMAGED: LinkRefusal = { ok: false, reason: 'damaged' };
+export type LinkRefusal = Extract<UnpackResult, { ok: false }>;
+export const DAMAGED_LINK: LinkRefusal = { ok: false, reason: 'damaged' };
 
 /** Unpacks the record's text from a fragment's first part. The caller still has to validate it as a record. */
-export function recordIn(packed: string): { readonly ok: true; readonly text: string } | LinkRefusal {
-  const unpacked = unpack(packed);
+export function unpackRecord(packed: string): { readonly ok: true; readonly text: string } | LinkRefusal {
+  const unpacked = unpackFragment(packed);
   if (!unpacked.ok) return unpacked;
   const rows = unpacked.value;
-  if (!Array.isArray(rows) || !rows.every(isObject)) return DAMAGED;
+  if (!Array.isArray(rows) || !rows.every(isObject)) return DAMAGED_LINK;
   return { ok: true, text: rows.map((row, seq) => `${JSON.stringify(seq === 0 ? row : { seq, ...row })}\n`).join('') };
 }

@@ -7,7 +7,7 @@ import AssignDialog from '../../../../client/class/homework/AssignDialog.svelte'
 import { hide } from '../../../../client/class/model/hidden.svelte.ts';
 import { roomWithNames } from '../../../../client/class/model/roster-names.ts';
 import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
-import { commanderOf, peopleIn } from '../../../../client/replay/library/players-of.ts';
+import { redCommanderName, namesByPseudonym } from '../../../../client/replay/library/players-of.ts';
 import { hostedRoom } from '../../support/board.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';
@@ -47,6 +47,9 @@ test('with names hidden, a room’s view names no player, partner, watcher or re
     people: { P1: { partners: [someone('partner')] } },
     rest: { red: someone('red'), watchers: [someone('watcher')], campaign: { nights } },
   });
-  expect(peopleIn(room).size).toBe(5);
-  expect([peopleIn(roomWithNames(room, null)).size, commanderOf(roomWithNames(room, null))]).toEqual([0, null]);
+  expect(namesByPseudonym(room).size).toBe(5);
+  expect([namesByPseudonym(roomWithNames(room, null)).size, redCommanderName(roomWithNames(room, null))]).toEqual([
+    0,
+    null,
+  ]);
 });

@@ -5,8 +5,8 @@ import { reviewOf } from '../../../../client/class/rooms/review.ts';
 import GameEnding from '../../../../client/game/dawn/GameEnding.svelte';
 import VerdictPanel from '../../../../client/replay/viewer/VerdictPanel.svelte';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
-import { replayOf } from '../../../../client/replay/viewer/replay-part.ts';
-import { asRed, countMistakes } from '../../../../client/replay/viewer/story.ts';
+import { replayPartOf } from '../../../../client/replay/viewer/replay-part.ts';
+import { storyForRedArmy, countMistakes } from '../../../../client/replay/viewer/story.ts';
 import OwnVerdict from '../../../../client/game/room/OwnVerdict.svelte';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
@@ -70,7 +70,7 @@ describe.each([
   ['two-phase-commit', twoPhaseCommit],
 ])(`${GAMES} random games of %s`, (id, protocol) => {
   const oracle = ORACLES[id];
-  const replay = replayOf(protocol);
+  const replay = replayPartOf(protocol);
   const games = Array.from({ length: GAMES }, (_, i) => {
     const record = sloppyGame(id, i + 1);
     const [verdict, index] = [protocol.judge(record), replay.index(record)];
@@ -128,7 +128,7 @@ describe.each([
       expect(story.battle?.won === true && !earned[0], seed).toBe(false);
       expect(attackers, seed).toEqual(oracle.attackers(verdict));
 
-      const red = asRed(story);
+      const red = storyForRedArmy(story);
       expect([red.headline.won, red.cause[0]], seed).toEqual([!won, `${headline}.`]);
 
       const nameless = namedCast(castOf(record.header));
@@ -226,7 +226,7 @@ describe.each([
 });
 
 describe.each([false, true])('random nights of the march, with slips: %s', (slips) => {
-  const [replay, single] = [replayOf(march), replayOf(paxos)];
+  const [replay, single] = [replayPartOf(march), replayPartOf(paxos)];
 
   test.each(seedsFrom(1, 120))(
     'seed %i: every page shows the judge’s score, and explains the first fort that wasn’t taken',

@@ -1,4 +1,4 @@
-import { lessonAt } from '../../../../client/game/model/room-view.ts';
+import { lessonFromView } from '../../../../client/game/model/room-view.ts';
 import { cleanup, fireEvent, render, screen, within, OFFERED, paxos } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -7,8 +7,13 @@ import { sidesOf } from '../../../../client/ui/board/layout.ts';
 import { placeInLanes } from '../../../../client/game/red-army/lanes.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
-import { followRedView, newRedView, progressOf, type RedView } from '../../../../client/game/model/red-army-view.ts';
-import { RedGame } from '../../../../client/game/model/red-army-game.svelte.ts';
+import {
+  applyRedEvent,
+  newRedView,
+  estimateProgress,
+  type RedView,
+} from '../../../../client/game/model/red-army-view.ts';
+import { RedArmyGame } from '../../../../client/game/model/red-army-game.svelte.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
 import RedTable from '../../../../client/game/red-army/RedTable.svelte';
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
@@ -28,13 +33,13 @@ const gone = (type: 'delivered' | 'captured', letter: string, at = 0, copy = 1):
 
 function after(...events: readonly RedEvent[]): RedView {
   const state = newRedView();
-  for (const event of events) followRedView(state, event);
+  for (const event of events) applyRedEvent(state, event);
   return state;
 }
 
 const walked = (state: RedView, now: number): number => {
   const [walker] = state.walkers.values();
-  return walker === undefined ? NaN : progressOf(walker, now);
+  return walker === undefined ? NaN : estimateProgress(walker, now);
 };
 
 describe('a messenger as the red army sees it', () => {
@@ -42,14 +47,14 @@ describe('a messenger as the red army sees it', () => {
     const state = after(departed('L1', 'P1', 'A2', 1000));
     expect([500, 1000, 3000, 5000].map((now) => walked(state, now))).toEqual([0, 0, 0.25, 0.5]);
     expect([9000, 900_000].map((now) => walked(state, now))).toEqual([0.85, 0.85]);
-    followRedView(state, gone('delivered', 'L1', 9000));
+    applyRedEvent(state, gone('delivered', 'L1', 9000));
     expect([state.walkers.size, state.arrived, state.captured]).toEqual([0, 1, 0]);
   });
 
   test('stands still while it is held, and continues from there when released', () => {
     const state = after(departed('L1', 'P1', 'A2'), diverted('L1', true, 2000));
     expect(walked(state, 60_000)).toBe(0.25);
-    followRedView(state, diverted('L1', false, 60_000));
+    applyRedEvent(state, diverted('L1', false, 60_000));
     expect([60_000, 62_000].map((now) => walked(state, now))).toEqual([0.25, 0.5]);
     expect(state.news).toMatchObject({ what: 'goes' });
   });
@@ -96,11 +101,11 @@ describe('the room of whoever commands the red army', () => {
 });
 
 describe('the red army’s screen', () => {
-  let red = new RedGame();
+  let red = new RedArmyGame();
   let ordered: unknown[] = [];
 
   beforeEach(() => {
-    red = new RedGame();
+    red = new RedArmyGame();
     ordered = [];
   });
 
@@ -121,7 +126,7 @@ describe('the red army’s screen', () => {
       rule: rule as RoomModel['rule'],
       now,
       ends,
-      lesson: lessonAt(paxos.lessons, rest.lesson ?? null),
+      lesson: lessonFromView(paxos.lessons, rest.lesson ?? null),
     };
     render(RedTable, { model, view: roomView({ seat: null, role: 'red', rest }) });
   }

@@ -3,9 +3,9 @@ import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { cleanup, fireEvent, render, screen, within, castOf } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
-import { conductIn, type Conduct } from '../../../../client/game/room/campaign/conduct.ts';
+import { nightConductIn, type PlayerConduct } from '../../../../client/game/room/campaign/conduct.ts';
 import { honoursOf } from '../../../../client/game/room/campaign/honours.ts';
-import { rankOf } from '../../../../client/game/room/campaign/score.ts';
+import { teamRankOf } from '../../../../client/game/room/campaign/score.ts';
 import NextMission from '../../../../client/game/room/campaign/NextMission.svelte';
 import { nightBriefing, nightTitle } from '../../../../client/ui/words/nights.ts';
 import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
@@ -227,16 +227,19 @@ describe('the finale', () => {
     [0, 15, 'Lost in the fog', 5],
     [12, 12, 'Living legends', null],
   ])('%i of %i stars earn the rank %s', (stars, most, title, next) => {
-    expect(rankOf(stars, most)).toEqual({ title, next });
+    expect(teamRankOf(stars, most)).toEqual({ title, next });
   });
 });
 
 describe('honours', () => {
-  const seat = (rest: Partial<Conduct> = {}): Conduct => ({ deeds: [], moved: true, slip: null, ...rest });
-  const record = (seats: Record<string, Conduct>, catches = 0) => ({ seats: new Map(Object.entries(seats)), catches });
+  const seat = (rest: Partial<PlayerConduct> = {}): PlayerConduct => ({ deeds: [], moved: true, slip: null, ...rest });
+  const record = (seats: Record<string, PlayerConduct>, catches = 0) => ({
+    seats: new Map(Object.entries(seats)),
+    catches,
+  });
   const lines = (...of: Parameters<typeof honoursOf>) =>
     honoursOf(...of).map(({ title, reason }) => `${title}: ${reason}`);
-  const read = (text: string) => conductIn(OFFERED, { kind: 'record', text });
+  const read = (text: string) => nightConductIn(OFFERED, { kind: 'record', text });
 
   test('follow each player from seat to seat, and differ between players', () => {
     const nights = [

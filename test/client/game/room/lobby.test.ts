@@ -11,7 +11,7 @@ import { stopWantingSeat, wantSeat, wantsSeat } from '../../../../client/platfor
 import HomePage from '../../../../client/pages/HomePage.svelte';
 import RoomPages from '../../../../client/pages/RoomPages.svelte';
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
-import { seatsMoveOn } from '../../../../client/game/model/room-view.ts';
+import { willSeatsRotate } from '../../../../client/game/model/room-view.ts';
 import AfterBattle from '../../../../client/game/room/AfterBattle.svelte';
 import FirstNight from '../../../../client/game/room/lobby/FirstNight.svelte';
 import { battleSettings, friendsSettings, storySettings } from '../../../../shared/engine/room/battle.ts';
@@ -338,7 +338,7 @@ test.each([
   ['before a night is played again', true, 'chosen', false],
   ['between two nights', true, 'offered', true],
 ])('seats rotate only when a new night follows: %s', (_, finished, again, moves) => {
-  expect(seatsMoveOn(friendsView({}, 'Ada', { again }, { mission: { finished } }))).toBe(moves);
+  expect(willSeatsRotate(friendsView({}, 'Ada', { again }, { mission: { finished } }))).toBe(moves);
 });
 
 test('the host is told that a program was turned away, and can switch to a battle of Paxos', async () => {

@@ -9,7 +9,7 @@ import * as navigation from '../../../../client/platform/browser/navigation.ts';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import RetryPage from '../../../../client/protocols/paxos/replay/retry/RetryPage.svelte';
 import { library } from '../../../../client/replay/library/library.ts';
-import { keptOwn } from '../../../../client/replay/library/session-summary.ts';
+import { ownLogEntry } from '../../../../client/replay/library/session-summary.ts';
 import { randomGame } from '../../../support/random-game.ts';
 import { canTap, stamps, tap } from '../../support/desk.ts';
 import { gameView } from '../../support/rooms.ts';
@@ -54,7 +54,7 @@ afterEach(async () => {
 async function retry(log: PlayerLog): Promise<void> {
   const players = [{ member: 'm2', name: 'Eve', place: 'P2' }];
   const from = { origin: 'room', name: 'ROOM', codes: [], savedAt: 1, players };
-  await library.keep(keptOwn(log, null, ['G1'], from));
+  await library.keep(ownLogEntry(log, null, ['G1'], from));
   vi.spyOn(navigation.route, 'params', 'get').mockReturnValue({});
   vi.spyOn(navigation, 'queryParam').mockReturnValue(null);
   render(RetryPage);

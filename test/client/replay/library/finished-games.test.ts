@@ -8,7 +8,7 @@ import { follow, newTrace } from '../../../../client/class/rooms/room-summary.ts
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { hasMistakes } from '../../../../client/replay/library/games.ts';
 import { library } from '../../../../client/replay/library/library.ts';
-import { keptOwn, keptRecord } from '../../../../client/replay/library/session-summary.ts';
+import { ownLogEntry, recordEntry } from '../../../../client/replay/library/session-summary.ts';
 import SessionCard from '../../../../client/replay/viewer/SessionCard.svelte';
 import { countMistakes } from '../../../../client/replay/viewer/story.ts';
 import Obstacle from '../../../../client/game/seat/Obstacle.svelte';
@@ -113,7 +113,7 @@ describe.each([
 
   test('has the same headline and count in the library', async () => {
     const game = finished(name);
-    const text = await libraryCard(keptRecord('game', game.text, game, SOURCE), game.story.headline.words);
+    const text = await libraryCard(recordEntry('game', game.text, game, SOURCE), game.story.headline.words);
     expect(countIn(text)).toBe(mistakes);
   });
 });
@@ -150,7 +150,7 @@ describe('a mistake belongs to whoever made it', () => {
 
 describe('a player’s own game', () => {
   const keptBy = ({ index, verdict }) =>
-    keptOwn(perspectiveOf(index, verdict.violations[0].by), { verdict }, [], SOURCE);
+    ownLogEntry(perspectiveOf(index, verdict.violations[0].by), { verdict }, [], SOURCE);
 
   test.each(['break-o3', 'two-phase-commit/break-t3'])('says that the mistake in %s was theirs', async (name) => {
     const game = finished(name);
@@ -159,7 +159,7 @@ describe('a player’s own game', () => {
 
   test('doesn’t call another’s mistake theirs', async () => {
     const game = finished('story-stubborn');
-    const kept = keptOwn(perspectiveOf(game.index, 'A2'), { verdict: game.verdict }, [], SOURCE);
+    const kept = ownLogEntry(perspectiveOf(game.index, 'A2'), { verdict: game.verdict }, [], SOURCE);
     expect(await libraryCard(kept, game.story.headline.words)).toMatch(/1 mistake, not yours/);
   });
 

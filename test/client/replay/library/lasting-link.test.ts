@@ -8,10 +8,10 @@ import { playBattle } from '../../../../bench/support/battle-table.ts';
 import { openGame, openSelected } from '../../../../client/pages/board/open-link.ts';
 import { hasTable } from '../../../../client/protocol.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
-import { pack, unpack } from '../../../../client/replay/library/packing.ts';
+import { packFragment, unpackFragment } from '../../../../client/replay/library/packing.ts';
 import { anonymise } from '../../../../client/replay/library/share/anonymise.ts';
-import { linkTo, withoutMarkup } from '../../../../client/replay/library/share/lasting-link.ts';
-import { placeIn } from '../../../../client/replay/viewer/address.ts';
+import { lastingLinkTo, escapeLinkMarkup } from '../../../../client/replay/library/share/lasting-link.ts';
+import { replayPlaceIn } from '../../../../client/replay/viewer/address.ts';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { openRecord } from '../../../../client/replay/viewer/open-session.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
@@ -29,7 +29,7 @@ import { exampleSession } from '../../support/replays.ts';
 
 const PROTOCOLS = OFFERED.filter(hasTable);
 const addressOf = (link) => new URL(`http://localhost/board${link}`);
-const unpacked = (link) => JSON.stringify(link.split('#')[1].split('~').map(unpack));
+const unpacked = (link) => JSON.stringify(link.split('#')[1].split('~').map(unpackFragment));
 const lettersIn = ({ events }) => events.flatMap((event) => event.letter?.id ?? event.reply?.id ?? []);
 
 async function open({ header, events }) {
@@ -63,10 +63,10 @@ async function expectRestored(given, seed) {
   const from = chance.between(0, record.events.length - 1);
   const place = { seq: chance.pick(index.seqs), as: chance.pick(['all', 'A2']) };
   for (const line of [null, { from, events: record.events.slice(from) }]) {
-    const link = linkTo(protocol, { played: record, line, ...place });
+    const link = lastingLinkTo(protocol, { played: record, line, ...place });
     const shown = await open(line ? recordOfLine(record, line) : record);
     const { session } = await openSelected(PROTOCOLS, addressOf(link));
-    expect(placeIn(addressOf(link).search, session)).toEqual(place);
+    expect(replayPlaceIn(addressOf(link).search, session)).toEqual(place);
     expect(verdictOf(session)).toEqual(verdictOf(shown));
     expect(tellingOf(session)).toEqual(tellingOf(shown));
     const ids = [record.header.seed, ...lettersIn(record), ...record.events.map(({ player }) => player)];
@@ -125,7 +125,7 @@ test('no text of an imported record is published, wherever it is', async () => {
     { seq: 2, at: 0, type: 'stepped', say: { all: name } },
     { seq: 3, at: 0, type: 'seated', seat: 'A1', player: name, bot: false },
   ];
-  const link = linkTo(protocol, { played: marked, line: { ...extra, from: 0, events } });
+  const link = lastingLinkTo(protocol, { played: marked, line: { ...extra, from: 0, events } });
   expect(unpacked(link)).not.toMatch(/Clementine|20260042/);
   expect(verdictOf((await openGame(PROTOCOLS, addressOf(link))).session).outcome).toBe(protocol.judge(played).outcome);
 });
@@ -139,10 +139,10 @@ test('a linked side line keeps which events were made by hand, and which moves i
     byHand: true,
   }));
   const line = { from: 1, events, corrects: [2] };
-  expect(unpack(linkTo(protocol, { played, line }).split('~')[1]).value).toEqual([line]);
+  expect(unpackFragment(lastingLinkTo(protocol, { played, line }).split('~')[1]).value).toEqual([line]);
   const lines = [{ from: 0, events: [] }, line];
-  const [start, packed] = linkTo(protocol, { played, lines, line }).split('~');
-  expect([start.split('#')[0], unpack(packed).value]).toEqual(['?line=2', lines]);
+  const [start, packed] = lastingLinkTo(protocol, { played, lines, line }).split('~');
+  expect([start.split('#')[0], unpackFragment(packed).value]).toEqual(['?line=2', lines]);
 });
 
 test('a published link stays readable', async () => {
@@ -161,16 +161,16 @@ describe('a link that passes through text', () => {
     events: played.events.map((event) => ({ ...event, at: event.at + at })),
   }));
   const line = { from: 1, events: played.events.slice(1, 3) };
-  const links = games.map((game, i) => linkTo(protocol, { played: game, line: i % 2 ? line : null, seq: 2 }));
+  const links = games.map((game, i) => lastingLinkTo(protocol, { played: game, line: i % 2 ? line : null, seq: 2 }));
 
   test('comes out of Markdown whole, whether or not that makes it a link', () => {
     for (const link of links) {
-      const address = `https://example.org/board${withoutMarkup(link)}`;
+      const address = `https://example.org/board${escapeLinkMarkup(link)}`;
       const html = address.replace('&', '&amp;');
       expect(new Marked().parseInline(`See ${address}.`)).toContain(`>${html}</a>.`);
       expect(new Marked({ gfm: false }).parseInline(address)).toBe(html);
       expect(address).not.toMatch(/--|[_-]$/);
-      expect(repairAddress(`/board${withoutMarkup(link)}`)).toBe(`/board${link}`);
+      expect(repairAddress(`/board${escapeLinkMarkup(link)}`)).toBe(`/board${link}`);
     }
   });
 
@@ -178,7 +178,7 @@ describe('a link that passes through text', () => {
     const texts = links.flatMap((link) => link.split('#')[1].split('~'));
     const jsons = texts.map((text) => String(inflateRawSync(Buffer.from(text.slice(1), 'base64url').subarray(4))));
     expect(jsons.filter((json) => json.endsWith(' ')).length).toBeGreaterThan(0);
-    expect(jsons.map((json) => JSON.parse(json))).toEqual(texts.map((text) => unpack(text).value));
+    expect(jsons.map((json) => JSON.parse(json))).toEqual(texts.map((text) => unpackFragment(text).value));
   });
 
   test('of release 0.7.0 is repaired if it has lost its final underscores', () => {
@@ -188,7 +188,7 @@ describe('a link that passes through text', () => {
       return packed.endsWith('_') ? [[packed.replace(/[_-]+$/, ''), events]] : [];
     });
     expect(cut.length).toBeGreaterThan(0);
-    for (const [text, value] of cut) expect(unpack(text)).toEqual({ ok: true, value });
+    for (const [text, value] of cut) expect(unpackFragment(text)).toEqual({ ok: true, value });
   });
 
   const link = links.find((one) => one.includes('--') && one.includes('~'));
@@ -243,7 +243,7 @@ describe('a link is refused', () => {
   const reasonOf = async (link) => (await openSelected(PROTOCOLS, addressOf(link))).reason;
 
   test('if it is cut short or altered', async () => {
-    const link = linkTo(protocol, { played, line: { from: 1, events: played.events.slice(1, 3) } });
+    const link = lastingLinkTo(protocol, { played, line: { from: 1, events: played.events.slice(1, 3) } });
     for (let at = link.indexOf('#') + 1; at < link.length; at += 7) {
       expect(await reasonOf(link.slice(0, at))).toBe('damaged');
       expect(await reasonOf(link.slice(0, at) + link.slice(at + 1))).toBe('damaged');
@@ -253,8 +253,8 @@ describe('a link is refused', () => {
   test.each([[null], [[]], [[1]], [[{ from: 0, events: [null] }]], [[played.header, { at: 0, type: 'sent' }]]])(
     'if it holds %j',
     async (value) => {
-      expect(await reasonOf(`#${pack(value)}`)).toBe('damaged');
-      expect(await reasonOf(`?line=1#~${pack(value)}`)).toBe('damaged');
+      expect(await reasonOf(`#${packFragment(value)}`)).toBe('damaged');
+      expect(await reasonOf(`?line=1#~${packFragment(value)}`)).toBe('damaged');
     },
   );
 
@@ -263,12 +263,12 @@ describe('a link is refused', () => {
   });
 
   test('if it has more lines than anybody could choose from', async () => {
-    expect(await reasonOf(`#~${pack(Array(101).fill({ from: 0, events: [] }))}`)).toBe('too-large');
+    expect(await reasonOf(`#~${packFragment(Array(101).fill({ from: 0, events: [] }))}`)).toBe('too-large');
   });
 
   test('if its side lines would keep the judge busy', async () => {
     const lines = Array.from({ length: 20 }, () => ({ from: 1000, events: [] }));
-    expect(await reasonOf(`#~${pack(lines)}`)).toBe('too-large');
+    expect(await reasonOf(`#~${packFragment(lines)}`)).toBe('too-large');
   });
 
   test('if it is too large once unpacked', async () => {

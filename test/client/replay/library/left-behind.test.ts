@@ -9,7 +9,7 @@ import {
 } from '../../../../client/platform/net/credentials.ts';
 import { followOtherTabs } from '../../../../client/platform/net/other-tabs.ts';
 import { classCredentials, signOut } from '../../../../client/platform/net/student-credentials.ts';
-import { deleteLeftBehind, leftBehind } from '../../../../client/replay/library/left-behind.ts';
+import { deleteLeftoverData, findLeftoverData } from '../../../../client/replay/library/left-behind.ts';
 import { library } from '../../../../client/replay/library/library.ts';
 
 afterEach(() => {
@@ -30,11 +30,11 @@ test.each(Object.keys(KEYS))('deleting the %s leaves everything else', async (ki
   const all = [...Object.values(KEYS).flat(), ...OTHERS];
   for (const key of all) localStorage.setItem(key, 'x');
   await library.keep({ card: { id: 's1', savedAt: 1 }, body: { kind: 'record', text: '' } });
-  expect(await leftBehind()).toEqual(Object.keys(KEYS));
-  expect(await deleteLeftBehind([kind])).toBe(true);
+  expect(await findLeftoverData()).toEqual(Object.keys(KEYS));
+  expect(await deleteLeftoverData([kind])).toBe(true);
   expect(all.filter((key) => localStorage.getItem(key) === null)).toEqual(KEYS[kind]);
   expect(await library.list()).toHaveLength(kind === 'games' ? 0 : 1);
-  expect(await leftBehind()).toEqual(Object.keys(KEYS).filter((other) => other !== kind));
+  expect(await findLeftoverData()).toEqual(Object.keys(KEYS).filter((other) => other !== kind));
   await library.remove('s1');
 });
 

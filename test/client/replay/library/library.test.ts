@@ -3,11 +3,11 @@ import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
 import type { PlayerLog } from '../../../../shared/engine/replay/perspective.ts';
-import { keepOwn, keepRecord, OWN_LIMIT, ownOf } from '../../../../client/replay/library/store-session.ts';
+import { storeOwnLog, storeRecord, OWN_LOG_LIMIT, ownLogsIn } from '../../../../client/replay/library/store-session.ts';
 import { browserLibrary } from '../../../../client/replay/library/library.ts';
-import { withLesson } from '../../../../client/replay/library/lesson-title.ts';
+import { withLessonTitle } from '../../../../client/replay/library/lesson-title.ts';
 import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
-import { titleOf } from '../../../../client/replay/library/words.ts';
+import { sessionTitle } from '../../../../client/replay/library/words.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { gameView } from '../../support/rooms.ts';
@@ -29,11 +29,11 @@ const FROM = { origin: 'file', name: 'a.jsonl', codes: [] } as const;
 function keepText(
   shelf: ReturnType<typeof browserLibrary>,
   text: string,
-  from: Parameters<typeof keepRecord>[3] = FROM,
+  from: Parameters<typeof storeRecord>[3] = FROM,
 ) {
   const judged = judge(PROTOCOLS, readRecord(text));
   if (!judged.ok) throw new Error(judged.flaw.code);
-  return keepRecord(shelf, text, judged, from);
+  return storeRecord(shelf, text, judged, from);
 }
 
 function ownLog(session: string, ...events: readonly PlayerEvent[]): PlayerLog {
@@ -55,12 +55,12 @@ describe('storing games', () => {
     const shelf = browserLibrary();
     const room = { origin: 'room', name: 'ABC234', codes: ['ABC234'] } as const;
     await keepText(shelf, record({ lesson: 'duel' }, ASKED), room);
-    await keepOwn(shelf, ownLog('s1', { at: 9, type: 'ended' }), null, [], room);
+    await storeOwnLog(shelf, ownLog('s1', { at: 9, type: 'ended' }), null, [], room);
     await keepText(shelf, record({ id: 's2' }, ASKED), room);
     await keepText(shelf, record({ id: 's3', lesson: 'duel' }, ASKED));
-    for (const card of await shelf.list()) await withLesson(OFFERED, shelf, card);
+    for (const card of await shelf.list()) await withLessonTitle(OFFERED, shelf, card);
     const title = findBuiltInLesson(PROTOCOLS, 'duel')?.title.en;
-    expect(Object.fromEntries((await shelf.list()).map((card) => [card.id, titleOf(OFFERED, card)]))).toEqual({
+    expect(Object.fromEntries((await shelf.list()).map((card) => [card.id, sessionTitle(OFFERED, card)]))).toEqual({
       s1: title,
       's1.P1': `${title}, as officer 1`,
       s2: 'Room ABC 234',
@@ -86,7 +86,7 @@ describe('storing games', () => {
 
   test('a record’s id is sanitised, so that it can’t overwrite a player’s own log', async () => {
     const shelf = browserLibrary();
-    await keepOwn(shelf, ownLog('s1', { at: 1, type: 'ended' }), null, [], FROM);
+    await storeOwnLog(shelf, ownLog('s1', { at: 1, type: 'ended' }), null, [], FROM);
     expect(await keepText(shelf, record({ id: 's1.P1' }, ASKED))).toBe('s1_P1');
     expect(await keepText(shelf, record({ id: '../../x?#' }, ASKED))).toBe('_x_');
     expect((await shelf.find('s1.P1'))?.body.kind).toBe('own');
@@ -105,22 +105,22 @@ describe('storing games', () => {
     const log = ownLog('g1', { at: 1, type: 'ended' });
     const judged = judge(PROTOCOLS, readRecord(record({ id: 'g1' }, ENDED.seq === 2 ? { ...ENDED, seq: 1 } : ENDED)));
     if (!judged.ok) throw new Error(judged.flaw.code);
-    const id = await keepOwn(shelf, log, null, [], FROM);
+    const id = await storeOwnLog(shelf, log, null, [], FROM);
     const [first] = await shelf.list();
-    await keepOwn(shelf, log, { session: 'g1', ...judged }, [], FROM);
+    await storeOwnLog(shelf, log, { session: 'g1', ...judged }, [], FROM);
     const [second] = await shelf.list();
     expect(second).toMatchObject({ id, quadrant: 'stuck', savedAt: first?.savedAt });
-    await keepOwn(shelf, log, null, [], FROM);
+    await storeOwnLog(shelf, log, null, [], FROM);
     expect((await shelf.list())[0]?.quadrant).toBe('stuck');
   });
 
   test('a player’s own games are capped at the limit, and imported files don’t count towards it', async () => {
     const shelf = browserLibrary();
     await keepText(shelf, record({}, ASKED));
-    for (let i = 0; i < OWN_LIMIT + 3; i += 1)
-      await keepOwn(shelf, ownLog(`g${i}`, { at: 1, type: 'ended' }), null, [], FROM);
+    for (let i = 0; i < OWN_LOG_LIMIT + 3; i += 1)
+      await storeOwnLog(shelf, ownLog(`g${i}`, { at: 1, type: 'ended' }), null, [], FROM);
     const all = await shelf.list();
-    expect(ownOf(all)).toHaveLength(OWN_LIMIT);
-    expect(all).toHaveLength(OWN_LIMIT + 1);
+    expect(ownLogsIn(all)).toHaveLength(OWN_LOG_LIMIT);
+    expect(all).toHaveLength(OWN_LOG_LIMIT + 1);
   });
 });

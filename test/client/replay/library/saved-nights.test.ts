@@ -4,15 +4,15 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
 import type { NightView, RoomView } from '../../../../shared/wire/room-view.ts';
 import * as files from '../../../../client/platform/browser/save-file.ts';
-import { gamesIn, occasionsOf } from '../../../../client/replay/library/games.ts';
-import { starsOf } from '../../../../client/replay/library/past-games.ts';
+import { gamesIn, groupGames } from '../../../../client/replay/library/games.ts';
+import { campaignStars } from '../../../../client/replay/library/past-games.ts';
 import * as http from '../../../../client/platform/net/http.ts';
 import { awaitedGames } from '../../../../client/replay/library/awaited-games.ts';
 import { fetchAwaited } from '../../../../client/replay/library/fetch-game.ts';
-import { findWhole } from '../../../../client/replay/library/whole-game.ts';
+import { findFullestGame } from '../../../../client/replay/library/whole-game.ts';
 import { classCredentials } from '../../../../client/platform/net/student-credentials.ts';
 import { library } from '../../../../client/replay/library/library.ts';
-import { keepRecord, OWN_LIMIT } from '../../../../client/replay/library/store-session.ts';
+import { storeRecord, OWN_LOG_LIMIT } from '../../../../client/replay/library/store-session.ts';
 import type { SessionSummary } from '../../../../client/replay/library/stored-session.ts';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
 import { rememberPlace } from '../../../../client/platform/net/credentials.ts';
@@ -204,7 +204,7 @@ describe('saving', () => {
     await enter(viewOf([night(1)]));
     await enter(viewOf([night(1, { players: [player('m2', 'Ada', 'P1'), player('m1', null, 'A2')] })]));
     const judged = judgeText(PROTOCOLS, recordOf('g1'));
-    if (judged.ok) await keepRecord(library, recordOf('g1'), judged, { origin: 'file', name: 'a.jsonl', codes: [] });
+    if (judged.ok) await storeRecord(library, recordOf('g1'), judged, { origin: 'file', name: 'a.jsonl', codes: [] });
     expect(await games()).toMatchObject([{ origin: 'room', players: [{ name: 'Ada' }, { name: 'Bo' }, {}] }]);
   });
 });
@@ -230,7 +230,7 @@ describe('a single game', () => {
     await waitFor(async () => expect(await games()).toMatchObject([{ id: 'g1', place: 'P1', ownLogs: [{}] }]));
     await show(over({ record: true }));
     expect(fetched).toEqual(['g1']);
-    expect(await findWhole(OFFERED, 'g1.P1')).toMatchObject({ card: { id: 'g1' }, body: { kind: 'record' } });
+    expect(await findFullestGame(OFFERED, 'g1.P1')).toMatchObject({ card: { id: 'g1' }, body: { kind: 'record' } });
     expect(lines).toEqual([]);
   });
 
@@ -239,11 +239,11 @@ describe('a single game', () => {
     classCredentials.remember({ code: 'CLASS2', token: 's'.repeat(32) });
     const room = over({ class: 'CLASS2', code: 'ROOM22', record: false });
     await enter(room, ENDED);
-    const early = findWhole(OFFERED, 'g1.P1');
+    const early = findFullestGame(OFFERED, 'g1.P1');
     await serve(0, { enter: { ok: true, room }, record: { ok: false, code: 'record-closed', params: {} } });
     expect(await early).toMatchObject({ body: { kind: 'own' }, lack: 'withheld' });
-    expect([fetched, await findWhole(OFFERED, 'g1')]).toEqual([[], null]);
-    const late = findWhole(OFFERED, 'g1.P1');
+    expect([fetched, await findFullestGame(OFFERED, 'g1')]).toEqual([[], null]);
+    const late = findFullestGame(OFFERED, 'g1.P1');
     await serve(1, { enter: { ok: true, room }, record: RECORD });
     expect(await late).toMatchObject({ card: { origin: 'class', place: 'P1' }, body: { kind: 'record' } });
     expect(await games()).toHaveLength(1);
@@ -255,7 +255,7 @@ describe('a single game', () => {
       fetchAwaited(OFFERED),
       serve(0, { look: { ok: true, home: PLACE.code, room: { phase: 'playing' } } }),
     ]);
-    expect([fetched, await games(), await findWhole(OFFERED, 'g1.P1')]).toEqual([[], [], null]);
+    expect([fetched, await games(), await findFullestGame(OFFERED, 'g1.P1')]).toEqual([[], [], null]);
     const later = fetchAwaited(OFFERED);
     await serve(1, { look: { ok: true, home: PLACE.code, room: { phase: 'over' } } });
     await serve(2, { enter: { ok: true, room: over({}) }, record: RECORD });
@@ -265,10 +265,10 @@ describe('a single game', () => {
 
   test('is evicted for newer ones only if it has never been opened', async () => {
     const { verdict, extent } = judgeText(PROTOCOLS, RECORD.text);
-    for (let savedAt = 0; savedAt < OWN_LIMIT + 2; savedAt += 1) {
+    for (let savedAt = 0; savedAt < OWN_LOG_LIMIT + 2; savedAt += 1) {
       const from = { origin: 'room', name: PLACE.code, codes: [], unopened: true, savedAt } as const;
-      await keepRecord(library, '{}', { verdict: { ...verdict, record: `g${savedAt}` }, extent }, from);
-      if (savedAt === 0) await findWhole(OFFERED, 'g0');
+      await storeRecord(library, '{}', { verdict: { ...verdict, record: `g${savedAt}` }, extent }, from);
+      if (savedAt === 0) await findFullestGame(OFFERED, 'g0');
     }
     expect((await games()).slice(-2).map(({ id }) => id)).toEqual(['g2', 'g0']);
   });
@@ -298,7 +298,7 @@ describe('Past games', () => {
   test('deleting a game keeps the others', async () => {
     for (const id of ['g1', 'g2']) {
       const from = { origin: 'file', name: `${id}.jsonl`, codes: [] } as const;
-      await keepRecord(library, recordOf(id), judgeText(PROTOCOLS, recordOf(id)), from);
+      await storeRecord(library, recordOf(id), judgeText(PROTOCOLS, recordOf(id)), from);
     }
     render(LibraryPage);
     await fireEvent.click(await screen.findByRole('button', { name: /^Delete: .*g1/ }));
@@ -309,7 +309,7 @@ describe('Past games', () => {
   test('campaigns of one room are told apart, and the newest comes first', () => {
     const card = (campaign: string, number: number, savedAt: number) =>
       ({ id: `${campaign}${number}`, seat: null, savedAt, night: { campaign, number, stars: TWO_STARS } }) as never;
-    const found = occasionsOf([card('a', 2, 2), card('b', 1, 3), card('a', 1, 1)]);
+    const found = groupGames([card('a', 2, 2), card('b', 1, 3), card('a', 1, 1)]);
     expect([...found.values()].map((nights) => nights.map(({ id }) => id))).toEqual([['b1'], ['a2', 'a1']]);
   });
 
@@ -357,5 +357,5 @@ test('a first night that was played again stays in its campaign, and its stars n
   const again = night(4, { session: 'again', stars: { ...TWO_STARS, together: false } });
   const view = viewOf([again]);
   await show({ ...view, campaign: { ...view.campaign, replaced: [night(4)] } });
-  expect([...occasionsOf(await games()).values()].map(starsOf)).toEqual([{ stars: 1, most: 6 }]);
+  expect([...groupGames(await games()).values()].map(campaignStars)).toEqual([{ stars: 1, most: 6 }]);
 });

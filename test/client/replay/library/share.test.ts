@@ -11,7 +11,7 @@ import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { exampleSession, openDesk, ownSession, sessionOf as sessionIn } from '../../support/replays.ts';
 import { playedNight } from '../../../support/played-night.ts';
-import { packLines, unpack } from '../../../../client/replay/library/packing.ts';
+import { packLines, unpackFragment } from '../../../../client/replay/library/packing.ts';
 import { expiringLinkTo } from '../../../../client/replay/library/share/expiring-link.ts';
 import { instanceRecordText } from '../../../../shared/engine/judge/instances.ts';
 import { sideLineOf } from '../../../../shared/engine/replay/side-line.ts';
@@ -258,7 +258,7 @@ describe('an expiring link', () => {
   test('has no player’s pseudonym in its side line', () => {
     const line = { from: 3, events: [{ seq: 4, at: 9, type: 'seated', seat: 'A1', player: 'm2', bot: false }] };
     const [, packed] = expiringLinkTo(protocol, { played, line }, 'pay.load', null).split('~');
-    expect(unpack(packed).value[0].events[0].player).toBe('A1');
+    expect(unpackFragment(packed).value[0].events[0].player).toBe('A1');
   });
 
   test('to one seat gives its position as a count of that seat’s own events', async () => {

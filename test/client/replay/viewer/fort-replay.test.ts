@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { letterTitle, markTitle } from '../../../../client/ui/diagram/picture-words.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
-import { fortNames, fortSession, placeOfEvent, withFortName } from '../../../../client/replay/viewer/forts.ts';
+import { fortNames, fortSession, fortEventOf, withFortName } from '../../../../client/replay/viewer/forts.ts';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { openRecord, openSession } from '../../../../client/replay/viewer/open-session.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
@@ -128,8 +128,8 @@ test('the list of moves marks the pages of a long letter', async () => {
 test('an event of the night is found in its fort', async () => {
   const { session } = await openRecord(OFFERED, playedNight('road').text);
   const claim = session.record.events.findLast(({ type }) => type === 'claimed');
-  const { fort, seq } = placeOfEvent(session, claim.seq);
+  const { fort, seq } = fortEventOf(session, claim.seq);
   expect((await fortSession(OFFERED, session, fort)).record.events[seq - 1]).toEqual({ ...claim, seq });
-  expect(placeOfEvent(session, session.record.events.length)).toBeNull();
+  expect(fortEventOf(session, session.record.events.length)).toBeNull();
   expect(await fortSession(OFFERED, session, 13)).toBeNull();
 });

@@ -3,9 +3,9 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import BoardPage from '../../../../client/pages/BoardPage.svelte';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
-import { pack, unpack } from '../../../../client/replay/library/packing.ts';
+import { packFragment, unpackFragment } from '../../../../client/replay/library/packing.ts';
 import { savedLines, saveLines } from '../../../../client/replay/library/saved-lines.ts';
-import { linesIn } from '../../../../client/replay/viewer/address.ts';
+import { packedLinesIn } from '../../../../client/replay/viewer/address.ts';
 import { RECORD_FORMAT } from '../../../../shared/engine/game/header.ts';
 import { applyReaderAction } from '../../../../shared/protocols/paxos/replay/play-on.ts';
 import { PATIENCE_MS } from '../../../support/patience.ts';
@@ -30,10 +30,10 @@ function line(n: number, ...actions: string[]) {
 const [MINE, THEIRS, THIRD] = [line(1), line(4), line(7)];
 const delivered = (n: number) => line(n, 'deliver-all');
 
-const linesOf = (packs: string) => packs.split('~').flatMap((packed) => unpack(packed).value ?? []);
+const linesOf = (packs: string) => packs.split('~').flatMap((packed) => unpackFragment(packed).value ?? []);
 const saved = () => linesOf(savedLines('board 3'));
-const inAddress = () => linesOf(linesIn(location.hash));
-const prepare = (...lines) => saveLines('board 3', pack(lines));
+const inAddress = () => linesOf(packedLinesIn(location.hash));
+const prepare = (...lines) => saveLines('board 3', packFragment(lines));
 const eventually = (read, wanted) => vi.waitFor(() => expect(read()).toEqual(wanted), PATIENCE_MS);
 const press = async (name, where = screen) => fireEvent.click(await where.findByRole('button', { name }));
 
@@ -51,7 +51,7 @@ async function beginLine(): Promise<void> {
 
 test('a move on somebody else’s link is saved after the reader’s own lines, which still open first', async () => {
   prepare(MINE);
-  await open(`?line=1#~${pack([THEIRS])}`);
+  await open(`?line=1#~${packFragment([THEIRS])}`);
   await eventually(inAddress, [THEIRS, MINE]);
   expect(saved()).toEqual([MINE]);
   await press('Deliver all');
@@ -63,14 +63,14 @@ test('a move on somebody else’s link is saved after the reader’s own lines, 
 test('a link keeps its lines in the address when the reader’s own don’t fit beside them', async () => {
   prepare(...Array.from({ length: 99 }, (_, i) => line(i + 1)));
   const linked = [delivered(4), delivered(7)];
-  await open(`?line=2#~${pack(linked)}`);
+  await open(`?line=2#~${packFragment(linked)}`);
   await eventually(() => new URLSearchParams(location.search).has('at'), true);
   expect(inAddress()).toEqual(linked);
 });
 
 test('a saved line stays unchanged when a linked line continues it', async () => {
   prepare(MINE);
-  await open(`?line=1#~${pack([delivered(1)])}`);
+  await open(`?line=1#~${packFragment([delivered(1)])}`);
   await press('Let correct players finish');
   await eventually(() => saved().length, 2);
   expect(saved()[0]).toEqual(MINE);
@@ -79,7 +79,7 @@ test('a saved line stays unchanged when a linked line continues it', async () =>
 test('an old bookmark doesn’t take back the moves that were made since', async () => {
   const finished = line(1, 'finish');
   prepare(finished);
-  await open(`?line=1#~${pack([MINE])}`);
+  await open(`?line=1#~${packFragment([MINE])}`);
   await beginLine();
   await eventually(() => saved().length, 2);
   expect(saved()[0]).toEqual(finished);
@@ -119,8 +119,8 @@ test('a 13th side line is kept with the others, in storage and in the address', 
 
 test('lines that no address can hold are all saved, and the address has the one on screen', async () => {
   const many = Array.from({ length: 40 }, (_, i) => line(2 + i, 'finish'));
-  expect(pack(many)).toBeNull();
-  saveLines('board 3', [MINE, ...many].map((one) => pack([one])).join('~'));
+  expect(packFragment(many)).toBeNull();
+  saveLines('board 3', [MINE, ...many].map((one) => packFragment([one])).join('~'));
   await open();
   await press('Deliver all');
   await eventually(inAddress, [delivered(1)]);
@@ -129,7 +129,7 @@ test('lines that no address can hold are all saved, and the address has the one 
 
 test('the board outlasts the lines of any number of other games', () => {
   prepare(MINE);
-  for (let game = 0; game < 50; game += 1) saveLines(`game-${game} 3`, pack([THEIRS]));
+  for (let game = 0; game < 50; game += 1) saveLines(`game-${game} 3`, packFragment([THEIRS]));
   expect(saved()).toEqual([MINE]);
 });
 
@@ -142,9 +142,9 @@ test('a saved line that doesn’t fit the game neither hides the others nor is d
 });
 
 test('Back from a board of another size doesn’t mix their lines', async () => {
-  saveLines('board 5', pack([THEIRS]));
+  saveLines('board 5', packFragment([THEIRS]));
   await open('?armies=5');
-  history.replaceState(null, '', `/board?line=1#~${pack([MINE])}`);
+  history.replaceState(null, '', `/board?line=1#~${packFragment([MINE])}`);
   await fireEvent.popState(window);
   await eventually(() => screen.getByRole('combobox', { name: m.analysis_board_armies() }).value, '3');
   await press('Deliver all');
@@ -153,7 +153,7 @@ test('Back from a board of another size doesn’t mix their lines', async () => 
 
 test('clearing a board of several lines asks first', async () => {
   prepare(MINE);
-  await open(`#~${pack([THEIRS])}`);
+  await open(`#~${packFragment([THEIRS])}`);
   await press('Clear the board');
   expect(saved()).toEqual([MINE]);
   await press('Delete all 2 lines?');
@@ -184,7 +184,7 @@ test('a page in a frame saves moves, but deletes none', async () => {
   expect(saved()[0]).toEqual(delivered(1));
 });
 
-test.each(['?at=46', '?at=6&as=P1&hide=1', '?at=0&line=1', '?fort=2', `#~${pack([THEIRS]).slice(0, 50)}`])(
+test.each(['?at=46', '?at=6&as=P1&hide=1', '?at=0&line=1', '?fort=2', `#~${packFragment([THEIRS]).slice(0, 50)}`])(
   '/board%s says that it is incomplete, instead of showing the reader’s own board',
   async (rest) => {
     prepare(MINE);

@@ -2,8 +2,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { playBattle } from '../../../../bench/support/battle-table.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { questionOf } from '../../../../client/replay/viewer/questions.ts';
-import { Suggester } from '../../../../client/replay/viewer/suggester.ts';
+import { sideLineQuestion } from '../../../../client/replay/viewer/questions.ts';
+import { WhatIfSuggester } from '../../../../client/replay/viewer/suggester.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { randomGame } from '../../../support/random-game.ts';
@@ -22,11 +22,11 @@ afterEach(() => {
 
 async function offered(session, move, veiled = false) {
   const played = gameOf(session);
-  const suggester = new Suggester(played, session.record, session.protocol.replay.analyser?.(played.setting));
+  const suggester = new WhatIfSuggester(played, session.record, session.protocol.replay.analyser?.(played.setting));
   let lines = [];
   for await (const found of suggester.suggest(Math.min(move, played.lines('all').length - 1), veiled, cast))
     lines = found;
-  return lines.map((line) => ({ line, question: questionOf({ played, line }, cast), game: played.along(line) }));
+  return lines.map((line) => ({ line, question: sideLineQuestion({ played, line }, cast), game: played.along(line) }));
 }
 
 test.each([

@@ -1,7 +1,7 @@
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { replayOf } from '../../../../client/replay/viewer/replay-part.ts';
+import { replayPartOf } from '../../../../client/replay/viewer/replay-part.ts';
 import { cleanup, fireEvent, render, screen, within, castOf } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { library } from '../../../../client/replay/library/library.ts';
@@ -34,7 +34,7 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
   });
 
   test('its turning points are in chronological order', () => {
-    const part = replayOf(protocolIn(OFFERED, session.record.header).full.value);
+    const part = replayPartOf(protocolIn(OFFERED, session.record.header).full.value);
     const account = part.account(judged(session).verdict, session.index);
     const seqs = part.stops(session.index, account).map(({ seq }) => seq);
     expect(seqs.length).toBeGreaterThan(3);

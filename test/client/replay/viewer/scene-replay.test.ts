@@ -7,7 +7,7 @@ import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import VerdictPanel from '../../../../client/replay/viewer/VerdictPanel.svelte';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import replay from '../../../../client/protocols/paxos/replay/replay.ts';
-import { trackOfAll, trackOfOne, type Track } from '../../../../client/replay/viewer/track.ts';
+import { trackOfRecord, trackOfSeat, type Track } from '../../../../client/replay/viewer/track.ts';
 import OwnVerdict from '../../../../client/game/room/OwnVerdict.svelte';
 import type { RecordEvent } from '../../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
@@ -128,7 +128,7 @@ describe('rain that erases a notebook', () => {
 
   test('is a step of the player’s stored log, unlike prompts and questions', () => {
     expect(log.events.map(({ type }) => type)).toEqual(expect.arrayContaining(['narrated', 'cued', 'chose']));
-    const rows = rowsOf(trackOfOne(paxos, { ...log, seqs: log.events.map((_, i) => i + 1) }));
+    const rows = rowsOf(trackOfSeat(paxos, { ...log, seqs: log.events.map((_, i) => i + 1) }));
     expect(rows).toContain(RAIN);
     expect(rows).not.toContain('');
   });
@@ -140,12 +140,12 @@ describe('a raid', () => {
 
   test('is in the diagram, the events, the tour and the raided seat’s perspective alone', () => {
     expect(index.drawing.marks.map((mark) => markTitle(diagramPartOf(paxos), mark))).toContain(RAID);
-    expect(rowsOf(trackOfAll(paxos, index))).toContain(RAID);
+    expect(rowsOf(trackOfRecord(paxos, index))).toContain(RAID);
     expect(replay.stops(index, replay.account(verdict, index)).map(stopWords).join()).toContain(
       'The red army raided officer 1',
     );
-    expect(rowsOf(trackOfOne(paxos, perspectiveOf(index, 'P1')))).toContain(RAID);
-    expect(rowsOf(trackOfOne(paxos, perspectiveOf(index, 'P2')))).not.toContain(RAID);
+    expect(rowsOf(trackOfSeat(paxos, perspectiveOf(index, 'P1')))).toContain(RAID);
+    expect(rowsOf(trackOfSeat(paxos, perspectiveOf(index, 'P2')))).not.toContain(RAID);
   });
 
   test('is skipped if a foreign record names no seat of the game', () => {
@@ -166,6 +166,8 @@ describe('a raid', () => {
   });
 
   test('adds no filler rows or false bot takeovers to the list, and nor does the prologue', () => {
-    expect(rowsOf(trackOfAll(paxos, index)).filter((row) => /^$|Something happens|takes over/.test(row))).toEqual([]);
+    expect(rowsOf(trackOfRecord(paxos, index)).filter((row) => /^$|Something happens|takes over/.test(row))).toEqual(
+      [],
+    );
   });
 });

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import OpenSession from '../../../../client/pages/OpenSession.svelte';
 import * as files from '../../../../client/platform/browser/save-file.ts';
-import { pack } from '../../../../client/replay/library/packing.ts';
+import { packFragment } from '../../../../client/replay/library/packing.ts';
 import { library } from '../../../../client/replay/library/library.ts';
 import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
@@ -135,10 +135,10 @@ describe('the address', () => {
 
   test.each([
     ['is missing', ''],
-    ['is cut short', `#~${pack([{ from: 0, events: [] }]).slice(0, -4)}`],
+    ['is cut short', `#~${packFragment([{ from: 0, events: [] }]).slice(0, -4)}`],
     [
       'is impossible in this game',
-      `#~${pack([{ from: 0, events: [{ seq: 1, at: 0, type: 'delivered', letter: 'x' }] }])}`,
+      `#~${packFragment([{ from: 0, events: [{ seq: 1, at: 0, type: 'delivered', letter: 'x' }] }])}`,
     ],
   ])('says so if its line %s', async (_, hash) => {
     history.replaceState(null, '', `/replay/some?line=1${hash}`);

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { pictureWords } from '../../../../client/ui/diagram/picture-words.ts';
-import { replayFor } from '../../../../client/replay/viewer/plan-game.ts';
+import { replayPartForGame } from '../../../../client/replay/viewer/plan-game.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { lineCrossesBox, boxesOverlap } from '../../../../shared/engine/diagram/labels.ts';
 import { pictureOf, unitsForWidth } from '../../../../shared/engine/diagram/picture.ts';
@@ -85,7 +85,7 @@ test.each([
   let checked = 0;
   for (const seed of seedsFrom(1, 150)) {
     const record = sloppyGame(id, seed);
-    const { drawing, header, seen } = replayFor(protocol, record.header).index(record);
+    const { drawing, header, seen } = replayPartForGame(protocol, record.header).index(record);
     const rows = layOutInRows(drawing, header, seen);
     const picture = pictureOf(
       rows,

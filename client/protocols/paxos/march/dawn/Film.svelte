@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { proposersOf } from '../../../../../shared/engine/game/seats.ts';
-  import { TICK_MS } from '../../../../game/dawn/timeline.ts';
+  import { FILM_TICK_MS } from '../../../../game/dawn/timeline.ts';
   import FilmFrame from '../../../../game/dawn/FilmFrame.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Badge from '../../../../ui/parts/Badge.svelte';
@@ -24,7 +24,7 @@
 
   const cast = useCast();
   const began = performance.now() - untrack(() => since);
-  const clock = new PolledValue(() => performance.now() - began, TICK_MS);
+  const clock = new PolledValue(() => performance.now() - began, FILM_TICK_MS);
 
   const { treason } = $derived(story);
   const { scene, run } = $derived(frameAt(clock.now, story.taken, treason !== null));

@@ -4,7 +4,7 @@ import type { NearMissEvent } from '../../../../../shared/protocols/paxos/accoun
 import type { FortAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Reader } from '../../../../replay/viewer/story.ts';
-import { moverOf } from '../../../../replay/viewer/voice.ts';
+import { moverNameAt } from '../../../../replay/viewer/voice.ts';
 import { listed, sentences } from '../../../../ui/words/text.ts';
 import { mistakeWords, tellingOf } from '../../judge/point-words.ts';
 import { pairSign } from '../../words/letters.ts';
@@ -60,7 +60,7 @@ export function nearMissStory({ account, nearMiss }: FortAccount, fort: string, 
   ];
   return {
     title: m.march_near_title({ fort }),
-    isOwn: moverOf(account, reader, mistake.by, mistake.seq).isOwn,
+    isOwn: moverNameAt(account, reader, mistake.by, mistake.seq).isOwn,
     mistake: sentence(mistakeWords(mistake, tellingOf(account, reader))),
     generals: acceptorsOf(account.armies.length),
     steps,

@@ -5,7 +5,7 @@ import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
 import type { Move } from '../../../../../shared/engine/replay/account.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Reader } from '../../../../replay/viewer/story.ts';
-import { voiceOf } from '../../../../replay/viewer/voice.ts';
+import { storyPhrases } from '../../../../replay/viewer/voice.ts';
 import { listed } from '../../../../ui/words/text.ts';
 import { letterLabel } from '../../words/letters.ts';
 import { fortName } from '../../words/forts.ts';
@@ -21,7 +21,7 @@ export function nightVoice(account: NightAccount, reader: Reader) {
   }
   function who(move: Move | FortMove): string {
     const counted = 'fort' in move ? atFort(account.forts, move.fort).account : account;
-    return voiceOf(counted, reader, letterLabel).who(move.seat, move.seq);
+    return storyPhrases(counted, reader, letterLabel).who(move.seat, move.seq);
   }
   const all = (moves: readonly (Move | FortMove)[]): string => listed([...new Set(moves.map(who))]);
   return { fort, forts, who, all, sentence: reader.cast.sentence };

@@ -5,8 +5,8 @@ import { DEEDS } from '../../../../../shared/protocols/paxos/march/deeds.ts';
 import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
 import { seatingAt, type Move } from '../../../../../shared/engine/replay/account.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
-import type { Charge, Credit, Reader, Story } from '../../../../replay/viewer/story.ts';
-import { moverOf } from '../../../../replay/viewer/voice.ts';
+import type { RuleCharge, PlayerCredit, Reader, Story } from '../../../../replay/viewer/story.ts';
+import { moverNameAt } from '../../../../replay/viewer/voice.ts';
 import { messageFor } from '../../../../ui/words/by-id.ts';
 import { storyOf as paxosStoryOf } from '../../judge/story.ts';
 import { tileOf, type Tile } from '../tiles.ts';
@@ -146,7 +146,7 @@ function fortStoryOf(own: FortAccount, { wasted }: NightAccount, reader: Reader,
 }
 
 /** Every fort's charges, the reader's first. A mistake that ran through a long letter is told once, with all its forts. */
-function chargesOf(account: NightAccount, stories: readonly FortStory[], voice: NightVoice): readonly Charge[] {
+function chargesOf(account: NightAccount, stories: readonly FortStory[], voice: NightVoice): readonly RuleCharge[] {
   const fortOf = new Map(account.forts.flatMap(({ number, seqs }) => [...seqs.values()].map((seq) => [seq, number])));
   return account.forts
     .flatMap((fort) =>
@@ -165,7 +165,7 @@ function chargesOf(account: NightAccount, stories: readonly FortStory[], voice: 
 }
 
 /** What became of a fort after the armies had refused an order. */
-function rescueWords({ account, taker, seqs }: FortAccount, charge: Charge, voice: NightVoice): readonly string[] {
+function rescueWords({ account, taker, seqs }: FortAccount, charge: RuleCharge, voice: NightVoice): readonly string[] {
   const refused = account.mistakes.find(({ seq, order }) => seq === charge.seqs[0] && order?.isRefused);
   if (refused === undefined || taker === null || taker.seq < (seqs.get(refused.seq) ?? 0)) return [];
   const say = taker.seat === refused.by ? m.march_dawn_retook : m.march_dawn_rescued;
@@ -176,14 +176,14 @@ function rescueWords({ account, taker, seqs }: FortAccount, charge: Charge, voic
 const PHRASES = 3;
 
 /** One for each person, the reader's first. Bots are credited only on a night that they played by themselves. */
-function creditsOf(account: NightAccount, reader: Reader, voice: NightVoice): readonly Credit[] {
+function creditsOf(account: NightAccount, reader: Reader, voice: NightVoice): readonly PlayerCredit[] {
   const playerOf = (move: Move): string => `${move.seat} ${seatingAt(account, move)?.player}`;
   const hasPeople = account.seatings.some(({ player }) => player !== null);
   return [...new Map(account.deeds.map((deed) => [playerOf(deed), deed]))]
     .filter(([, deed]) => !hasPeople || seatingAt(account, deed)?.player !== null)
     .sort(([, a], [, b]) => armyOf(a.seat) - armyOf(b.seat))
-    .map(([player, { seat, seq }]): Credit => {
-      const { name, isOwn } = moverOf(account, reader, seat, seq);
+    .map(([player, { seat, seq }]): PlayerCredit => {
+      const { name, isOwn } = moverNameAt(account, reader, seat, seq);
       const own = account.deeds.filter((deed) => playerOf(deed) === player);
       const notable = own.filter(({ type }) => type !== 'served');
       const phrases = DEEDS.flatMap((type) => {

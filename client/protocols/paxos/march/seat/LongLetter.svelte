@@ -8,7 +8,7 @@
   import Slip from '../../../../ui/board/Slip.svelte';
   import Stamp from '../../../../ui/board/Stamp.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import type { Drafts } from '../../../../game/seat/drafts.svelte.ts';
+  import type { MoveDrafts } from '../../../../game/seat/drafts.svelte.ts';
   import Panels from '../../../../game/seat/Panels.svelte';
   import Row from '../../../../game/seat/Row.svelte';
   import { ballotLabel, kindWords, pairSign } from '../../words/letters.ts';
@@ -21,7 +21,7 @@
     /** Its first page. */
     letter: Request;
     pages: readonly PendingRequest[];
-    drafts: Drafts;
+    drafts: MoveDrafts;
     horse: Snippet;
     onanswer: (answers: readonly PageAnswer[]) => void;
   }

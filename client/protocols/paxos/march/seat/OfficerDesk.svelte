@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FortView } from '../../../../../shared/protocols/paxos/march/view.ts';
   import type { Offer } from '../../../../game/seat/offer.ts';
-  import { held } from '../../../../game/seat/places.svelte.ts';
+  import { heldUntilChange } from '../../../../game/seat/places.svelte.ts';
   import Stamps from '../../../../game/seat/Stamps.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { proofsIn, timesIn } from '../../desk/letters.ts';
@@ -27,7 +27,7 @@
   const nameOf = (step: OfficerStep): string => STEPS.find((one) => one.step === step)?.name() ?? '';
 
   const { turn } = $derived(officer);
-  const numbers = held(
+  const numbers = heldUntilChange(
     () => turn.layout,
     () => officer.numbers,
   );

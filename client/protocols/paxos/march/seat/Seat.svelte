@@ -13,20 +13,20 @@
     type MarchView,
   } from '../../../../../shared/protocols/paxos/march/view.ts';
   import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
-  import { held } from '../../../../game/seat/places.svelte.ts';
+  import { heldUntilChange } from '../../../../game/seat/places.svelte.ts';
   import Stamp from '../../../../ui/board/Stamp.svelte';
   import Ambush from '../../../../compat/march/Ambush.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { useCast } from '../../../../ui/parts/cast.ts';
   import Dialog from '../../../../ui/parts/Dialog.svelte';
   import type { DeskProps } from '../../../../game/seat/desk-props.ts';
-  import { Drafts } from '../../../../game/seat/drafts.svelte.ts';
+  import { MoveDrafts } from '../../../../game/seat/drafts.svelte.ts';
   import type { Drawer } from '../../../../game/seat/Drawers.svelte';
   import Row from '../../../../game/seat/Row.svelte';
   import SeatScreen from '../../../../game/seat/SeatScreen.svelte';
-  import { soundIn } from '../../../../game/seat/sound.svelte.ts';
-  import { Submission } from '../../../../game/seat/submission.svelte.ts';
-  import { comingHome } from '../../../../game/seat/walkers.ts';
+  import { soundSettingIn } from '../../../../game/seat/sound.svelte.ts';
+  import { MoveSubmitter } from '../../../../game/seat/submission.svelte.ts';
+  import { arrivingMessengers } from '../../../../game/seat/walkers.ts';
   import { nightBriefing } from '../../../../ui/words/nights.ts';
   import GeneralDesk from '../../desk/GeneralDesk.svelte';
   import OfficerDesk from './OfficerDesk.svelte';
@@ -69,7 +69,7 @@
   const openedAt = play.view.at;
   const standIn = standInsOf(() => desk.room?.view, play.seat, openedAt, cast);
 
-  const submission: Submission<MarchView, MarchMove> = new Submission({
+  const submission: MoveSubmitter<MarchView, MarchMove> = new MoveSubmitter({
     props: () => desk,
     isGuided: () => isWatched || play.view.isTurncoat,
     hintsOn: (view, move) =>
@@ -90,7 +90,7 @@
     },
   });
   const at = new AtDesk(play, submission, () => desk.now());
-  const drafts = new Drafts(play, true);
+  const drafts = new MoveDrafts(play, true);
   const general = isAcceptor(play.seat) ? new MarchGeneral(at) : null;
   const officer = general === null ? new MarchOfficer(at) : null;
 
@@ -122,7 +122,7 @@
       const { spoken, cheer } = fresh.at(-1) ?? {};
       if (officer !== null && spoken && submission.obstacle?.kind === 'reminder') submission.dismiss();
       submission.reconsider();
-      soundIn(desk.room?.view)?.ring(spoken ? 'letter' : cheer === 'star' ? 'dawn' : 'turn');
+      soundSettingIn(desk.room?.view)?.ring(spoken ? 'letter' : cheer === 'star' ? 'dawn' : 'turn');
     });
   });
 
@@ -199,7 +199,7 @@
   const flooded = $derived(floodedGeneral(play.view, at.now));
 
   /** When the referee's warnings stop, the desk's line says so until the player's next move. A badge shows while they are on. */
-  const refereeMovedAt = held(
+  const refereeMovedAt = heldUntilChange(
     () => String(isWatched),
     () => play.view.lastSentAt,
   );
@@ -304,7 +304,7 @@
       officer && isAcceptor(from) ? officer.pinsOf(from, cast.label(from), isClosed || desk.paused || isAmbusher) : []}
     partial={officer === null}
     waiting={general ? (from: Seat) => general.waiting(from, cast, isNew) : undefined}
-    walkers={[...walkersOf(play.view, at.now, openedAt), ...comingHome(play.view, far, openedAt)]}
+    walkers={[...walkersOf(play.view, at.now, openedAt), ...arrivingMessengers(play.view, far, openedAt)]}
     situation={officer?.turn.layout ?? `${at.fort} ${letter?.id}`}
     {isClosed}
     isTight={general !== null}

@@ -1,14 +1,14 @@
 import type { MarchMove } from '../../../../../shared/protocols/paxos/march/events.ts';
 import type { MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { PlayerGame } from '../../../../ui/board/player-game.ts';
-import type { Submission } from '../../../../game/seat/submission.svelte.ts';
+import type { MoveSubmitter } from '../../../../game/seat/submission.svelte.ts';
 import { PolledValue } from '../../../../ui/parts/ticking.svelte.ts';
 import { nextFort } from './reading.ts';
 
 /** The state that the components of a seat on the march share. */
 export class AtDesk {
   readonly play: PlayerGame<MarchView, MarchMove>;
-  readonly submission: Submission<MarchView, MarchMove>;
+  readonly submission: MoveSubmitter<MarchView, MarchMove>;
   /** The open fort. */
   fort: number;
   /** The game time. The whole screen depends on it, so between events it advances in whole seconds. */

@@ -1,5 +1,5 @@
 /** Which of an officer's steps is open at a fort. Only the player's own taps change it, never an arriving letter. */
-import { held } from '../../../../game/seat/places.svelte.ts';
+import { heldUntilChange } from '../../../../game/seat/places.svelte.ts';
 
 export type OfficerStep = 'ask' | 'propose' | 'attack';
 
@@ -12,7 +12,7 @@ export class OpenStep {
 
   /** `moment` changes with the player's moves, and the desk then opens at `next`. */
   constructor(moment: () => string, next: () => OfficerStep) {
-    this.#start = held(moment, () => ({ step: next() }));
+    this.#start = heldUntilChange(moment, () => ({ step: next() }));
     this.step = $derived((this.#chosen?.start === this.#start.value ? this.#chosen : this.#start.value).step);
     this.layout = $derived(`${moment()} ${this.#chosen?.count ?? 0}`);
   }

@@ -11,7 +11,7 @@
     type RetryAttempt,
   } from '../../../../../shared/protocols/paxos/replay/retry.ts';
   import { LivePlayerGame } from '../../../../game/model/live-player-game.svelte.ts';
-  import type { Retry } from '../../../../game/seat/desk-props.ts';
+  import type { MoveRetry } from '../../../../game/seat/desk-props.ts';
   import SeatBar from '../../../../game/seat/SeatBar.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { provideCast } from '../../../../ui/parts/cast.ts';
@@ -90,7 +90,7 @@
     return reply ? m.retry_solution_reply({ reply: letterWords(reply) }) : adviceWords(solution, view);
   }
 
-  const retry: Retry<PlayerCommand> = $derived({
+  const retry: MoveRetry<PlayerCommand> = $derived({
     letter: command.type === 'answer' ? command.re : null,
     moves: solution === null ? [command] : [command, solution],
     // An order without proof is stopped too, although a live game only warns of it.

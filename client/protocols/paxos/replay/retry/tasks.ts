@@ -9,10 +9,10 @@ import {
 } from '../../../../../shared/protocols/paxos/replay/retry.ts';
 import { recall, remember } from '../../../../platform/browser/storage.ts';
 import { library } from '../../../../replay/library/library.ts';
-import { ownOf } from '../../../../replay/library/store-session.ts';
-import { namesOn } from '../../../../replay/library/stored-names.ts';
+import { ownLogsIn } from '../../../../replay/library/store-session.ts';
+import { playerNamesOf } from '../../../../replay/library/stored-names.ts';
 import type { StoredBody } from '../../../../replay/library/stored-session.ts';
-import { deskOf } from '../../../../replay/library/way-back.ts';
+import { dashboardCredential } from '../../../../replay/library/way-back.ts';
 import { fortBody, fortNames } from '../../../../replay/viewer/forts.ts';
 import { openSession, type ReplayProtocols } from '../../../../replay/viewer/open-session.ts';
 import type { Names } from '../../../../ui/words/named-cast.ts';
@@ -31,7 +31,7 @@ export interface Task {
 /** The mistakes in every game that this browser has played, newest first. */
 export async function ownTasks(protocols: ReplayProtocols): Promise<readonly Task[]> {
   const tasks: Task[] = [];
-  for (const { id, about } of ownOf(await library.list()))
+  for (const { id, about } of ownLogsIn(await library.list()))
     if (about?.rules.length !== 0) tasks.push(...((await tasksIn(protocols, id, '')) ?? []));
   return tasks;
 }
@@ -41,7 +41,7 @@ export async function tasksIn(protocols: ReplayProtocols, id: string, as: string
   const kept = await library.find(id);
   if (kept === null) return null;
   // The teaching team's dashboard may be hiding names.
-  const names = namesOn(deskOf(kept.card) === null ? kept.card : {});
+  const names = playerNamesOf(dashboardCredential(kept.card) === null ? kept.card : {});
 
   async function read(session: string, body: StoredBody): Promise<readonly Task[] | null> {
     const opened = await openSession(protocols, body);

@@ -16,7 +16,7 @@
     refusingAnswer,
   } from '../../../../../shared/protocols/paxos/replay/candidate-moves.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import type { Analysis } from '../../../../replay/viewer/analysis.svelte.ts';
+  import type { GameAnalysis } from '../../../../replay/viewer/analysis.svelte.ts';
   import Badge from '../../../../ui/parts/Badge.svelte';
   import { useCast } from '../../../../ui/parts/cast.ts';
   import { ruleWords } from '../../../../ui/words/by-id.ts';
@@ -24,7 +24,7 @@
   import { letterLabel, pairSign } from '../../words/letters.ts';
 
   /** A form for any move of one seat, right or wrong, prefilled with the correct one. A different position creates a new form. */
-  const props: { analysis: Analysis; board: Board; seat: Seat } = $props();
+  const props: { analysis: GameAnalysis; board: Board; seat: Seat } = $props();
   const { analysis, board, seat } = untrack(() => ({ ...props }));
 
   const KINDS = {

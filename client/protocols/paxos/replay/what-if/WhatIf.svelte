@@ -4,9 +4,9 @@
   import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
   import { boardAfter } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import type { Analysis } from '../../../../replay/viewer/analysis.svelte.ts';
+  import type { GameAnalysis } from '../../../../replay/viewer/analysis.svelte.ts';
   import { seatsIn, type FullSession } from '../../../../replay/viewer/open-session.ts';
-  import type { Position } from '../../../../replay/viewer/position.svelte.ts';
+  import type { ReplayPosition } from '../../../../replay/viewer/position.svelte.ts';
   import Badge from '../../../../ui/parts/Badge.svelte';
   import { useCast } from '../../../../ui/parts/cast.ts';
   import Icon from '../../../../ui/parts/Icon.svelte';
@@ -18,7 +18,7 @@
   import { insteadOf, letterRows, seatRows, type Row } from './rows.ts';
 
   /** What can happen at the playhead. The likely moves take one press, and a form writes any other. */
-  let { analysis, position }: { analysis: Analysis; position: Position } = $props();
+  let { analysis, position }: { analysis: GameAnalysis; position: ReplayPosition } = $props();
 
   const id = $props.id();
   const cast = useCast();

@@ -3,11 +3,11 @@ import { judgeRecord } from '../../../../../shared/protocols/paxos/judge/judge.t
 import type { GameEvent } from '../../../../../shared/protocols/paxos/play/events.ts';
 import type { SessionRecord } from '../../../../../shared/protocols/paxos/play/record.ts';
 import { applyReaderAction } from '../../../../../shared/protocols/paxos/replay/play-on.ts';
-import type { Analyser } from '../../../../replay/viewer/analysis.svelte.ts';
+import type { SideLineAnalyser } from '../../../../replay/viewer/analysis.svelte.ts';
 import { refusalWords } from '../../../../ui/words/refusals.ts';
 import { alternativesTo } from './rows.ts';
 
-const analyser: Analyser = {
+const analyser: SideLineAnalyser = {
   playOn(record, seq, action) {
     const events = applyReaderAction(record as SessionRecord, seq, action);
     return 'code' in events ? () => refusalWords({ ok: false, ...events }) : events;

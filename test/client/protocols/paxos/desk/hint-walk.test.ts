@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { hintWords } from '../../../../../client/ui/words/by-id.ts';
 import { language } from '../../../../../client/platform/i18n/language.svelte.ts';
 import Obstacle from '../../../../../client/game/seat/Obstacle.svelte';
-import { Submission } from '../../../../../client/game/seat/submission.svelte.ts';
+import { MoveSubmitter } from '../../../../../client/game/seat/submission.svelte.ts';
 import type { PlayerCommand } from '../../../../../shared/protocols/paxos/play/commands.ts';
 import type { HelpLevel } from '../../../../../shared/engine/game/header.ts';
 import { hintsOn } from '../../../../../shared/protocols/paxos/play/help.ts';
@@ -34,7 +34,11 @@ function tryAt(level: HelpLevel, view: PlayerView, command: PlayerCommand): Trie
     sent.push(given);
     return Promise.resolve(null);
   };
-  const submission = new Submission({ props: () => ({ play, act, paused: false }), hintsOn, onsent: () => undefined });
+  const submission = new MoveSubmitter({
+    props: () => ({ play, act, paused: false }),
+    hintsOn,
+    onsent: () => undefined,
+  });
   submission.submit(command);
   render(Obstacle, { submission });
   const said = screen.queryByRole('alert')?.textContent ?? null;
