@@ -4,7 +4,7 @@
   import { findJoinCode } from '../../shared/wire/altered-links.ts';
   import { route } from '../platform/browser/navigation.ts';
   import OpenAssignment from '../class/student/OpenAssignment.svelte';
-  import StudentIdentity, { type Identity } from '../class/student/StudentIdentity.svelte';
+  import StudentIdentity, { type IdentityControls } from '../class/student/StudentIdentity.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
   /** Describes an assignment to anyone who has its link. The visitor need not be in the class. */
@@ -17,7 +17,7 @@
 {:else}
   {#key `${code}/${number}`}
     <StudentIdentity {code}>
-      {#snippet children(identity: Identity)}<OpenAssignment {code} {number} {identity} />{/snippet}
+      {#snippet children(identity: IdentityControls)}<OpenAssignment {code} {number} {identity} />{/snippet}
     </StudentIdentity>
   {/key}
 {/if}

@@ -5,7 +5,7 @@
   import { formatCode } from '../platform/net/credentials.ts';
   import Later from '../ui/parts/Later.svelte';
   import { route } from '../platform/browser/navigation.ts';
-  import StudentIdentity, { type Identity } from '../class/student/StudentIdentity.svelte';
+  import StudentIdentity, { type IdentityControls } from '../class/student/StudentIdentity.svelte';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { inClass, prefetchAfterJoining } from './after-joining.ts';
@@ -23,7 +23,7 @@
 {:else}
   {#key code}
     <StudentIdentity {code}>
-      {#snippet children({ place, refresh, release, signOut }: Identity)}
+      {#snippet children({ place, refresh, release, signOut }: IdentityControls)}
         {#if place === null}
           <EnterByCode {code} of="class" onform={prefetch} onentered={refresh}>
             {#snippet homework(homework: readonly OpenHomework[], name: string)}

@@ -8,12 +8,12 @@
   import { provideClassReplays } from '../class/model/replays.ts';
   import { withRosterNames } from '../class/model/roster-names.ts';
   import DashboardFrame from '../class/dashboard/DashboardFrame.svelte';
-  import { leadsWithOffers } from '../class/dashboard/plan/just-play.ts';
+  import { offersPlayOrTeach } from '../class/dashboard/plan/just-play.ts';
   import PlanBar from '../class/dashboard/plan/PlanBar.svelte';
   import PlanEditor from '../class/dashboard/plan/PlanEditor.svelte';
   import PlanSheet from '../class/dashboard/plan/PlanSheet.svelte';
   import SettingsTab from '../class/dashboard/settings/SettingsTab.svelte';
-  import { classProtocols, meetingProtocol } from '../class/model/class-protocols.ts';
+  import { classProtocols, loadedProtocolOf } from '../class/model/class-protocols.ts';
   import TeachTab from '../class/dashboard/plan/TeachTab.svelte';
   import RoomFull from '../class/rooms/RoomFull.svelte';
   import StudentMarks from '../class/dashboard/gradebook/StudentMarks.svelte';
@@ -38,7 +38,7 @@
   import WayBackIn from '../class/dashboard/WayBackIn.svelte';
   import DamagedRecords from '../class/dashboard/students/DamagedRecords.svelte';
   import RecordNotices from '../class/dashboard/students/RecordNotices.svelte';
-  import type { Filter } from '../class/dashboard/students/student-list.ts';
+  import type { StudentFilter } from '../class/dashboard/students/student-list.ts';
   import { rehearsalOf } from '../class/dashboard/rehearsal/rehearsal.ts';
   import { gameWords } from '../class/dashboard/games/session-words.ts';
   import { DashboardAddress } from '../class/dashboard/dashboard-address.ts';
@@ -73,7 +73,7 @@
   provideClassReplays(model);
   onDestroy(() => model.closeWhenAnswered());
 
-  let filter = $state<Filter>('all');
+  let filter = $state<StudentFilter>('all');
 
   const view = $derived(model.view?.role === 'instructor' ? withRosterNames(model.view) : null);
   provideCast(() => view?.settings.room ?? {});
@@ -82,7 +82,7 @@
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 
   const protocols = classProtocols();
-  const protocol = $derived(view && meetingProtocol(protocols, view.settings.room));
+  const protocol = $derived(view && loadedProtocolOf(protocols, view.settings.room));
   let edited = $state.raw<MeetingWithSteps>();
   let readsPlan = $state(false);
   let planHeight = $state(0);
@@ -263,7 +263,7 @@
           {model}
           {view}
           isHidden={!isPresenting &&
-            (tab !== 'teach' || view.recess !== undefined || leadsWithOffers({ model, view, protocol }))}
+            (tab !== 'teach' || view.recess !== undefined || offersPlayOrTeach({ model, view, protocol }))}
           bind:height={planHeight}
           onnext={() => address.showStep()}
           onedit={editPlan}

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
-  import { meetingProtocol, classProtocols } from '../class/model/class-protocols.ts';
+  import { loadedProtocolOf, classProtocols } from '../class/model/class-protocols.ts';
   import WallRecess from '../class/steps/WallRecess.svelte';
   import WallReplay from '../class/projector/WallReplay.svelte';
   import { asTyped, inviteAddress } from '../platform/net/invite-address.svelte.ts';
   import WithAnyProtocol from '../ui/parts/WithAnyProtocol.svelte';
   import { playableProtocols } from '../protocol.ts';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
-  import { titleOf, viewsOf } from '../class/steps/table.ts';
+  import { titleOf, stepViewsOf } from '../class/steps/table.ts';
   import { keepAwake } from '../platform/browser/wake-lock.ts';
   import { ClassModel } from '../class/model/class-model.svelte.ts';
   import { m } from '../platform/i18n/generated/messages.js';
@@ -17,8 +17,8 @@
   import { PolledValue } from '../ui/parts/ticking.svelte.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
-  import { Pace } from '../class/dashboard/plan/pace.svelte.ts';
-  import { timeLeft } from '../class/model/step-times.ts';
+  import { StepNavigator } from '../class/dashboard/plan/pace.svelte.ts';
+  import { stepTimeLeft } from '../class/model/step-times.ts';
   import { roomWords } from '../class/rooms/seat-options.ts';
   import WallCode from '../class/projector/WallCode.svelte';
   import RehearsalBadge from '../class/student/RehearsalBadge.svelte';
@@ -45,8 +45,8 @@
   provideCast(() => view?.settings.room ?? {});
   const cursor = $derived(model.debrief.cursor);
   const step = $derived(view?.agenda.steps[view.agenda.at]);
-  const meeting = $derived(view && { model, view, protocol: meetingProtocol(protocols, view.settings.room) });
-  const pace = new Pace(model, () => meeting);
+  const meeting = $derived(view && { model, view, protocol: loadedProtocolOf(protocols, view.settings.room) });
+  const pace = new StepNavigator(model, () => meeting);
 
   /** Clickers differ in the keys that they send. */
   const CLICKER = {
@@ -66,8 +66,8 @@
     if (cursor !== null) return m.wall_look();
     const held = view?.agenda.held ?? null;
     if (held !== null) return held === 'seats' ? m.wall_find() : null;
-    if (step === undefined || view?.recess || viewsOf(step).showsCode) return null;
-    return step.title ?? viewsOf(step).publicName?.() ?? titleOf(step);
+    if (step === undefined || view?.recess || stepViewsOf(step).showsCode) return null;
+    return step.title ?? stepViewsOf(step).publicName?.() ?? titleOf(step);
   });
 
   onMount(keepAwake);
@@ -121,10 +121,10 @@
     {:else if view.recess}
       <WallRecess {view} />
     {:else if meeting !== null && step !== undefined}
-      {@const left = timeLeft(view.agenda, clock.now - model.seenAt)}
+      {@const left = stepTimeLeft(view.agenda, clock.now - model.seenAt)}
       {#key step.id}
         <WithAnyProtocol of={view.settings.room}>
-          {@render viewsOf(step).projector({ ...meeting, step, left })}
+          {@render stepViewsOf(step).projector({ ...meeting, step, left })}
         </WithAnyProtocol>
       {/key}
     {/if}

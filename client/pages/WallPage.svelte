@@ -5,7 +5,7 @@
   import { route } from '../platform/browser/navigation.ts';
   import { recallOwnClass } from '../platform/net/instructor-credentials.ts';
   import InstructorLink from '../class/dashboard/InstructorLink.svelte';
-  import { projected } from '../class/dashboard/rehearsal/rehearsal.ts';
+  import { projectedClass } from '../class/dashboard/rehearsal/rehearsal.ts';
   import InWall from './InWall.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
@@ -18,7 +18,7 @@
 
   function find(): Credential | null {
     const own = code === null ? null : recallOwnClass(code);
-    return own && projected(own);
+    return own && projectedClass(own);
   }
 
   /** The dashboard, in another tab, may replace the link, or start or leave a rehearsal. */

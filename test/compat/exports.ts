@@ -1,10 +1,10 @@
 /** Builds the dashboard's CSV files from a release's stored classes, as the instructor's buttons do. */
-import type { fetchDetails } from '../../client/class/dashboard/gradebook/column-details.ts';
+import type { fetchDetailColumns } from '../../client/class/dashboard/gradebook/column-details.ts';
 import type { gradeFile } from '../../client/class/dashboard/gradebook/grade-files.ts';
-import type { byAlias } from '../../client/class/dashboard/gradebook/students.ts';
+import type { indexByAlias } from '../../client/class/dashboard/gradebook/students.ts';
 import type { attemptsCsv } from '../../client/class/dashboard/gradebook/attempts-csv.ts';
 import type { withStudents } from '../../client/class/dashboard/gradebook/best-attempts.ts';
-import type { csvOf } from '../../client/class/dashboard/games/acts-csv.ts';
+import type { actRowsCsv } from '../../client/class/dashboard/games/acts-csv.ts';
 import type { actRows } from '../../shared/class/marks/acts-spreadsheet.ts';
 import type { countedColumns } from '../../shared/class/marks/gradebook.ts';
 import type { ReadResult } from '../../shared/engine/game/record.ts';
@@ -26,12 +26,12 @@ export type Bound<F> = F extends (protocols: never, ...rest: infer Rest) => infe
 export interface ExportCode {
   readonly readRecord: (text: string) => ReadResult;
   readonly actRows: typeof actRows;
-  readonly csvOf: Bound<typeof csvOf>;
+  readonly csvOf: Bound<typeof actRowsCsv>;
   readonly attemptsCsv: typeof attemptsCsv;
   readonly withStudents: typeof withStudents;
-  readonly byAlias: typeof byAlias;
+  readonly byAlias: typeof indexByAlias;
   readonly countedColumns: typeof countedColumns;
-  readonly fetchDetails: Bound<typeof fetchDetails>;
+  readonly fetchDetails: Bound<typeof fetchDetailColumns>;
   readonly gradeFile: typeof gradeFile;
 }
 

@@ -1,6 +1,6 @@
 /** Saves and loads a class on a real server, with the page's own code. */
 import { onTestFinished } from 'vitest';
-import { inLocalTime, startingOn } from '../../client/class/meetings/dates.ts';
+import { inLocalTime, shiftDatesTo } from '../../client/class/meetings/dates.ts';
 import { fetchMaterial, fillClass } from '../../client/class/material/transfer.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { readClassFile, writeClassFile } from '../../shared/class/material/class-file.ts';
@@ -32,6 +32,6 @@ export async function loadClass(origin: string, text: string, alter = (_name, an
   const upload = (data) => uploadTo(origin, place, data);
   return {
     owner,
-    refusal: await fillClass({ place, request, upload }, startingOn(material, null), pictures, () => undefined),
+    refusal: await fillClass({ place, request, upload }, shiftDatesTo(material, null), pictures, () => undefined),
   };
 }

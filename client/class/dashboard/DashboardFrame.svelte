@@ -9,7 +9,7 @@
   import Page from '../../ui/parts/Page.svelte';
   import { currentSittingWords } from '../../ui/words/gradebook.ts';
   import { attendanceOf } from '../../ui/words/identities.ts';
-  import { isLive } from '../meetings/meeting-list.ts';
+  import { isMeetingLive } from '../meetings/meeting-list.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import type { DashboardAddress } from './dashboard-address.ts';
   import DashboardTabs from './DashboardTabs.svelte';
@@ -43,7 +43,7 @@
   {#if view !== null}
     <div class="tabs"><DashboardTabs bind:tab={address.tab} {panel} /></div>
     {@const { here, all } = attendanceOf(view)}
-    {#if address.tab !== 'teach' && isLive(view)}
+    {#if address.tab !== 'teach' && isMeetingLive(view)}
       <button class="live bare-button text-button tap-line" onclick={() => address.showStep()}>
         <span class="chip soft-good">{m.desk_live({ meeting: view.meeting })}</span>
       </button>

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { TABS, type Tab } from './dashboard-address.ts';
+  import { TABS, type DashboardTab } from './dashboard-address.ts';
 
   /** `panel`: the id of the tab panel. Each tab's id begins with it. */
-  let { tab = $bindable(), panel }: { tab: Tab; panel: string } = $props();
+  let { tab = $bindable(), panel }: { tab: DashboardTab; panel: string } = $props();
 
-  const WORDS: Readonly<Record<Tab, () => string>> = {
+  const WORDS: Readonly<Record<DashboardTab, () => string>> = {
     teach: m.desk_tab_teach,
     students: m.desk_tab_students,
     meetings: m.desk_tab_meetings,

@@ -4,7 +4,7 @@
   import { isTiedHere } from '../../platform/net/campus-account.ts';
   import type { Credential } from '../../platform/net/credentials.ts';
   import { isLinkSaved } from '../../platform/net/instructor-credentials.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
 
   /** Asks the owner for a passphrase if only this browser can open the class. Once it has marks, the request is urgent. */
   let {
@@ -12,7 +12,7 @@
     view,
     place,
     onlyIfUrgent = false,
-  }: DeskProps & { place: Credential; onlyIfUrgent?: boolean } = $props();
+  }: DashboardProps & { place: Credential; onlyIfUrgent?: boolean } = $props();
 
   const isUnsecured = $derived(model.may('owner') && !view.recoverable && !isLinkSaved(place) && !isTiedHere(place));
   const hasMarks = $derived(

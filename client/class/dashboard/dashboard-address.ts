@@ -3,10 +3,10 @@ import { goBack, queryParam, setTabQuery } from '../../platform/browser/navigati
 import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 
 export const TABS = ['teach', 'meetings', 'students', 'marks', 'settings'] as const;
-export type Tab = (typeof TABS)[number];
+export type DashboardTab = (typeof TABS)[number];
 
 /** Maps tab names from earlier releases, which bookmarks may still use, to current tabs. Other names open the first tab. */
-const FORMER_TABS = new Map<string | null, Tab>([
+const FORMER_TABS = new Map<string | null, DashboardTab>([
   ['people', 'students'],
   ['seats', 'students'],
   ['lessons', 'meetings'],
@@ -16,7 +16,7 @@ const FORMER_TABS = new Map<string | null, Tab>([
 const meetingField = (key: MeetingKey | null): { readonly meeting?: string } =>
   key === null ? {} : { meeting: String(key) };
 
-export interface Debrief {
+export interface DebriefTarget {
   readonly session: string;
   /** Null for the whole class. */
   readonly room: string | null;
@@ -31,13 +31,13 @@ export class DashboardAddress {
     this.#code = code;
   }
 
-  get tab(): Tab {
+  get tab(): DashboardTab {
     const named = queryParam('tab');
     return TABS.find((tab) => tab === named) ?? FORMER_TABS.get(named) ?? TABS[0];
   }
 
   /** Changing the tab keeps the open room open. */
-  set tab(tab: Tab) {
+  set tab(tab: DashboardTab) {
     this.#show(tab, this.room);
   }
 
@@ -85,7 +85,7 @@ export class DashboardAddress {
   }
 
   /** The debrief presented from this page. Its audience is the open room, or else the whole class. */
-  get debrief(): Debrief | null {
+  get debrief(): DebriefTarget | null {
     const session = queryParam('debrief');
     return session === null ? null : { session, room: this.tab === 'teach' ? this.room : null };
   }
@@ -104,7 +104,7 @@ export class DashboardAddress {
   }
 
   #show(
-    tab: Tab,
+    tab: DashboardTab,
     room: string | null,
     replace = true,
     more: { readonly debrief?: string; readonly meeting?: string } = {},

@@ -13,7 +13,7 @@
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import { LONGEST_TITLE } from '../../../shared/learning/lessons/schema.ts';
   import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
@@ -43,7 +43,7 @@
   import TickBox from '../../ui/parts/TickBox.svelte';
 
   /** Assigns a lesson, questions or parts of the course to the class or some of its students, or saves that as a draft. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** If set, the homework is practice on these concepts, for the students who missed them. */
     diagnosis?: readonly ConceptDifficulty[] | undefined;
     draft?: SavedHomeworkDraft | undefined;

@@ -11,14 +11,14 @@
   import { listed } from '../../ui/words/text.ts';
   import { homeworkAfter, sectionsToMeet, usualDeadline } from '../meetings/term.ts';
   import { watchMeeting } from '../meetings/watch-meeting.svelte.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import HomeworkForms from './HomeworkForms.svelte';
   import HomeworkProgress from './HomeworkProgress.svelte';
   import LaptopNote from './LaptopNote.svelte';
 
   /** A meeting's homework. One press assigns its draft, or else questions on its concepts. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** The meeting's number. Recreate the component for another meeting. */
     meeting: number;
     /** True if assigning is the page's primary action. */

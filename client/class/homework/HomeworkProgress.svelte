@@ -7,11 +7,11 @@
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
-  import { progressOf } from '../meetings/term.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import { homeworkProgressOf } from '../meetings/term.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
 
   /** How far the class has got with these assignments. Each title leads to its results. */
-  let { model, view, assigned }: DeskProps & { assigned: readonly AssignmentView[] } = $props();
+  let { model, view, assigned }: DashboardProps & { assigned: readonly AssignmentView[] } = $props();
 
   const fetched = new LiveQuery(
     () => model.request('gradebook', {}),
@@ -22,7 +22,7 @@
 </script>
 
 {#each assigned as one (one.assignment)}
-  {@const progress = book && progressOf(book, one)}
+  {@const progress = book && homeworkProgressOf(book, one)}
   <p class="line-1-2 breaks">
     <a
       class="text-button bold"

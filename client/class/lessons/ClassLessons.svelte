@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
   import { withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
@@ -13,7 +13,7 @@
   import Fault from '../../ui/parts/Fault.svelte';
 
   /** The class's own lessons, and those in this browser that can be saved to it. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const files = classProtocols().find(({ lessonFiles }) => lessonFiles !== undefined)?.lessonFiles;
   ownLessons.look();

@@ -3,7 +3,7 @@ import { inCourseOrder } from '../../../shared/learning/course/course.ts';
 import type { Lesson, Text } from '../../../shared/learning/lessons/lesson.ts';
 import type { RoomLesson } from '../../../shared/engine/game/setting-table.ts';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
-import type { ClassProtocols } from '../model/class-protocols.ts';
+import type { ClassPageProtocols } from '../model/class-protocols.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
 
 export interface Choice {
@@ -16,14 +16,14 @@ export interface Choice {
   readonly lesson: Lesson | null;
 }
 
-const builtInLessons = (protocols: ClassProtocols) => protocols.flatMap(({ lessons }) => lessons?.builtIn ?? []);
+const builtInLessons = (protocols: ClassPageProtocols) => protocols.flatMap(({ lessons }) => lessons?.builtIn ?? []);
 
-export function builtInLesson(protocols: ClassProtocols, id: string | null): Lesson | undefined {
+export function builtInLesson(protocols: ClassPageProtocols, id: string | null): Lesson | undefined {
   return builtInLessons(protocols).find((lesson) => lesson.id === id);
 }
 
 /** The lessons of these protocols. The class's own are among them if one of the protocols has custom lessons. */
-export function choicesOf(protocols: ClassProtocols, ofClass: DashboardView['lessons']): readonly Choice[] {
+export function choicesOf(protocols: ClassPageProtocols, ofClass: DashboardView['lessons']): readonly Choice[] {
   const own = protocols.some(({ lessonFiles }) => lessonFiles !== undefined) ? ofClass : [];
   return [
     ...inCourseOrder(builtInLessons(protocols)).map((lesson) => choice('ladder', lesson, lesson)),
@@ -36,13 +36,13 @@ function choice(from: Choice['from'], { id, title }: Pick<Lesson, 'id' | 'title'
 }
 
 /** The title of a played game's lesson. Falls back to the id if the class has dropped the lesson. */
-export function titleWith(protocols: ClassProtocols, id: string, ofClass: DashboardView['lessons']): string {
+export function lessonTitleById(protocols: ClassPageProtocols, id: string, ofClass: DashboardView['lessons']): string {
   const title = ofClass.find((one) => one.id === id)?.title ?? builtInLesson(protocols, id)?.title;
   return title === undefined ? id : localized(title);
 }
 
 /** The title of the lesson in a room's settings. A lesson that is not built in carries its own texts. */
-export function titleIn(protocols: ClassProtocols, note: RoomLesson): string {
+export function roomLessonTitle(protocols: ClassPageProtocols, note: RoomLesson): string {
   const title = (note['title'] as Text | undefined) ?? builtInLesson(protocols, note.id)?.title;
   return title === undefined ? note.id : localized(title);
 }

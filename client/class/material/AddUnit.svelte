@@ -5,13 +5,13 @@
   import { newId } from '../../platform/net/new-id.ts';
   import { sentences } from '../../ui/words/text.ts';
   import { currentKey } from '../meetings/meeting-list.ts';
-  import { periodForTerm } from '../meetings/term.ts';
-  import type { ClassModel, DeskProps } from '../model/class-model.svelte.ts';
+  import { retentionForTerm } from '../meetings/term.ts';
+  import type { ClassModel, DashboardProps } from '../model/class-model.svelte.ts';
   import { classProtocols } from '../model/class-protocols.ts';
-  import { fromWeek, hasUnit, nextWeek, unitMaterial } from './unit.ts';
+  import { unitFromWeek, hasUnit, unitStartWeek, unitMaterial } from './unit.ts';
 
   /** Adds the prepared unit's meetings and draft homework from a chosen week on, and stores games until its end. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** True if the current meeting is the last and its plan is unedited. The first added week then replaces it. */
     isSpare: boolean;
   }
@@ -21,13 +21,13 @@
   const unit = $derived(unitMaterial(protocols));
   const kept = $derived(isSpare ? view.meetings.slice(0, -1) : view.meetings);
   let chosen = $state<number | null>(null);
-  const week = $derived(chosen ?? nextWeek(kept));
-  const days = $derived(periodForTerm(view.keeping, [...kept, ...fromWeek(unit, week).meetings]));
+  const week = $derived(chosen ?? unitStartWeek(kept));
+  const days = $derived(retentionForTerm(view.keeping, [...kept, ...unitFromWeek(unit, week).meetings]));
   let stage = $state<'idle' | 'sending' | 'added'>('idle');
 
   /** `first` replaces only a class's first meeting, so a later one is edited. */
   function commands(): readonly Parameters<ClassModel['teach']>[0][] {
-    const material = fromWeek(unit, week);
+    const material = unitFromWeek(unit, week);
     const [[first], [homework], meeting] = [material.meetings, material.homework, currentKey(view)];
     const seen = digestOfTopics(view.meetings);
     if (!isSpare || view.meeting === 1 || !first || !homework)
@@ -39,7 +39,7 @@
       { type: 'set-steps', meeting, protocol: first.protocol, steps, replaces: digestOf(view.agenda.steps) },
       { type: 'set-topic', meeting, topic: first.topic },
       { type: 'save-draft', homework: { ...homework, meeting } },
-      { type: 'add-material', material: fromWeek(unit, week + 1) },
+      { type: 'add-material', material: unitFromWeek(unit, week + 1) },
     ];
   }
 

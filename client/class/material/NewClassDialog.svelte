@@ -17,7 +17,7 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { plannedDay } from '../meetings/term.ts';
   import { classLinksIn, type ClassLink } from './class-links.ts';
-  import { dayOf, firstDay, firstMeeting, isDay, noonOn, startingOn, suggestedDay } from '../meetings/dates.ts';
+  import { dayOf, firstDay, firstMeeting, isDay, noonOn, shiftDatesTo, suggestedDay } from '../meetings/dates.ts';
   import { openClassWith } from './new-class.ts';
   import SignInToTeach from './SignInToTeach.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
@@ -64,7 +64,7 @@
   let refusal = $state.raw<Refusal | null>(null);
   let isChecked = $state(false);
 
-  const moved = $derived(startingOn(material, isDay(day) ? day : null));
+  const moved = $derived(shiftDatesTo(material, isDay(day) ? day : null));
   const isShort = $derived(passphrase !== '' && !isLongPassphrase(passphrase));
   const calendar = $derived(
     [

@@ -8,7 +8,7 @@
   import { downloadPictures } from '../../platform/net/pictures.ts';
   import { fullDayWords } from '../../ui/words/dates.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { inLocalTime } from '../meetings/dates.ts';
   import LoadClassButton from './LoadClassButton.svelte';
   import NewClassDialog from './NewClassDialog.svelte';
@@ -16,7 +16,7 @@
   import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Says when the class expires, and copies its material to a new class or a file. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();
   const { whole: days, scheduled } = $derived(view.keeping);

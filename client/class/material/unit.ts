@@ -10,8 +10,8 @@ import { CHAPTERS, type ChapterId } from '../../../shared/learning/course/course
 import { allConcepts, type Concept } from '../../../shared/learning/questions/concepts.ts';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { nearestPlan } from '../meetings/meeting-list.ts';
-import type { ClassProtocols } from '../model/class-protocols.ts';
+import { nearestAgenda } from '../meetings/meeting-list.ts';
+import type { ClassPageProtocols } from '../model/class-protocols.ts';
 
 /** The plan with this warm-up, and an exit ticket on these concepts. */
 function focused(plan: readonly MeetingStep[], puzzle: string, concepts: readonly Concept[]): readonly MeetingStep[] {
@@ -21,7 +21,7 @@ function focused(plan: readonly MeetingStep[], puzzle: string, concepts: readonl
   });
 }
 
-export function unitMaterial(protocols: ClassProtocols): Material {
+export function unitMaterial(protocols: ClassPageProtocols): Material {
   const named = (protocol: string) => protocolIn(protocols, { protocol });
   const [paxos, raft, commit] = [named('paxos'), named('raft'), named('two-phase-commit')];
   const sequel = paxos.lecture?.sequel;
@@ -33,15 +33,15 @@ export function unitMaterial(protocols: ClassProtocols): Material {
       'reporting',
       'choosing',
     ]),
-    march: focused(nearestPlan(paxos.outline, 50, [{ protocol: 'paxos' }]), 'memory-only', [
+    march: focused(nearestAgenda(paxos.outline, 50, [{ protocol: 'paxos' }]), 'memory-only', [
       'chosen',
       'knowing',
       'unreliable',
       'progress',
     ]),
     multi: sequel?.steps() ?? [],
-    raft: nearestPlan(raft.outline, 50, []),
-    commit: nearestPlan(commit.outline, 20, []),
+    raft: nearestAgenda(raft.outline, 50, []),
+    commit: nearestAgenda(commit.outline, 20, []),
   };
   const warmUps = Object.values(plans).flatMap((plan) => plan.flatMap((step) => ('puzzle' in step ? step.puzzle : [])));
 
@@ -100,13 +100,13 @@ export function unitMaterial(protocols: ClassProtocols): Material {
 }
 
 /** The unit without the weeks before this one. */
-export function fromWeek({ meetings, homework }: Material, week: number): Material {
+export function unitFromWeek({ meetings, homework }: Material, week: number): Material {
   const later = homework.slice(week - 1).map((one, i) => ({ ...one, meeting: i + 1 }));
   return { lessons: [], meetings: meetings.slice(week - 1), homework: later };
 }
 
 /** The unit's week to start from. The class's existing meetings on Paxos replace up to two of its first weeks. */
-export const nextWeek = (meetings: readonly MeetingSummary[]): number =>
+export const unitStartWeek = (meetings: readonly MeetingSummary[]): number =>
   1 + Math.min(2, meetings.filter(({ protocol }) => protocol === 'paxos').length);
 
 /**

@@ -3,8 +3,8 @@
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import SectionSelect from './SectionSelect.svelte';
-  import { hasHeld, meetingDue, ownSections } from './sections.ts';
-  import { groupsOf } from './term.ts';
+  import { hasHeldMeeting, meetingDue, ownSections } from './sections.ts';
+  import { meetingSections } from './term.ts';
   import type { Section } from '../../../shared/class/model/sections.ts';
 
   /** Asks which section is meeting. Shown until the first step is taken or a room is opened, or longer if unanswered. */
@@ -37,7 +37,7 @@
       {m.sitting_mostly_change({ section })}
     </button>
   </p>
-{:else if sitting?.began === null && !sitting.held && view.rooms.length === 0 && groupsOf(view)[0] !== null}
+{:else if sitting?.began === null && !sitting.held && view.rooms.length === 0 && meetingSections(view)[0] !== null}
   {@const { meeting, section } = sitting}
   <div class="card line-2 pad-4" role="group" aria-labelledby={uid}>
     <b id={uid}>{m.sitting_who()}</b>
@@ -55,7 +55,7 @@
         bind:value={() => meeting, (chosen: number) => hold(chosen, section)}
       >
         {#each { length: Math.max(...sittings.map((one) => one.meeting)) + 1 }, i}
-          {@const words = hasHeld(sittings, { meeting: i + 1, section }) ? m.sitting_held : m.term_meeting}
+          {@const words = hasHeldMeeting(sittings, { meeting: i + 1, section }) ? m.sitting_held : m.term_meeting}
           <option value={i + 1}>
             {[words({ meeting: i + 1 }), view.meetings[i]?.topic].filter(Boolean).join(' · ')}
           </option>

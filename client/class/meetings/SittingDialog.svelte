@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Section } from '../../../shared/class/model/sections.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Dialog from '../../ui/parts/Dialog.svelte';
-  import { hasHeld, meetingDue, ownSections } from './sections.ts';
+  import { hasHeldMeeting, meetingDue, ownSections } from './sections.ts';
 
   /** Asks which section is meeting if the instructor moves on without saying. Their command is sent after they answer. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();
   let isSending = $state(false);
@@ -25,7 +25,7 @@
     const isAhead =
       sittings.at(-1)?.unconfirmed === 'prepared' &&
       section !== null &&
-      hasHeld(sittings, { meeting: view.meeting, section });
+      hasHeldMeeting(sittings, { meeting: view.meeting, section });
     const refusal = await model.teach(
       model.may('co-instructor') && !isAhead
         ? { type: 'label-sitting', sitting, section }

@@ -12,18 +12,19 @@ export const noonOn = (day: string): number => new Date(`${day}T12:00`).getTime(
 const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / DAY_MS;
 
 /** A time that is on a meeting's day in this browser's zone, wherever the day was chosen. */
-export function timeOf({ at, day }: MeetingDate): number {
+export function meetingTimeOf({ at, day }: MeetingDate): number {
   return day === undefined || day === dayOf(localTime(at)) ? at : noonOn(day);
 }
 
 /** The time to show for a held meeting. If it began within 12 hours of noon on its planned day, every zone shows that day. */
-export function heldTime(began: number, dates: readonly MeetingDate[] = []): number {
+export function heldMeetingTime(began: number, dates: readonly MeetingDate[] = []): number {
   const planned = dates.find(({ at, day }) => day !== undefined && Math.abs(began - at) < DAY_MS / 2);
-  return planned === undefined ? began : timeOf(planned);
+  return planned === undefined ? began : meetingTimeOf(planned);
 }
 
 /** Whether a sitting that began at this time is still today's class. */
-export const isRecent = (began: number | null, now: number): boolean => began !== null && now - began < DAY_MS / 2;
+export const isTodaysSitting = (began: number | null, now: number): boolean =>
+  began !== null && now - began < DAY_MS / 2;
 
 function later(time: LocalTime, days: number): LocalTime {
   const day = Math.min(Date.parse(dayOf(time)) + days * DAY_MS, Date.parse('9999-12-31'));
@@ -31,7 +32,7 @@ function later(time: LocalTime, days: number): LocalTime {
 }
 
 /** Sets one meeting's day. The later meetings move as far as it did, and those without a day follow week by week. */
-export function withLaterDays(days: readonly string[], index: number, day: string): readonly string[] {
+export function rescheduleFrom(days: readonly string[], index: number, day: string): readonly string[] {
   const shift = isDay(days[index] ?? '') ? daysBetween(days[index] ?? '', day) : 0;
   const moved = [...days.slice(0, index), day];
   for (const old of days.slice(index + 1)) moved.push(isDay(old) ? later(old, shift) : later(moved.at(-1) ?? day, 7));
@@ -39,7 +40,7 @@ export function withLaterDays(days: readonly string[], index: number, day: strin
 }
 
 /** A deadline a week after this time, at the end of the day. */
-export const weekAfter = (at: number): LocalTime => `${later(dayOf(localTime(at)), 7)}T23:59`;
+export const deadlineInAWeek = (at: number): LocalTime => `${later(dayOf(localTime(at)), 7)}T23:59`;
 
 function withTimes<From, To>(
   { start, ...material }: Material<From>,
@@ -64,7 +65,7 @@ function withTimes<From, To>(
  */
 export function inLocalTime(material: Material): Material<LocalTime> {
   const chosen = material.meetings.flatMap(({ dates = [] }) => dates.filter(({ day }) => day !== undefined));
-  const noons = chosen.some((date) => timeOf(date) !== date.at) ? chosen : [];
+  const noons = chosen.some((date) => meetingTimeOf(date) !== date.at) ? chosen : [];
   const onClock = (time: number): LocalTime => {
     const [noon] = noons.toSorted((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time));
     if (noon?.day === undefined) return localTime(time);
@@ -96,7 +97,7 @@ export function suggestedDay(first: string, now: number): string {
 }
 
 /** Moves every date by as many days as it takes to bring `firstDay` to `day`. Null leaves them where they are. */
-export function startingOn(material: Material<LocalTime>, day: string | null): Material {
+export function shiftDatesTo(material: Material<LocalTime>, day: string | null): Material {
   const first = firstDay(material);
   const days = first === null || day === null ? 0 : daysBetween(first, day);
   const start = firstMeeting(material);

@@ -20,25 +20,25 @@ export function meetingTitle({ meetings }: DashboardView, { key, topic }: Meetin
 }
 
 /** Whether the current meeting's whole plan can still be replaced. */
-export function isUnbegun({ agenda: { at, finished, games } }: DashboardView): boolean {
+export function isUnstarted({ agenda: { at, finished, games } }: DashboardView): boolean {
   return at === 0 && finished.length === 0 && games === 'none';
 }
 
 /** Whether the current meeting has begun, and hasn't reached its wrap-up. */
-export function isLive(view: DashboardView): boolean {
-  return !view.otherSection && !isUnbegun(view) && !currentTraits(view.agenda).isWrapUp;
+export function isMeetingLive(view: DashboardView): boolean {
+  return !view.otherSection && !isUnstarted(view) && !currentTraits(view.agenda).isWrapUp;
 }
 
 type Earlier = readonly Pick<MeetingSummary, 'protocol'>[];
 
 /** The protocol's prepared plans for a meeting that follows these. */
-export function plansAfter(outline: Outline, earlier: Earlier): readonly (readonly MeetingStep[])[] {
+export function preparedAgendas(outline: Outline, earlier: Earlier): readonly (readonly MeetingStep[])[] {
   return presetAgendas(outline, earlier.filter(({ protocol }) => protocol === outline.id).length);
 }
 
 /** The protocol's prepared plan that is closest in length. Zero minutes stand for an untimed plan. */
-export function nearestPlan(outline: Outline, minutes: number, earlier: Earlier): readonly MeetingStep[] {
-  const plans = plansAfter(outline, earlier);
+export function nearestAgenda(outline: Outline, minutes: number, earlier: Earlier): readonly MeetingStep[] {
+  const plans = preparedAgendas(outline, earlier);
   const distance = (plan: readonly MeetingStep[]): number => Math.abs(minutesOf(plan) - (minutes || USUAL_MINUTES));
   const [nearest = []] = plans.filter((plan) => minutesOf(plan) > 0).sort((a, b) => distance(a) - distance(b));
   return plans.find((plan) => minutesOf(plan) === minutes) ?? nearest;
@@ -56,17 +56,17 @@ export function lectureFor(
   return earlier.length === 0 ? lecture : { ...lecture, opening: m.notes_recap };
 }
 
-export const contentOf = (step: MeetingStep): string =>
+export const stepDigest = (step: MeetingStep): string =>
   digestOf({ ...step, id: undefined, minutes: undefined, sets: undefined });
 export const hasStep = (plan: readonly MeetingStep[], step: MeetingStep): boolean =>
-  plan.map(contentOf).includes(contentOf(step));
+  plan.map(stepDigest).includes(stepDigest(step));
 
-export const isSamePlan = (one: readonly MeetingStep[], other: readonly MeetingStep[]): boolean =>
+export const isSameAgenda = (one: readonly MeetingStep[], other: readonly MeetingStep[]): boolean =>
   one.length === other.length &&
-  other.every((step, i) => step.minutes === one[i]?.minutes && contentOf(step) === contentOf(one[i]));
+  other.every((step, i) => step.minutes === one[i]?.minutes && stepDigest(step) === stepDigest(one[i]));
 
 /** Whether a plan has a step that comes only from its protocol's sequel, such as Multi-Paxos. */
-export function followsSequel(
+export function hasSequelStep(
   steps: readonly MeetingStep[],
   sequel: readonly MeetingStep[],
   usual: readonly (readonly MeetingStep[])[],

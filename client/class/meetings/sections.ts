@@ -16,11 +16,11 @@ export function inSection<One extends { readonly section?: Section }>(
 }
 
 /** A file name suffix, so that the files of different sections don't overwrite each other. */
-export function fileSuffix(section: Section | null): string {
+export function sectionFileSuffix(section: Section | null): string {
   return section === null ? '' : `-${safeName(section)}`;
 }
 
-export function hasHeld(sittings: readonly SittingView[], { meeting, section }: Sitting): boolean {
+export function hasHeldMeeting(sittings: readonly SittingView[], { meeting, section }: Sitting): boolean {
   return sittings.some((one) => one.held && one.meeting === meeting && [null, section].includes(one.section));
 }
 

@@ -13,12 +13,12 @@ import type {
   RetentionDays,
   SittingView,
 } from '../../../shared/wire/class-view.ts';
-import { timeOf, weekAfter } from './dates.ts';
-import { isUnbegun } from './meeting-list.ts';
-import { hasHeld, meetingDue, ownSections } from './sections.ts';
+import { meetingTimeOf, deadlineInAWeek } from './dates.ts';
+import { isUnstarted } from './meeting-list.ts';
+import { hasHeldMeeting, meetingDue, ownSections } from './sections.ts';
 
 /** The groups that meet. Null stands for the whole class. */
-export function groupsOf(view: DashboardView): readonly (Section | null)[] {
+export function meetingSections(view: DashboardView): readonly (Section | null)[] {
   const sections = ownSections(view);
   return sections.length > 1 || view.you?.sections ? sections : [null];
 }
@@ -30,27 +30,27 @@ export function sittingsSoFar(view: DashboardView): readonly SittingView[] {
     view.meetings.slice(0, view.meeting).map(({ began }, i) => {
       return { meeting: i + 1, section: null, began, held: i + 1 < view.meeting };
     });
-  return all.map((one, i) => (i === all.length - 1 && !isUnbegun(view) ? { ...one, held: true } : one));
+  return all.map((one, i) => (i === all.length - 1 && !isUnstarted(view) ? { ...one, held: true } : one));
 }
 
 /** `due`: it is the next meeting for this section. `skipped`: the section has since held a later one. */
-export type Standing = 'live' | 'held' | 'due' | 'skipped' | 'later';
+export type SittingStatus = 'live' | 'held' | 'due' | 'skipped' | 'later';
 
-export function standingOf(view: DashboardView, sitting: Sitting): Standing {
+export function sittingStatusOf(view: DashboardView, sitting: Sitting): SittingStatus {
   const sittings = sittingsSoFar(view);
-  const isRunning = !currentTraits(view.agenda).isWrapUp && hasHeld(sittings.slice(-1), sitting);
+  const isRunning = !currentTraits(view.agenda).isWrapUp && hasHeldMeeting(sittings.slice(-1), sitting);
   if (isRunning) return 'live';
   // In a class that has one section or none, every sitting is everybody's.
   const own = sitting.section === null ? sittings.map((one) => ({ ...one, section: null })) : sittings;
-  if (hasHeld(own, sitting)) return 'held';
+  if (hasHeldMeeting(own, sitting)) return 'held';
   const due = meetingDue(own, sitting.section);
   return sitting.meeting === due ? 'due' : sitting.meeting < due ? 'skipped' : 'later';
 }
 
 /** The sections that are due to hold a meeting, and haven't begun it. */
 export function sectionsToMeet(view: DashboardView, meeting = view.meeting): readonly Section[] {
-  return groupsOf(view).flatMap((section) =>
-    section !== null && standingOf(view, { meeting, section }) === 'due' ? section : [],
+  return meetingSections(view).flatMap((section) =>
+    section !== null && sittingStatusOf(view, { meeting, section }) === 'due' ? section : [],
   );
 }
 
@@ -64,8 +64,8 @@ export function endCommand(view: DashboardView): ClassCommand {
 
 /** The day that is planned for a section. For the whole class, it is the earliest of them all. */
 export function plannedDay({ dates = [] }: Pick<MeetingSummary, 'dates'>, section: Section | null): number | null {
-  const dateOf = (one: Section | null) => dates.filter((date) => date.section === one).map(timeOf)[0];
-  const earliest = section === null && dates.length > 0 ? Math.min(...dates.map(timeOf)) : null;
+  const dateOf = (one: Section | null) => dates.filter((date) => date.section === one).map(meetingTimeOf)[0];
+  const earliest = section === null && dates.length > 0 ? Math.min(...dates.map(meetingTimeOf)) : null;
   return dateOf(section) ?? dateOf(null) ?? earliest;
 }
 
@@ -91,19 +91,19 @@ export function usualDeadline(view: DashboardView, key: MeetingKey | null, now: 
   const isLater = meeting > view.meeting && summary?.began === null;
   if (isLater && plannedDay(summary, null) === null) return null;
   const sittings = sittingsSoFar(view);
-  const days = groupsOf(view).map((section) => {
-    if (summary === undefined || !['due', 'later'].includes(standingOf(view, { meeting, section }))) return now;
+  const days = meetingSections(view).map((section) => {
+    if (summary === undefined || !['due', 'later'].includes(sittingStatusOf(view, { meeting, section }))) return now;
     const last = sittings.findLast((one) => one.held && one.section === section)?.began;
     return plannedDay(summary, section) ?? (section === null ? now : last ? last + 7 * DAY_MS : now + 6 * DAY_MS);
   });
-  return new Date(weekAfter(Math.max(now, ...days))).getTime();
+  return new Date(deadlineInAWeek(Math.max(now, ...days))).getTime();
 }
 
 /**
  * The shortest period that keeps the first meeting's games until a fortnight after the last meeting, which leaves time to
  * revise. Meetings without dates are taken to be weekly. Null if the default does that, or the instructor has chosen a period.
  */
-export function periodForTerm(
+export function retentionForTerm(
   { chosen, over, most }: RetentionDays,
   meetings: readonly Partial<Pick<MeetingSummary, 'dates' | 'began'>>[],
 ): KeepDays | null {
@@ -118,7 +118,7 @@ export function periodForTerm(
  * How many of the assigned students have begun a homework, and how many have finished its worksheet or a game. `book`
  * must have the whole class.
  */
-export function progressOf(
+export function homeworkProgressOf(
   book: Gradebook,
   assignment: AssignmentView,
 ): Record<'count' | 'all' | 'begun', number> | null {

@@ -45,7 +45,7 @@ const WITHIN_STEP: ReadonlySet<ClassCommand['type']> = new Set([
 ]);
 
 /** The props shared by an instructor's components. `view` may differ from the model's, for example by using roster names. */
-export interface DeskProps {
+export interface DashboardProps {
   readonly model: ClassModel;
   readonly view: DashboardView;
 }

@@ -13,28 +13,28 @@ import {
 
 /** A protocol as a class's pages see it. Its optional parts are missing until it has loaded. */
 export type ClassProtocol = BasePage & Pick<Offered, 'cast' | 'full'>;
-export type ClassProtocols = readonly ClassProtocol[];
+export type ClassPageProtocols = readonly ClassProtocol[];
 
-export type PlayedProtocol = ClassProtocol & PageProtocol & Required<Pick<PageProtocol, 'teaching' | 'dashboard'>>;
-export type PlayedProtocols = readonly PlayedProtocol[];
+export type DashboardProtocol = ClassProtocol & PageProtocol & Required<Pick<PageProtocol, 'teaching' | 'dashboard'>>;
+export type DashboardProtocols = readonly DashboardProtocol[];
 
 /** The protocols that a meeting or homework can be about. */
-export function classProtocols(): ClassProtocols {
+export function classProtocols(): ClassPageProtocols {
   const unplayed = offeredProtocols()
     .filter((one) => !hasTable(one))
     .map((one) => ({ ...one, ...defineBaseProtocol(one.outline, {}) }));
-  return [...selectableProtocols(playedProtocols()), ...unplayed];
+  return [...selectableProtocols(dashboardProtocols()), ...unplayed];
 }
 
 /** Reactive. If the protocol hasn't loaded yet, this starts loading it, and `WithAnyProtocol` reports a failure. */
-export function meetingProtocol(protocols: ClassProtocols, meeting: Named): ClassProtocol {
+export function loadedProtocolOf(protocols: ClassPageProtocols, meeting: Named): ClassProtocol {
   const protocol = protocolIn(protocols, meeting);
   protocol.full.prefetch();
   return { ...protocol, ...protocol.full.value };
 }
 
 /** The protocols that a class's rooms can play. Call it during component initialisation, on the dashboard or the projector. */
-export function playedProtocols(): PlayedProtocols {
+export function dashboardProtocols(): DashboardProtocols {
   return playableProtocols().flatMap(({ outline, cast, full }) => {
     const { value } = full;
     if (value === undefined) throw new Error(`${outline.id} hasn't been loaded. Only an instructor's pages load it.`);

@@ -8,8 +8,8 @@ let openAt = $state('');
 
 const stepOf = ({ code, meeting, agenda }: DashboardView): string => `${code} ${meeting} ${agenda.at}`;
 
-export const showsConcepts = (view: DashboardView): boolean => openAt === stepOf(view);
+export const isConceptsGridShown = (view: DashboardView): boolean => openAt === stepOf(view);
 
-export function showConcepts(view: DashboardView, on: boolean): void {
+export function showConceptsGrid(view: DashboardView, on: boolean): void {
   openAt = on ? stepOf(view) : '';
 }

@@ -7,7 +7,7 @@ const recalled = (what: Secret): boolean => tabStorage.recall(what) === 'hidden'
 
 export const hidden = $state({ names: recalled('names'), outcomes: recalled('outcomes') });
 
-export function hide(what: Secret, on: boolean): void {
+export function setHiddenOnScreen(what: Secret, on: boolean): void {
   hidden[what] = on;
   tabStorage.remember(what, on ? 'hidden' : 'shown');
 }

@@ -28,7 +28,7 @@ export interface ClassWords {
   readonly move: (source: MoveSource) => string;
 }
 
-export interface Notes {
+export interface TeachingNotes {
   readonly goal: Text;
   /** Words that can be read out as they are. */
   readonly say: Text;
@@ -38,7 +38,7 @@ export interface Notes {
 
 export interface SlideText {
   readonly title: Text;
-  readonly notes: Notes;
+  readonly notes: TeachingNotes;
   /** Shown beside the slide's picture. */
   readonly points?: readonly Text[];
   /** The puzzle moves that the picture plays, one for each click, after those made `before` the slide opens. */
@@ -57,9 +57,9 @@ export interface Lecture {
   /** The slides of the campaign's briefing. They reuse the names of the first few `slides`. */
   readonly campaignSlides?: readonly SlideText[];
   /** These replace the general notes of a kind of step, if it has any. */
-  readonly notes: Readonly<Partial<Record<StepKind, Notes>>>;
+  readonly notes: Readonly<Partial<Record<StepKind, TeachingNotes>>>;
   /** Notes for a particular step, if its fields call for special ones. */
-  readonly notesFor?: (step: MeetingStep) => Notes | undefined;
+  readonly notesFor?: (step: MeetingStep) => TeachingNotes | undefined;
   /** A prepared meeting on a further topic. Its slides and questions are in the instructor's language. */
   readonly sequel?: {
     readonly title: Text;
@@ -70,7 +70,7 @@ export interface Lecture {
    * Another opening, notes and takeaways, if these steps move on to another topic. `earlier`: the number of previous
    * meetings on this protocol.
    */
-  readonly themeOf?: (steps: readonly MeetingStep[], earlier: number) => Theme | undefined;
+  readonly themeOf?: (steps: readonly MeetingStep[], earlier: number) => MeetingTheme | undefined;
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task?: (armies: number) => readonly string[];
   /** Advice while a room has yet to finish two missions, and once all have. */
@@ -88,13 +88,13 @@ export function slidesIn(
 }
 
 /** How a meeting opens and closes. */
-export type Theme = Pick<Lecture, 'opening' | 'notes' | 'takeaways'>;
+export type MeetingTheme = Pick<Lecture, 'opening' | 'notes' | 'takeaways'>;
 
 /** After this much game time without a move, a room may need help. */
-export const STILL_MS = 60_000;
+export const ROOM_IDLE_MS = 60_000;
 
 /** What a player should do now, by their own view. */
-export interface Task {
+export interface SeatTask {
   readonly seat: Seat;
   /** `letter`: answer a letter. `first`: open the game. `question`: answer the lesson's. A protocol adds its own. */
   readonly todo: string;
@@ -107,12 +107,12 @@ export interface Task {
 }
 
 /** A protocol adds the details. `chosen` stands for any decision, and `stuck` for a game that can't go on by itself. */
-export interface Outcome {
+export interface CardOutcome {
   readonly kind: 'undecided' | 'chosen' | 'broken' | 'stuck';
 }
 
 /** Two officers take turns with higher ballot numbers, and nobody accepts a time. */
-export interface Outbidding {
+export interface ProposerDuel {
   /** `seat` used the latest ballot number, and `over` used the one before. */
   readonly seat: Seat;
   readonly over: Seat;
@@ -121,14 +121,14 @@ export interface Outbidding {
 }
 
 /** A protocol's part of a room's summary. It is plain JSON, and the protocol may add fields for its own words. */
-export interface Reading {
+export interface GameStatus {
   /** Null before the first game. */
-  readonly outcome: Outcome | null;
-  readonly outbidding?: Outbidding | null;
+  readonly outcome: CardOutcome | null;
+  readonly outbidding?: ProposerDuel | null;
 }
 
 /** What the dashboard knows of any game at one moment. */
-export interface Moment {
+export interface GameSnapshot {
   readonly view: RoomView;
   /** True while the game is playing or paused. */
   readonly on: boolean;
@@ -142,7 +142,7 @@ export interface Moment {
 }
 
 /** What a seat holds or has done, as shown on a room's card. */
-export interface Holding {
+export interface SeatSummary {
   /** At most two short lines. */
   readonly lines: readonly string[];
   /** `chosen`: it is part of the decision. `known`: the seat has proof. */
@@ -154,12 +154,12 @@ export interface GameReader {
   /** Gets each event in turn. The game's referee may be further ahead. */
   readonly follow: (seen: WatchedGame['seen'][number]) => void;
   /** Null for a seat that should wait. `lastAct`: game time of this seat's last move. */
-  readonly taskOf: (seat: Seat, lastAct: number, now: number) => Task | null;
-  readonly read: (moment: Moment) => Reading;
-  readonly holding?: (seat: Seat) => Holding;
+  readonly taskOf: (seat: Seat, lastAct: number, now: number) => SeatTask | null;
+  readonly read: (moment: GameSnapshot) => GameStatus;
+  readonly holding?: (seat: Seat) => SeatSummary;
 }
 
-export interface Rooms<Own = Reading> {
+export interface RoomCardsPart<Own = GameStatus> {
   readonly newReader: (game: WatchedGame, settings: Partial<RoomSettings>) => GameReader;
   /** A word or two for the state of a running game, and the most important detail beside it. `now` is game time. */
   readonly outcomeWords: (reading: Own) => string;
@@ -183,8 +183,8 @@ export interface Rooms<Own = Reading> {
 }
 
 /** The `dashboard` part, which the projector uses too. */
-export interface DashboardPart<Own = Reading> {
-  readonly rooms: Rooms<Own>;
+export interface DashboardPart<Own = GameStatus> {
+  readonly rooms: RoomCardsPart<Own>;
   /** Names each of a verdict's outcomes, in a table of attempts. */
   readonly outcomes: Readonly<Record<string, Text>>;
 }

@@ -17,7 +17,7 @@ type Replays = (session: string) => Open | null;
 const REPLAYS = Symbol('replays');
 
 /** Call it during component initialisation. */
-export function replaysHere(): Replays {
+export function providedReplays(): Replays {
   return getContext<Replays | undefined>(REPLAYS) ?? (() => null);
 }
 

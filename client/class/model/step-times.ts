@@ -8,7 +8,7 @@ const MINUTE_MS = 60_000;
  * Milliseconds left in the current step; negative if overdue. Null if the step has no duration or the class has not
  * begun.
  */
-export function timeLeft({ steps, at, elapsed }: Timed, since: number): number | null {
+export function stepTimeLeft({ steps, at, elapsed }: Timed, since: number): number | null {
   const minutes = steps[at]?.minutes ?? null;
   return minutes === null || elapsed === null ? null : minutes * MINUTE_MS - elapsed - since;
 }
@@ -17,7 +17,7 @@ export function timeLeft({ steps, at, elapsed }: Timed, since: number): number |
  * Each step's start time, in milliseconds since 1970. Future steps follow one another and never start before now. Null
  * for past steps, and after a step without a duration. `since`: the time since `plan` arrived.
  */
-export function startTimes(plan: Timed, since: number, now: number): readonly (number | null)[] {
+export function stepStartTimes(plan: Timed, since: number, now: number): readonly (number | null)[] {
   const { steps, at, elapsed } = plan;
   let next: number | null = elapsed === null ? now : now - elapsed - since;
   return steps.map(({ minutes }, i) => {

@@ -10,7 +10,7 @@ import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 type Steps = AgendaView['steps'];
 
 /** `base`: the class's steps when the draft was last edited. `file`: what a loaded file brings besides its steps. */
-export interface Edits {
+export interface AgendaEdits {
   readonly base: Steps;
   readonly steps: Steps;
   readonly file?: Omit<AgendaFile, 'steps'> | undefined;
@@ -19,10 +19,11 @@ export interface Edits {
 const STEPS = v.array(v.object({ id: v.string(), kind: v.picklist(STEP_KINDS) }));
 const EDITS = v.object({ base: STEPS, steps: STEPS });
 
-const editsAt = (path: string): StoredDraft<Edits> =>
+const editsAt = (path: string): StoredDraft<AgendaEdits> =>
   new StoredDraft(`plan-draft/${path}`, (value) => v.is(EDITS, value));
 
-export const storedEdits = (code: string, meeting: MeetingKey): StoredDraft<Edits> => editsAt(`${code}/${meeting}`);
+export const storedEdits = (code: string, meeting: MeetingKey): StoredDraft<AgendaEdits> =>
+  editsAt(`${code}/${meeting}`);
 
 /** Earlier releases kept one draft for a class, which belongs to its current meeting. */
 export function adoptEarlierDraft(code: string, current: MeetingKey): void {
@@ -39,7 +40,7 @@ export const rehearsedSteps = (code: string): StoredDraft<Steps> =>
   new StoredDraft(`rehearsed-plan/${code}`, (value) => v.is(STEPS, value));
 
 /** Copies a rehearsal's plan changes into the real class's draft, alongside any unsaved changes already there. */
-export function bringBack(rehearsal: string, real: string, steps: Steps, protocol: string): void {
+export function copyRehearsalEdits(rehearsal: string, real: string, steps: Steps, protocol: string): void {
   const [begun, meeting] = [rehearsedSteps(rehearsal), rehearsedMeeting(rehearsal)];
   const draft = meeting.value === null ? editsAt(real) : storedEdits(real, meeting.value);
   const [base, waiting] = [begun.value, draft.value];

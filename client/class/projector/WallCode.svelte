@@ -4,7 +4,7 @@
   import { formatCode } from '../../platform/net/credentials.ts';
   import { asTyped, inviteAddress, joinLink } from '../../platform/net/invite-address.svelte.ts';
   import QrCode from '../../ui/parts/QrCode.svelte';
-  import { cellsFor } from './name-size.ts';
+  import { nameGridFor } from './name-size.ts';
   import WallName from './WallName.svelte';
 
   /** Shows how to join the class, and who is here. */
@@ -15,7 +15,7 @@
   const names = $derived(present.map(({ name }) => name ?? m.room_nameless()));
   let width = $state(0);
   let height = $state(0);
-  const cell = $derived(cellsFor(names, width, height));
+  const cell = $derived(nameGridFor(names, width, height));
 </script>
 
 <div class="wall">

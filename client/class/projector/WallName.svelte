@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { nameSize, PARTED, piecesOf } from './name-size.ts';
+  import { nameFontSize, SOFT_HYPHEN, splitAtBreaks } from './name-size.ts';
 
   /** A name at the largest size that fits its cell. It is never truncated. */
   interface Props {
@@ -13,13 +13,13 @@
   let { name, width, height, most }: Props = $props();
 
   const words = $derived(name ?? m.room_nameless());
-  const size = $derived(nameSize(words, width, height, most));
+  const size = $derived(nameFontSize(words, width, height, most));
 </script>
 
 <bdi translate="no" style:font-size="{size}px">
-  {#each piecesOf(words) as piece, i (i)}<span>
-      {piece.replace(PARTED, '')}
-    </span>{#if piece.endsWith(PARTED)}{PARTED}{:else}<wbr />{/if}{/each}
+  {#each splitAtBreaks(words) as piece, i (i)}<span>
+      {piece.replace(SOFT_HYPHEN, '')}
+    </span>{#if piece.endsWith(SOFT_HYPHEN)}{SOFT_HYPHEN}{:else}<wbr />{/if}{/each}
 </bdi>
 
 <style>

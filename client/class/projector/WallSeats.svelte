@@ -7,10 +7,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
   import { STARS_A_NIGHT } from '../../game/room/campaign/score.ts';
-  import { ranksOf, type RoomProgress } from '../rooms/mission-progress.ts';
+  import { roomRanksOf, type RoomProgress } from '../rooms/mission-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
   import { nameWords, waitingIn } from '../rooms/seat-options.ts';
-  import { tilesFor } from './name-size.ts';
+  import { tileGridFor } from './name-size.ts';
   import WallName from './WallName.svelte';
 
   /** A tile for each room, as large as fits: who sits there, and its rank and stars by its finished nights. */
@@ -29,7 +29,7 @@
   let width = $state(0);
   let height = $state(0);
 
-  const ranks = $derived(ranksOf(progress));
+  const ranks = $derived(roomRanksOf(progress));
   const tiles = $derived(
     view.rooms
       .map((room, i) => ({ room, number: i + 1, rank: ranks.get(i + 1) }))
@@ -45,7 +45,7 @@
     names: showsNames ? 2.6 : 0,
   });
   const { columns, rows, size } = $derived(
-    tilesFor(count, { width, height }, { ...need, height: need.heading + need.names }),
+    tileGridFor(count, { width, height }, { ...need, height: need.heading + need.names }),
   );
   const tileWidth = $derived(Math.min((width - 1) / columns, size * 14));
   /** Spare height lets long names take two lines. */

@@ -12,7 +12,7 @@ const LETTER = 0.7;
 /** A word longer than this is hyphenated if it does not fit. */
 const LONGEST = 18;
 /** The soft hyphen. It is visible only if the line breaks there. */
-export const PARTED = '\u00ad';
+export const SOFT_HYPHEN = '\u00ad';
 const LINE = 1.15;
 const MOST_LINES = 4;
 
@@ -49,13 +49,13 @@ function middleOf(letters: readonly string[]): number {
 }
 
 /** Splits a name at possible line breaks: after a space or hyphen, before a capital, and inside a long word. */
-export function piecesOf(name: string): readonly string[] {
+export function splitAtBreaks(name: string): readonly string[] {
   const pieces = name.replaceAll(/[\s-](?=.)|\p{Ll}(?=\p{Lu})/gu, '$&\n').split('\n');
   return pieces.flatMap((piece) => {
     const letters = [...piece];
     if (piece.trimEnd().length <= LONGEST) return [piece];
     const half = middleOf(letters);
-    return [letters.slice(0, half).join('') + PARTED, letters.slice(half).join('')];
+    return [letters.slice(0, half).join('') + SOFT_HYPHEN, letters.slice(half).join('')];
   });
 }
 
@@ -64,7 +64,7 @@ const lineOf = (pieces: readonly string[]): string =>
     .join('')
     .trimEnd()
     .replace(/\u00ad$/, '-')
-    .replaceAll(PARTED, '');
+    .replaceAll(SOFT_HYPHEN, '');
 
 /** The smallest possible width of the longest line, using at most `lines` lines. */
 function widthIn(lines: number, pieces: readonly string[]): number {
@@ -77,8 +77,8 @@ function widthIn(lines: number, pieces: readonly string[]): number {
 }
 
 /** The font size for a cell of this width and height, all in pixels. Never larger than `most`. */
-export function nameSize(name: string, width: number, height: number, most: number): number {
-  const pieces = piecesOf(name);
+export function nameFontSize(name: string, width: number, height: number, most: number): number {
+  const pieces = splitAtBreaks(name);
   const sizes = Array.from({ length: MOST_LINES }, (_, i) =>
     Math.min(height / ((i + 1) * LINE), width / widthIn(i + 1, pieces)),
   );
@@ -89,7 +89,7 @@ export function nameSize(name: string, width: number, height: number, most: numb
  * Picks the column count and cell size that make the names most readable. Names in a small font weigh most, because
  * they are the hardest to read.
  */
-export function cellsFor(
+export function nameGridFor(
   names: readonly string[],
   width: number,
   height: number,
@@ -97,7 +97,7 @@ export function cellsFor(
   // Of equally good layouts, the first one wins.
   const ways = (names.length < 7 ? [1] : [2, 3, 4, 5, 6]).map((columns) => {
     const cell = { columns, width: width / columns, height: height / Math.max(1, Math.ceil(names.length / columns)) };
-    const sizes = names.map((name) => nameSize(name, cell.width * 0.92, cell.height * 0.9, height / 12));
+    const sizes = names.map((name) => nameFontSize(name, cell.width * 0.92, cell.height * 0.9, height / 12));
     return { cell, effort: sizes.reduce((sum, size) => sum + size ** -2, 0) };
   });
   return ways.reduce((best, way) => (way.effort < best.effort ? way : best)).cell;
@@ -106,7 +106,7 @@ export function cellsFor(
 type Size = Readonly<Record<'width' | 'height', number>>;
 
 /** The grid in which this many tiles get the largest type. The `area` is in pixels, and what a tile `needs` is in ems. */
-export function tilesFor(count: number, area: Size, needs: Size): Record<'columns' | 'rows' | 'size', number> {
+export function tileGridFor(count: number, area: Size, needs: Size): Record<'columns' | 'rows' | 'size', number> {
   return Array.from({ length: Math.max(1, count) }, (_, i) => {
     const [columns, rows] = [i + 1, Math.ceil(count / (i + 1))];
     const size = Math.min(area.width / columns / needs.width, area.height / rows / needs.height, area.height / 8);

@@ -2,15 +2,15 @@
   import type { Student } from '../../../shared/wire/class-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { byNeed, cellsIn, scoreOf, type Cell, type Row } from './answer-rows.ts';
+  import { byMostWrong, cellsInColumn, countAnswers, type AnswerCell, type AnswerRow } from './answer-rows.ts';
   import Meter from './Meter.svelte';
-  import { gridKeys } from './grid-keys.ts';
+  import { attachGridKeys } from './grid-keys.ts';
 
   /** A grid with a row for each student and a column for each question. */
   interface Props {
     label: string;
     headings: readonly string[];
-    rows: readonly Row[];
+    rows: readonly AnswerRow[];
     /** If true, the bars show the share of answers that are right, instead of the share of students who have answered. */
     showsAnswers: boolean;
     /** The column that is described beside the grid. */
@@ -21,7 +21,7 @@
   }
   let { label, headings, rows, showsAnswers, selected = null, oncolumn, oncell }: Props = $props();
 
-  const STATES: Readonly<Record<Cell['state'], () => string>> = {
+  const STATES: Readonly<Record<AnswerCell['state'], () => string>> = {
     right: m.answers_right,
     wrong: m.answers_wrong,
     answered: m.answers_answered,
@@ -31,7 +31,7 @@
 
   let isByNeed = $state(false);
 
-  const ordered = $derived(isByNeed ? rows.toSorted(byNeed) : rows);
+  const ordered = $derived(isByNeed ? rows.toSorted(byMostWrong) : rows);
 </script>
 
 {#snippet sorter(name: string, needFirst: boolean)}
@@ -43,7 +43,7 @@
 {/snippet}
 
 {#snippet summary(heading: string, column: number)}
-  {@const { answered, right } = scoreOf(cellsIn(rows, column))}
+  {@const { answered, right } = countAnswers(cellsInColumn(rows, column))}
   {@const percent = Math.round((100 * right) / answered)}
   <span class="title few-lines" data-cuts title={heading}>{heading}</span>
   <Meter part={showsAnswers ? right : answered} whole={showsAnswers ? answered : rows.length} good={showsAnswers} />
@@ -59,7 +59,7 @@
     aria-label={label}
     class:many={headings.length > 3}
     style:--columns={headings.length}
-    {@attach gridKeys}
+    {@attach attachGridKeys}
   >
     <thead>
       <tr>
@@ -85,7 +85,7 @@
     </thead>
     <tbody>
       {#each ordered as { student, name, isOffline, cells } (student)}
-        {@const { answered, right } = scoreOf(cells)}
+        {@const { answered, right } = countAnswers(cells)}
         <tr class:offline={isOffline}>
           <th scope="row" class="name" tabindex="-1">
             <span class="row-2">

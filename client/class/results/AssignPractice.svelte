@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { ConceptDifficulty } from '../../../shared/class/marks/diagnosis.ts';
   import type { Scope } from '../../../shared/class/model/evidence.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { withRetry } from '../../platform/net/retry-when-busy.ts';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import AssignDialog from '../homework/AssignDialog.svelte';
 
   /** Offers practice on the most missed concepts of a meeting or a homework, for the students who missed them. */
-  let { model, view, scope }: DeskProps & { scope: Scope } = $props();
+  let { model, view, scope }: DashboardProps & { scope: Scope } = $props();
 
   let diagnosis = $state.raw<readonly ConceptDifficulty[] | null>(null);
   let said = $state.raw<(() => string) | null>(null);

@@ -7,8 +7,8 @@
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import Fault from '../../ui/parts/Fault.svelte';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
-  import { showConcepts } from '../model/concepts-grid.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
+  import { showConceptsGrid } from '../model/concepts-grid.svelte.ts';
   import { hidden } from '../model/hidden.svelte.ts';
   import NamesSwitch from '../rooms/NamesSwitch.svelte';
   import ConceptCells, { conceptColumns } from './ConceptCells.svelte';
@@ -17,7 +17,7 @@
   import StudentWork from './StudentWork.svelte';
 
   /** A grid of the running meeting's students and concepts. It fetches only while it is shown. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const protocols = offeredProtocols();
   const shuffle = String(Math.random());
@@ -45,7 +45,7 @@
 <section class="stack-2 one-column">
   <header class="line-2">
     <h2 class="heading-5 no-outline" tabindex="-1" use:takeIdleFocus>{m.concepts_open()}</h2>
-    <button class="button" onclick={() => showConcepts(view, false)}>{m.concepts_back()}</button>
+    <button class="button" onclick={() => showConceptsGrid(view, false)}>{m.concepts_back()}</button>
     <NamesSwitch />
   </header>
   <Fault of={fetched.refusal} />

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Scope } from '../../../shared/class/model/evidence.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { misconceptionWords } from '../../learning/questions/words.ts';
@@ -10,7 +10,7 @@
   import Fault from '../../ui/parts/Fault.svelte';
 
   /** The concepts that the most students missed in a meeting or a homework, with practice for those students. */
-  let { model, view, scope }: DeskProps & { scope: Scope } = $props();
+  let { model, view, scope }: DashboardProps & { scope: Scope } = $props();
 
   const protocols = offeredProtocols();
   const uid = $props.id();

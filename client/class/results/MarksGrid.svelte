@@ -8,8 +8,8 @@
   import Choice from '../../ui/parts/Choice.svelte';
   import PersonName from '../../game/room/PersonName.svelte';
   import GridHeadings from './GridHeadings.svelte';
-  import { inOrder, type Cohort, type GridColumn, type GridRow, type RowOrder } from './row-order.ts';
-  import { gridKeys } from './grid-keys.ts';
+  import { sortGridRows, type Cohort, type GridColumn, type GridRow, type RowOrder } from './row-order.ts';
+  import { attachGridKeys } from './grid-keys.ts';
 
   /** A table with a row for each student. Names and headings stay in view while it scrolls. Its buttons need a `tabindex` of -1. */
   interface Props {
@@ -37,7 +37,7 @@
   let chosenPage = $state(0);
   const starts = $derived(rows.flatMap((_, i) => (i % PAGE === 0 ? [i] : [])));
   const start = $derived(starts[chosenPage] ?? 0);
-  const shown = $derived(inOrder(rows, order).slice(start, start + PAGE));
+  const shown = $derived(sortGridRows(rows, order).slice(start, start + PAGE));
 
   /** The rows of a class up to this size shrink to fit the screen. */
   const ONE_SCREEN = 36;
@@ -59,7 +59,7 @@
   />
 {/if}
 <div class="scrolls" style:--rows={rows.length > ONE_SCREEN ? 25 : Math.max(1, rows.length)}>
-  <table role="grid" aria-label={label} {@attach gridKeys}>
+  <table role="grid" aria-label={label} {@attach attachGridKeys}>
     <thead><GridHeadings {columns} {cohort} {order} onsort={sort} /></thead>
     <tbody>
       {#each shown as row (row.record)}

@@ -1,19 +1,19 @@
 <script lang="ts">
   import { rightOptions } from '../../../shared/class/model/questions.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import AnswerText from '../../learning/questions/AnswerText.svelte';
   import { misconceptionWords, questionSummary } from '../../learning/questions/words.ts';
-  import { cellsIn, scoreOf } from './answer-rows.ts';
+  import { cellsInColumn, countAnswers } from './answer-rows.ts';
   import AssignPractice from './AssignPractice.svelte';
   import CorrectKey from './CorrectKey.svelte';
   import Meter from './Meter.svelte';
   import type { TicketResults } from './ticket-results.svelte.ts';
 
   /** How the class answered one column of the exit ticket. It is the most missed until the instructor picks another. */
-  let { model, view, results }: DeskProps & { results: TicketResults } = $props();
+  let { model, view, results }: DashboardProps & { results: TicketResults } = $props();
 
   const protocols = offeredProtocols();
   const uid = $props.id();
@@ -25,7 +25,7 @@
   const column = $derived(results.columns[selected ?? -1]);
   const index = $derived(column && 'own' in column ? column.own : -1);
   const own = $derived(view.ticket.own[index]?.question);
-  const { answered, right } = $derived(scoreOf(cellsIn(rows, selected ?? -1)));
+  const { answered, right } = $derived(countAnswers(cellsInColumn(rows, selected ?? -1)));
 
   /** Generated questions differ in their options, so their wrong answers are grouped by the belief that they suggest. */
   const bars = $derived.by(() => {

@@ -8,7 +8,7 @@
   import { offeredProtocols } from '../../protocol.ts';
   import PositionBoard from '../../learning/questions/PositionBoard.svelte';
   import { presenterOf } from '../../learning/questions/words.ts';
-  import { replaysHere } from '../model/replays.ts';
+  import { providedReplays } from '../model/replays.ts';
   import { ruleListWords, ruleWords } from '../../ui/words/by-id.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
   import Fault from '../../ui/parts/Fault.svelte';
@@ -20,7 +20,7 @@
   const { outline, full } = $derived(protocolOfTopic(protocols, concept));
   provideCast(() => ({ protocol: outline.id }));
   $effect(() => full.prefetch());
-  const replays = replaysHere();
+  const replays = providedReplays();
 
   let error = $state<string | null>(null);
 

@@ -9,12 +9,12 @@
   import Fault from '../../ui/parts/Fault.svelte';
   import Fold from '../../ui/parts/Fold.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import EvidenceList from './EvidenceList.svelte';
   import type { GridRow } from './row-order.ts';
 
   /** One student's attempts in the running meeting, game by game. With a concept, it has only the attempts at that. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     student: GridRow;
     concept: Concept | undefined;
     onclose: () => void;

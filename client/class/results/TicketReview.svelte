@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import AnswerSwitches from './AnswerSwitches.svelte';
   import { watchTicket } from './ticket-results.svelte.ts';
   import TicketGrid from './TicketGrid.svelte';
 
   /** The exit ticket's grid on its own, for the wrap-up. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   // svelte-ignore state_referenced_locally (a dashboard keeps its model)
   const results = watchTicket(model, () => view);

@@ -4,30 +4,33 @@ import type { Student, StudentOfClass } from '../../../shared/wire/class-view.ts
 import { m } from '../../platform/i18n/generated/messages.js';
 import { byName } from '../model/by-name.ts';
 
-export interface Cell {
+export interface AnswerCell {
   /** `answered` stands for both `right` and `wrong` while the answers are hidden. */
   readonly state: 'right' | 'wrong' | 'answered' | 'working' | 'blank';
   /** The option that was picked, where everybody had the same options. */
   readonly letter?: string;
 }
 
-export interface Row {
+export interface AnswerRow {
   readonly student: Student;
   readonly name: string;
   readonly isOffline: boolean;
-  readonly cells: readonly Cell[];
+  readonly cells: readonly AnswerCell[];
 }
 
-export const isAnswer = ({ state }: Cell): boolean => state !== 'working' && state !== 'blank';
+export const isAnsweredCell = ({ state }: AnswerCell): boolean => state !== 'working' && state !== 'blank';
 
 /** How many of these cells have an answer, and how many of those are shown as right. */
-export function scoreOf(cells: readonly Cell[]): { readonly answered: number; readonly right: number } {
-  return { answered: cells.filter(isAnswer).length, right: cells.filter(({ state }) => state === 'right').length };
+export function countAnswers(cells: readonly AnswerCell[]): { readonly answered: number; readonly right: number } {
+  return {
+    answered: cells.filter(isAnsweredCell).length,
+    right: cells.filter(({ state }) => state === 'right').length,
+  };
 }
 
-const wrongIn = (cells: readonly Cell[]): number => cells.filter(({ state }) => state === 'wrong').length;
+const wrongIn = (cells: readonly AnswerCell[]): number => cells.filter(({ state }) => state === 'wrong').length;
 
-export const cellsIn = (rows: readonly Row[], column: number): readonly Cell[] =>
+export const cellsInColumn = (rows: readonly AnswerRow[], column: number): readonly AnswerCell[] =>
   rows.flatMap(({ cells }) => cells[column] ?? []);
 
 interface Secrecy {
@@ -37,11 +40,11 @@ interface Secrecy {
 }
 
 /** What is hidden is left out of the rows, so that no label, total or order can reveal it. */
-export function rowsOf(
+export function answerRowsOf(
   students: readonly Pick<StudentOfClass, 'student' | 'name' | 'is'>[],
-  cellsOf: (student: Student) => readonly Cell[],
+  cellsOf: (student: Student) => readonly AnswerCell[],
   { showsAnswers, shuffle }: Secrecy,
-): readonly Row[] {
+): readonly AnswerRow[] {
   const ordered =
     shuffle === null
       ? students.toSorted(byName)
@@ -53,20 +56,22 @@ export function rowsOf(
     student,
     name: shuffle === null ? (name ?? m.room_nameless()) : m.answers_anonymous({ number: i + 1 }),
     isOffline: is !== 'here',
-    cells: cellsOf(student).map((cell) => (showsAnswers || !isAnswer(cell) ? cell : { state: 'answered' })),
+    cells: cellsOf(student).map((cell) => (showsAnswers || !isAnsweredCell(cell) ? cell : { state: 'answered' })),
   }));
 }
 
 /** The most wrong answers come first, and then the fewest answers. */
-export function byNeed(one: Row, other: Row): number {
-  return wrongIn(other.cells) - wrongIn(one.cells) || scoreOf(one.cells).answered - scoreOf(other.cells).answered;
+export function byMostWrong(one: AnswerRow, other: AnswerRow): number {
+  return (
+    wrongIn(other.cells) - wrongIn(one.cells) || countAnswers(one.cells).answered - countAnswers(other.cells).answered
+  );
 }
 
 /** The column that the most students got wrong, or among equals the one that the fewest got right. Null if nobody has erred. */
-export function mostMissed(rows: readonly Row[]): number | null {
+export function mostMissedColumn(rows: readonly AnswerRow[]): number | null {
   const columns = (rows[0]?.cells ?? []).map((_, column) => {
-    const cells = cellsIn(rows, column);
-    return { column, wrong: wrongIn(cells), right: scoreOf(cells).right };
+    const cells = cellsInColumn(rows, column);
+    return { column, wrong: wrongIn(cells), right: countAnswers(cells).right };
   });
   const [worst] = columns.filter(({ wrong }) => wrong > 0).sort((a, b) => b.wrong - a.wrong || a.right - b.right);
   return worst?.column ?? null;

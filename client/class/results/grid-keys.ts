@@ -10,7 +10,7 @@ const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = 
 const stopsIn = (part: Element | undefined): HTMLElement[] =>
   part?.matches('[tabindex]') ? [part as HTMLElement] : [...(part?.querySelectorAll<HTMLElement>('[tabindex]') ?? [])];
 
-export function gridKeys(table: HTMLTableElement): () => void {
+export function attachGridKeys(table: HTMLTableElement): () => void {
   /** The tab stop is set by hand, so that a key press doesn't update thousands of cells. */
   function makeTabStop(stop: EventTarget | null): void {
     if (!(stop instanceof HTMLElement)) return;

@@ -32,7 +32,7 @@ export interface RowOrder<Row> {
 }
 
 /** In either direction, blanks come last and equal marks are in alphabetical order. */
-export function inOrder<Row extends GridRow>(
+export function sortGridRows<Row extends GridRow>(
   rows: readonly Row[],
   { column, names, isDescending }: RowOrder<Row>,
 ): readonly Row[] {

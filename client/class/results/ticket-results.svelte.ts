@@ -6,10 +6,10 @@ import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 import { conceptWords } from '../../ui/words/by-id.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
 import { hidden } from '../model/hidden.svelte.ts';
-import { mostMissed, rowsOf, type Cell } from './answer-rows.ts';
+import { mostMissedColumn, answerRowsOf, type AnswerCell } from './answer-rows.ts';
 
-const CELLS = new Map(Object.entries(TICKET_CELLS).map(([state, code]) => [code as string, { state } as Cell]));
-const BLANK: Cell = { state: 'blank' };
+const CELLS = new Map(Object.entries(TICKET_CELLS).map(([state, code]) => [code as string, { state } as AnswerCell]));
+const BLANK: AnswerCell = { state: 'blank' };
 
 /** A larger class's grid changes all the time, so it is fetched less often. */
 const PAUSE_MS = { least: 1000, perStudent: 15 };
@@ -39,7 +39,7 @@ export function watchTicket(model: ClassModel, viewOf: () => DashboardView) {
   const columns = $derived(fetched.answer?.columns ?? []);
   const headings = $derived(columns.map(headingOf));
   const rows = $derived(
-    rowsOf(
+    answerRowsOf(
       view.students,
       (student) => columns.map((_, i) => CELLS.get(fetched.answer?.rows[student]?.[i] ?? '') ?? BLANK),
       {
@@ -48,7 +48,7 @@ export function watchTicket(model: ClassModel, viewOf: () => DashboardView) {
       },
     ),
   );
-  const worst = $derived(mostMissed(rows));
+  const worst = $derived(mostMissedColumn(rows));
 
   return {
     fetched,

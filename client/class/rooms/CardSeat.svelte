@@ -6,8 +6,8 @@
   import { formatGameTime } from '../../ui/words/events.ts';
   import { hidden } from '../model/hidden.svelte.ts';
   import NeedChip from './NeedChip.svelte';
-  import { needOf, type Person } from './people.ts';
-  import { NEEDS } from './people-words.ts';
+  import { helpNeedOf, type Person } from './people.ts';
+  import { NEED_WORDS } from './people-words.ts';
   import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
   import { seatWords } from './seat-options.ts';
 
@@ -31,7 +31,7 @@
   const name = $derived(hidden.names ? cast.role(seat) : (place.name ?? m.room_nameless()));
   const isAway = $derived(member !== null && !here);
   const isBot = $derived(bot || (member === null && card.summary?.phase === 'lobby'));
-  const need = $derived(person?.trouble ? needOf(person) : null);
+  const need = $derived(person?.trouble ? helpNeedOf(person) : null);
   const hasErred = $derived(!hidden.outcomes && card.summary?.slips.some((one) => one.seat === seat) === true);
   const holding = $derived(
     isCompact || hidden.outcomes || card.summary?.phase === 'lobby' ? undefined : card.holding(seat),
@@ -49,7 +49,7 @@
   {...person && { 'aria-haspopup': 'dialog', onclick: () => onpick(person.student) }}
 >
   <span class="hidden">
-    {label}{#if isCompact && need}{m.list_comma()}{NEEDS[need]()}{/if}
+    {label}{#if isCompact && need}{m.list_comma()}{NEED_WORDS[need]()}{/if}
   </span>
   <span class="name" class:fault-text={hasErred} aria-hidden="true">
     <Badge {seat} />

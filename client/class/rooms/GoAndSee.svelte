@@ -5,16 +5,16 @@
   import { isOnServerMachine } from '../../platform/net/invite-address.svelte.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { listed } from '../../ui/words/text.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { hidden } from '../model/hidden.svelte.ts';
-  import { needingHelp, peopleOf, withoutOutcomes, type Person } from './people.ts';
+  import { sortedHelpQueue, studentStatuses, withoutOutcomes, type Person } from './people.ts';
   import { shownName } from './people-words.ts';
   import PeopleList from './PeopleList.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import VisitDialog from './VisitDialog.svelte';
 
   /** The one list of who needs help. Pressing an entry shows what that student sees. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     onroom: (code: string) => void;
     /** Overrides the list of students, for a step that knows more about them than the class's view does. */
     people?: readonly Person[];
@@ -47,9 +47,11 @@
   let held = $state.raw<readonly string[] | null>(null);
 
   const hidesMistakes = $derived(isDiscreet || hidden.outcomes);
-  const everyone = $derived((people ?? peopleOf(view, [])).map((one) => (hidesMistakes ? withoutOutcomes(one) : one)));
+  const everyone = $derived(
+    (people ?? studentStatuses(view, [])).map((one) => (hidesMistakes ? withoutOutcomes(one) : one)),
+  );
   let before: readonly string[] = [];
-  const needy = $derived.by(() => (before = needingHelp(everyone, before).map(({ student }) => student)));
+  const needy = $derived.by(() => (before = sortedHelpQueue(everyone, before).map(({ student }) => student)));
 
   const students = $derived.by(() => {
     const first = showsAll ? needy : needy.slice(0, MOST);

@@ -1,9 +1,9 @@
 <!-- The button that hides or shows students' names. It is also shown in place of anything that is useless without names. -->
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { hidden, hide } from '../model/hidden.svelte.ts';
+  import { hidden, setHiddenOnScreen } from '../model/hidden.svelte.ts';
 </script>
 
-<button class="button" type="button" onclick={() => hide('names', !hidden.names)}>
+<button class="button" type="button" onclick={() => setHiddenOnScreen('names', !hidden.names)}>
   {hidden.names ? m.board_show_names() : m.board_hide_names()}
 </button>

@@ -1,17 +1,17 @@
 <script lang="ts">
   import { formatGameTime } from '../../ui/words/events.ts';
-  import type { Need, Trouble } from './people.ts';
-  import { NEEDS } from './people-words.ts';
+  import type { HelpNeed, StudentTrouble } from './people.ts';
+  import { NEED_WORDS } from './people-words.ts';
 
   /** Names the kind of help that a student needs. Where it is known, it says for how long. */
-  let { need, trouble }: { need: Need; trouble?: Trouble | null | undefined } = $props();
+  let { need, trouble }: { need: HelpNeed; trouble?: StudentTrouble | null | undefined } = $props();
 
   // No duration is shown for a student whom a bot covers, because their time counts only from when the bot took over.
   const ms = $derived(trouble?.kind === 'covered' ? 0 : (trouble?.ms ?? 0));
 </script>
 
 <span class={['chip', need === 'mistaken' ? 'soft-bad' : need]}>
-  {NEEDS[need]()}{ms > 0 ? ` ${formatGameTime(ms)}` : ''}
+  {NEED_WORDS[need]()}{ms > 0 ? ` ${formatGameTime(ms)}` : ''}
 </span>
 
 <style>

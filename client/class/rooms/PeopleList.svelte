@@ -3,7 +3,7 @@
   import { offeredProtocols } from '../../protocol.ts';
   import Badge from '../../ui/parts/Badge.svelte';
   import NeedChip from './NeedChip.svelte';
-  import { needOf, type Person } from './people.ts';
+  import { helpNeedOf, type Person } from './people.ts';
   import { shownName, statusWords } from './people-words.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
@@ -25,7 +25,7 @@
 <ul>
   {#each people as one, i (one.student)}
     {@const card = cards.find(({ code }) => code === one.room?.code)}
-    {@const need = needOf(one)}
+    {@const need = helpNeedOf(one)}
     <li aria-labelledby="{uid}-{i}">
       <button class="bare-button" aria-haspopup="dialog" onclick={() => onpick(one.student)}>
         <span class="name breaks">

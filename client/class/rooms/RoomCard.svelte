@@ -9,7 +9,7 @@
   import { nightTitle } from '../../ui/words/nights.ts';
   import { capitalised } from '../../ui/words/text.ts';
   import { hidden } from '../model/hidden.svelte.ts';
-  import { replaysHere } from '../model/replays.ts';
+  import { providedReplays } from '../model/replays.ts';
   import CardSeat from './CardSeat.svelte';
   import CardValley from './CardValley.svelte';
   import GoalMark from './GoalMark.svelte';
@@ -35,7 +35,7 @@
 
   const uid = $props.id();
   const protocols = offeredProtocols();
-  const replays = replaysHere();
+  const replays = providedReplays();
 
   const { number, summary, review, view } = $derived(card);
   provideCast(() => summary ?? {});

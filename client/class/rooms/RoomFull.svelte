@@ -2,14 +2,14 @@
   import { takeIdleFocus } from '../../platform/browser/keep-focus.ts';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
   import { measureTop } from '../../platform/browser/page-top.ts';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
-  import { playedProtocols } from '../model/class-protocols.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
+  import { dashboardProtocols } from '../model/class-protocols.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import WithProtocol from '../../ui/parts/WithProtocol.svelte';
   import RecordButtons from '../../game/room/RecordButtons.svelte';
   import WatchRoom from '../../game/room/watching/WatchRoom.svelte';
   import { hidden } from '../model/hidden.svelte.ts';
-  import { peopleOf, withoutOutcomes } from './people.ts';
+  import { studentStatuses, withoutOutcomes } from './people.ts';
   import PeopleList from './PeopleList.svelte';
   import { watchRooms } from './room-card-model.svelte.ts';
   import RoomMistakes from './RoomMistakes.svelte';
@@ -20,7 +20,7 @@
   import GoalMark from './GoalMark.svelte';
 
   /** One room in full, with its own controls. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** The room's code. Null closes it. */
     opened: string | null;
     /** Starts a debrief of a game with this room. */
@@ -28,13 +28,13 @@
   }
   let { model, view, opened = $bindable(), onlead }: Props = $props();
 
-  const cardsNow = watchRooms(playedProtocols(), () => ({ model, view }));
+  const cardsNow = watchRooms(dashboardProtocols(), () => ({ model, view }));
 
   let picked = $state<string | null>(null);
 
   const card = $derived(cardsNow().find(({ code }) => code === opened));
   const people = $derived(
-    peopleOf(view, cardsNow()).flatMap((one) =>
+    studentStatuses(view, cardsNow()).flatMap((one) =>
       one.room?.code !== opened ? [] : hidden.outcomes ? withoutOutcomes(one) : one,
     ),
   );

@@ -5,15 +5,15 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import { ruleWords } from '../../ui/words/by-id.ts';
   import { listed } from '../../ui/words/text.ts';
-  import type { Slip } from './room-summary.ts';
+  import type { SeatMistake } from './room-summary.ts';
 
   /** Each kind of mistake that was made in a room, with the students who made it. */
-  let { view, slips }: { view: RoomView; slips: readonly Slip[] } = $props();
+  let { view, slips }: { view: RoomView; slips: readonly SeatMistake[] } = $props();
 
   const uid = $props.id();
   const cast = useCast();
 
-  const namesIn = (some: readonly Slip[]): string =>
+  const namesIn = (some: readonly SeatMistake[]): string =>
     listed(
       view.seats.filter(({ seat }) => some.some((one) => one.seat === seat)).map((at) => at.name ?? cast.seat(at.seat)),
     );

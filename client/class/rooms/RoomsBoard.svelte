@@ -4,12 +4,12 @@
   import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/state/seating.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
-  import type { DeskProps } from '../model/class-model.svelte.ts';
-  import { playedProtocols } from '../model/class-protocols.ts';
-  import { hidden, hide } from '../model/hidden.svelte.ts';
+  import type { DashboardProps } from '../model/class-model.svelte.ts';
+  import { dashboardProtocols } from '../model/class-protocols.ts';
+  import { hidden, setHiddenOnScreen } from '../model/hidden.svelte.ts';
   import type { RoomProgress } from './mission-progress.ts';
   import NamesSwitch from './NamesSwitch.svelte';
-  import { peopleOf, withoutOutcomes } from './people.ts';
+  import { studentStatuses, withoutOutcomes } from './people.ts';
   import { shownName } from './people-words.ts';
   import { watchRooms, type CardSize, type RoomCardModel } from './room-card-model.svelte.ts';
   import RoomCard from './RoomCard.svelte';
@@ -18,7 +18,7 @@
   import StepLayout from './StepLayout.svelte';
 
   /** A step with games: the controls for all rooms, a card for each, and who needs help. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     heading?: string | undefined;
     /** Given during missions, whose nights end by themselves. */
     progress?: readonly RoomProgress[];
@@ -35,7 +35,7 @@
   /** The most rooms that get large cards, and medium ones. */
   const MOST = { large: 4, medium: 12 };
 
-  const cardsNow = watchRooms(playedProtocols(), () => ({ model, view }));
+  const cardsNow = watchRooms(dashboardProtocols(), () => ({ model, view }));
 
   let picked = $state<string | null>(null);
 
@@ -43,7 +43,7 @@
   const size: CardSize = $derived(
     cards.length <= MOST.large ? 'large' : cards.length <= MOST.medium ? 'medium' : 'compact',
   );
-  const people = $derived(peopleOf(view, cards));
+  const people = $derived(studentStatuses(view, cards));
   const byRoom = $derived(
     grouped(hidden.outcomes ? people.map(withoutOutcomes) : people, ({ room }) => (room === null ? [] : [room.code])),
   );
@@ -102,7 +102,7 @@
     {#if cards.length > 0}
       <RunControls {cards} {isOn} ends={progress === undefined} {nights}>
         {#snippet menu()}
-          <button class="button" onclick={() => hide('outcomes', !hidden.outcomes)}>
+          <button class="button" onclick={() => setHiddenOnScreen('outcomes', !hidden.outcomes)}>
             {hidden.outcomes ? m.now_show_outcomes() : m.now_hide_outcomes()}
           </button>
           <NamesSwitch />

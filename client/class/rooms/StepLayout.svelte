@@ -2,7 +2,7 @@
   import type { ComponentProps, Snippet } from 'svelte';
   import { currentTraits } from '../../../shared/class/steps/traits.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { showConcepts } from '../model/concepts-grid.svelte.ts';
+  import { showConceptsGrid } from '../model/concepts-grid.svelte.ts';
   import GoAndSee from './GoAndSee.svelte';
   import WhatCounts from './WhatCounts.svelte';
   import { agendaStepName } from '../../ui/words/by-id.ts';
@@ -31,7 +31,7 @@
     {#if status}<div class="status line-1-2">{@render status()}</div>{/if}
     <div class="actions line-2">
       {#if view.rooms.length > 0 && view.played.some(({ meeting }) => meeting === view.meeting)}
-        <button class="button" onclick={() => showConcepts(view, true)}>{m.concepts_open()}</button>
+        <button class="button" onclick={() => showConceptsGrid(view, true)}>{m.concepts_open()}</button>
       {/if}
       {@render actions?.()}
     </div>

@@ -7,8 +7,15 @@
   import { hidden } from '../model/hidden.svelte.ts';
   import HelpActions from './HelpActions.svelte';
   import NeedChip from './NeedChip.svelte';
-  import { needOf, type Person } from './people.ts';
-  import { missedWords, mistakeWords, questionWords, shownName, statusWords, weakSpotWords } from './people-words.ts';
+  import { helpNeedOf, type Person } from './people.ts';
+  import {
+    missedWords,
+    mistakeWords,
+    hintQuestionWords,
+    shownName,
+    statusWords,
+    weakSpotWords,
+  } from './people-words.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import SeatMirror from './SeatMirror.svelte';
 
@@ -30,7 +37,7 @@
 
   const { seat, trouble, struggle } = $derived(one);
   const name = $derived(shownName(one));
-  const need = $derived(needOf(one));
+  const need = $derived(helpNeedOf(one));
   const status = $derived(statusWords(protocols, card?.protocol, one));
   const details = $derived(
     [mistakeWords(one), struggle && weakSpotWords(protocols, struggle), struggle && missedWords(struggle)].filter(
@@ -42,7 +49,7 @@
   const question = $derived.by(() => {
     if (hidden.outcomes || trouble?.kind === 'away') return '';
     if (board !== undefined) return m.people_ask_puzzle();
-    return card ? questionWords(card.protocol, one, card.summary?.tasks.find((at) => at.seat === seat)?.todo) : '';
+    return card ? hintQuestionWords(card.protocol, one, card.summary?.tasks.find((at) => at.seat === seat)?.todo) : '';
   });
 </script>
 

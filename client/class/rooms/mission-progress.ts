@@ -50,7 +50,7 @@ export function missionProgress(
 }
 
 /** The rank of each room that has finished a night of the march, by room number. Forts count first, then stars, then time. */
-export function ranksOf(progress: readonly Pick<RoomProgress, 'room' | 'total'>[]): ReadonlyMap<number, number> {
+export function roomRanksOf(progress: readonly Pick<RoomProgress, 'room' | 'total'>[]): ReadonlyMap<number, number> {
   const totals = progress.flatMap(({ room, total }) => (total === undefined ? [] : [{ room, ...total }]));
   const lead = (a: CampaignTotal, b: CampaignTotal) => a.taken - b.taken || a.stars - b.stars || b.seconds - a.seconds;
   return new Map(totals.map((own) => [own.room, 1 + totals.filter((other) => lead(other, own) > 0).length]));

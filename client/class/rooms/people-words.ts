@@ -3,13 +3,13 @@ import type { Struggle } from '../../../shared/class/marks/diagnosis.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import type { ClassProtocol } from '../model/class-protocols.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { needOf, type Doing, type Need, type Person, type Trouble } from './people.ts';
+import { helpNeedOf, type SeatActivity, type HelpNeed, type Person, type StudentTrouble } from './people.ts';
 import type { Offered } from '../../protocol.ts';
 import { misconceptionWords } from '../../learning/questions/words.ts';
 import { conceptWords, ruleWords } from '../../ui/words/by-id.ts';
 import { capitalised, listed } from '../../ui/words/text.ts';
 
-const DOES: Readonly<Record<Doing, () => string>> = {
+const DOES: Readonly<Record<SeatActivity, () => string>> = {
   reads: m.people_does_reads,
   writes: m.people_does_writes,
   waits: m.people_does_waits,
@@ -18,7 +18,7 @@ const DOES: Readonly<Record<Doing, () => string>> = {
   still: m.people_does_still,
 };
 
-export const NEEDS: Readonly<Record<Need, () => string>> = {
+export const NEED_WORDS: Readonly<Record<HelpNeed, () => string>> = {
   stuck: m.people_need_stuck,
   idle: m.people_need_idle,
   offline: m.people_need_offline,
@@ -39,7 +39,7 @@ const IN_PUZZLE = {
 
 const OFFLINE = { awaited: m.people_stuck_missed, empty: m.people_stuck_away, covered: m.people_offline_covered };
 
-function troubleWords(protocol: ClassProtocol | undefined, trouble: Trouble): string {
+function troubleWords(protocol: ClassProtocol | undefined, trouble: StudentTrouble): string {
   switch (trouble.kind) {
     case 'puzzle':
       return IN_PUZZLE[trouble.why]();
@@ -100,7 +100,7 @@ export function missedWords({ attempts, skipped, failedTicket }: Struggle): stri
   return [...ticket, ...wrong, ...skipped.map((kind) => SKIPPED[kind]())].join(' · ');
 }
 
-export function doingWords({ dashboard, cast }: ClassProtocol, { doing, trouble }: Person): string {
+export function studentActivityWords({ dashboard, cast }: ClassProtocol, { doing, trouble }: Person): string {
   switch (trouble?.kind) {
     case 'task':
       return dashboard?.rooms.undone[trouble.todo]?.[0]() ?? '';
@@ -121,16 +121,16 @@ export function statusWords(protocols: readonly Offered[], protocol: ClassProtoc
   const { trouble, struggle, isHere } = one;
   if (trouble !== null) return troubleWords(protocol, trouble);
   if (!isHere) return m.people_offline();
-  if (needOf(one) === 'mistaken') return mistakeWords(one);
+  if (helpNeedOf(one) === 'mistaken') return mistakeWords(one);
   if (struggle !== null) return weakSpotWords(protocols, struggle) || missedWords(struggle);
-  return (protocol && capitalised(doingWords(protocol, one))) || m.people_fine();
+  return (protocol && capitalised(studentActivityWords(protocol, one))) || m.people_fine();
 }
 
 /**
  * A question for the student to think about, or empty if there is none. A mistake from which they haven't recovered takes
  * priority over their current task.
  */
-export function questionWords(
+export function hintQuestionWords(
   { dashboard }: ClassProtocol,
   { trouble, broken, hasRecovered }: Person,
   todo: string | undefined,

@@ -12,7 +12,7 @@ import type { RoomCardModel } from './room-card-model.svelte.ts';
 const OFFLINE_MS = 15_000;
 
 /** A room's state as this page last read it. */
-export interface SeenRoom extends Pick<RoomCardModel, 'number' | 'code' | 'summary' | 'away' | 'now'> {
+export interface RoomSnapshot extends Pick<RoomCardModel, 'number' | 'code' | 'summary' | 'away' | 'now'> {
   readonly model: { readonly view: Pick<RoomView, 'seats' | 'mission' | 'campaign' | 'series'> | null };
 }
 
@@ -20,10 +20,10 @@ export interface SeenRoom extends Pick<RoomCardModel, 'number' | 'code' | 'summa
  * What a player does in a game. reads: has a letter to answer. writes: has something to write. waits: waits for a letter, as
  * the rules require. away: has the class open, but not the room.
  */
-export type Doing = 'reads' | 'writes' | 'waits' | 'bot' | 'still' | 'away';
+export type SeatActivity = 'reads' | 'writes' | 'waits' | 'bot' | 'still' | 'away';
 
 /** The problem that a student is stuck on. Its kind decides which help is offered. */
-export type Trouble = { readonly ms: number } &
+export type StudentTrouble = { readonly ms: number } &
   /** `hasMoved`: they have made a move in this game, so they are stuck rather than idle. */
   (
     | { readonly kind: 'task'; readonly todo: string; readonly hasMoved: boolean }
@@ -49,9 +49,9 @@ export interface Person {
   readonly seat: Seat | null;
   /** True if they play the seat themselves, and aren't only its partner. */
   readonly plays: boolean;
-  readonly doing: Doing | null;
+  readonly doing: SeatActivity | null;
   /** Null unless the student is offline, idle or stuck while their room plays. */
-  readonly trouble: Trouble | null;
+  readonly trouble: StudentTrouble | null;
   /** Null unless the meeting's diagnosis has found them weak. */
   readonly struggle: Struggle | null;
   /** The rules of the student's own mistakes in the current or last game. */
@@ -70,9 +70,9 @@ export interface Person {
   readonly hasSolved?: boolean;
 }
 
-export function peopleOf(
+export function studentStatuses(
   { students, claims }: Pick<DashboardView, 'students' | 'claims'>,
-  rooms: readonly SeenRoom[],
+  rooms: readonly RoomSnapshot[],
 ): readonly Person[] {
   return students.map((one) => {
     const { student, name, place, struggle = null, hinted: hasHadHint = false } = one;
@@ -97,7 +97,7 @@ export function peopleOf(
 }
 
 /** Anybody can be offline, but only a player can be idle or stuck. Between two nights or battles, a room still needs its people. */
-function troubleOf({ student, place, stuck }: StudentOfClass, room: SeenRoom): Trouble | null {
+function troubleOf({ student, place, stuck }: StudentOfClass, room: RoomSnapshot): StudentTrouble | null {
   const {
     summary,
     model: { view },
@@ -128,10 +128,10 @@ function leftSeat(seat: Seat, { covered, tasks }: RoomSummary): 'awaited' | 'emp
 
 function troubleAt(
   seat: Seat,
-  room: SeenRoom,
+  room: RoomSnapshot,
   { session, idle, moved, outbidding }: RoomSummary,
   stuck: StuckReport | undefined,
-): Trouble | null {
+): StudentTrouble | null {
   // A mistake is more informative than an undone task, so it comes first.
   if (stuck !== undefined && stuck.session === session) {
     return { kind: 'errs', rule: stuck.rule, ms: room.now - stuck.since };
@@ -146,7 +146,7 @@ function troubleAt(
   return { kind: 'outbids', over, ms: room.now - since };
 }
 
-function doingAt(seat: Seat, { model, summary }: SeenRoom, isHere: boolean): Doing | null {
+function doingAt(seat: Seat, { model, summary }: RoomSnapshot, isHere: boolean): SeatActivity | null {
   if (model.view?.seats.find((one) => one.seat === seat)?.bot === true) return 'bot';
   if (!isHere || summary === null) return null;
   if (summary.away.some((one) => one === seat)) return 'away';
@@ -160,10 +160,10 @@ function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
   return (summary?.slips ?? []).flatMap((slip) => (slip.seat === seat ? [slip.rule] : []));
 }
 
-export type Need = 'stuck' | 'idle' | 'offline' | 'mistaken' | 'weak';
+export type HelpNeed = 'stuck' | 'idle' | 'offline' | 'mistaken' | 'weak';
 
 /** Null for a student who needs no help. */
-export function needOf({ trouble, struggle, breaking, isHere }: Person): Need | null {
+export function helpNeedOf({ trouble, struggle, breaking, isHere }: Person): HelpNeed | null {
   switch (trouble?.kind) {
     case 'task':
       return trouble.hasMoved ? 'stuck' : 'idle';
@@ -185,13 +185,13 @@ export function needOf({ trouble, struggle, breaking, isHere }: Person): Need | 
 }
 
 export function needsHelp(one: Person): boolean {
-  return needOf(one) !== null;
+  return helpNeedOf(one) !== null;
 }
 
 /** Higher is more urgent. Students whom a visit would help now rank first, and then others for whom a room is waiting. */
 function urgencyOf(one: Person): number {
   const { trouble } = one;
-  const need = needOf(one);
+  const need = helpNeedOf(one);
   if (need === 'stuck') return 4;
   if (trouble?.kind === 'task' || (trouble?.kind === 'away' && trouble.seat === 'awaited')) return 3;
   if (need === 'mistaken') return 2;
@@ -202,7 +202,7 @@ function urgencyOf(one: Person): number {
  * Sorts by urgency, then weakest first, then by longest wait. Tied students who are listed in `before` keep their order,
  * because the rooms' clocks differ slightly.
  */
-export function needingHelp(people: readonly Person[], before: readonly string[] = []): readonly Person[] {
+export function sortedHelpQueue(people: readonly Person[], before: readonly string[] = []): readonly Person[] {
   const wait = ({ trouble }: Person): number => trouble?.ms ?? 0;
   const all = people.filter(needsHelp).sort((a, b) => wait(b) - wait(a));
   const listed = before.flatMap((student) => all.find((one) => one.student === student) ?? []);

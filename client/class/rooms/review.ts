@@ -6,13 +6,13 @@ import { gameTimesOf, isRoomGoalMet } from '../../../shared/learning/lessons/goa
 import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import type { Account } from '../../../shared/engine/replay/account.ts';
 import { DEBRIEF_START, type DebriefPosition } from '../../../shared/wire/debrief.ts';
-import type { PlayedProtocol } from '../model/class-protocols.ts';
+import type { DashboardProtocol } from '../model/class-protocols.ts';
 import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import type { Reader, Story } from '../../replay/viewer/story.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 
-export interface Review {
+export interface InstructorReview {
   readonly account: Account;
   /** True if the game was played before the protocol was taught, so its mistakes aren't reported. */
   readonly isPlain: boolean;
@@ -24,17 +24,17 @@ export interface Review {
 }
 
 /** `goals` are those of the game's lesson. */
-export function reviewOf(
-  protocol: PlayedProtocol,
+export function instructorReviewOf(
+  protocol: DashboardProtocol,
   record: SessionRecord,
   verdict: Verdict,
   goals: readonly Goal[],
-): Review {
+): InstructorReview {
   const part = replayPartOf(protocol);
   const account = part.account(verdict, part.index(record));
   const isPlain = protocol.cast.isPlain?.(record.header as Setting as PlayerHeader) === true;
   const progress = protocol.progress(verdict);
-  const story: Review['story'] = ({ people = new Map<string, string>(), red = null } = {}) => {
+  const story: InstructorReview['story'] = ({ people = new Map<string, string>(), red = null } = {}) => {
     const names = account.seatings.flatMap(({ seat, player }) => {
       const name = people.get(player ?? '');
       return name === undefined ? [] : [[seat, name] as const];

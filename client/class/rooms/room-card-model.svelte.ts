@@ -15,15 +15,22 @@ import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { hidden } from '../model/hidden.svelte.ts';
 import { roomWithNames, rosterNames, type RosterNames } from '../model/roster-names.ts';
 import type { ClassModel } from '../model/class-model.svelte.ts';
-import type { PlayedProtocols, PlayedProtocol } from '../model/class-protocols.ts';
-import type { Holding } from '../model/protocol-parts.ts';
+import type { DashboardProtocols, DashboardProtocol } from '../model/class-protocols.ts';
+import type { SeatSummary } from '../model/protocol-parts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { lastPlayedLesson } from '../../game/model/room-view.ts';
 import { redCommanderName, namesByPseudonym } from '../../replay/library/players-of.ts';
-import { reviewOf, type Review } from './review.ts';
+import { instructorReviewOf, type InstructorReview } from './review.ts';
 import type { RoomModel } from '../../game/model/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
-import { summaryOf, follow, newTrace, type RoomSummary, type Slip, type SummaryFold } from './room-summary.ts';
+import {
+  roomSummaryOf,
+  updateSummary,
+  newSummaryFold,
+  type RoomSummary,
+  type SeatMistake,
+  type SummaryFold,
+} from './room-summary.ts';
 import { protocolIdOf, protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 
 const LOOK_MS = 500;
@@ -33,7 +40,7 @@ const EARLY_GOALS: ReadonlySet<Goal['kind']> = new Set(['consensus', 'chosen', '
 
 export type CardSize = 'large' | 'medium' | 'compact';
 
-export interface Away {
+export interface AwayStudent {
   readonly student: string;
   readonly seconds: number;
 }
@@ -52,17 +59,17 @@ export class RoomCardModel {
   number = $state(0);
   summary = $state.raw<RoomSummary | null>(null);
   /** Null until the game is over and judged. */
-  review = $state.raw<Review | null>(null);
+  review = $state.raw<InstructorReview | null>(null);
   /** Null while the lesson's goal is open, and if the room has none. */
   isGoalMet = $state<boolean | null>(null);
   /** The room's students who are disconnected, in any role. */
-  away = $state.raw<readonly Away[]>([]);
+  away = $state.raw<readonly AwayStudent[]>([]);
   /** Game time. */
   now = $state(0);
   /** Set when the room is shown in full, so that its card gets the focus back afterwards. */
   wasOpen = false;
-  readonly #protocols: PlayedProtocols;
-  #trace: SummaryFold = newTrace();
+  readonly #protocols: DashboardProtocols;
+  #trace: SummaryFold = newSummaryFold();
   #watched: WatchedGame | null = null;
   /** What `review` and `isGoalMet` were last worked out from: the verdict, or a running game that has decided. */
   #judged: object | null = null;
@@ -72,13 +79,13 @@ export class RoomCardModel {
   /** These times come from performance.now(). */
   #gone: readonly (readonly [student: string, since: number])[] = [];
 
-  constructor(protocols: PlayedProtocols, code: string, model: RoomModel) {
+  constructor(protocols: DashboardProtocols, code: string, model: RoomModel) {
     this.#protocols = protocols;
     this.code = code;
     this.model = model;
   }
 
-  get protocol(): PlayedProtocol {
+  get protocol(): DashboardProtocol {
     return protocolIn(this.#protocols, this.summary ?? this.#trace.settings);
   }
 
@@ -124,7 +131,7 @@ export class RoomCardModel {
       });
   }
 
-  holding(seat: Seat): Holding | undefined {
+  holding(seat: Seat): SeatSummary | undefined {
     void this.#read;
     return this.#trace.reader?.holding?.(seat);
   }
@@ -146,13 +153,13 @@ export class RoomCardModel {
     const watched = this.model.watch?.game ?? null;
     // The game changed, or the same game is read again from its beginning.
     if (watched !== this.#watched)
-      this.#trace = newTrace({ ...view.settings, protocol: protocolIdOf(view.game?.header ?? view) });
+      this.#trace = newSummaryFold({ ...view.settings, protocol: protocolIdOf(view.game?.header ?? view) });
     this.#watched = watched;
     if (watched !== null)
-      follow(protocolIn(this.#protocols, this.#trace.settings).dashboard.rooms, this.#trace, watched);
+      updateSummary(protocolIn(this.#protocols, this.#trace.settings).dashboard.rooms, this.#trace, watched);
     this.now = this.model.now();
     this.#read = `${view.game?.session} ${this.#trace.read}`;
-    const live = summaryOf(view, watched, this.#trace, this.now);
+    const live = roomSummaryOf(view, watched, this.#trace, this.now);
     this.#judge(view, watched, live);
     const summary = kept(this.summary, this.review === null ? live : { ...live, slips: slipsIn(this.review) });
     this.summary = summary;
@@ -184,7 +191,7 @@ export class RoomCardModel {
     const header = { scene: this.#trace.settings.scene, ...(watched.setting as BaseHeader) };
     const record = { header, events: watched.seen.map(({ event }) => event) };
     if (verdict !== null) {
-      this.review = reviewOf(protocol, record, verdict, goals);
+      this.review = instructorReviewOf(protocol, record, verdict, goals);
       this.isGoalMet = this.review.isGoalMet;
     } else if (goals.length > 0) {
       const [soFar, clock] = [protocol.judge(record), gameTimesOf(record.events)];
@@ -195,7 +202,7 @@ export class RoomCardModel {
   }
 }
 
-function slipsIn({ account, isPlain }: Review): readonly Slip[] {
+function slipsIn({ account, isPlain }: InstructorReview): readonly SeatMistake[] {
   return (isPlain ? [] : account.mistakes).map(({ rule, by, seq }) => {
     const seat = by as Seat;
     return { rule, seat: seatingAt(account, { seat, seq })?.player === null ? null : seat };
@@ -212,7 +219,7 @@ const CARDS = new WeakMap<RoomModel, RoomCardModel>();
 
 /** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */
 export function watchRooms(
-  protocols: PlayedProtocols,
+  protocols: DashboardProtocols,
   of: () => { readonly model: Pick<ClassModel, 'rooms' | 'view'>; readonly view: DashboardView },
 ) {
   let cards = $state.raw<readonly RoomCardModel[]>([]);

@@ -7,10 +7,16 @@ import { protocolField, type Named } from '../../../shared/engine/game/protocol-
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import { type GameReader, type Moment, type Reading, type Task, type Rooms } from '../model/protocol-parts.ts';
+import {
+  type GameReader,
+  type GameSnapshot,
+  type GameStatus,
+  type SeatTask,
+  type RoomCardsPart,
+} from '../model/protocol-parts.ts';
 
 /** The instructor is told of an overdue move after this long, which is well before a bot takes over. */
-export const OVERDUE_MS = 40_000;
+export const MOVE_OVERDUE_MS = 40_000;
 
 /** A student who has made this many right moves since a mistake no longer needs a visit. */
 const MOVES_TO_RECOVER = 2;
@@ -18,21 +24,21 @@ const MOVES_TO_RECOVER = 2;
 export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
 
 /** A mistake, and the seat of the person who made it. `seat` is null if a bot did. */
-export interface Slip {
+export interface SeatMistake {
   readonly rule: RuleId;
   readonly seat: Seat | null;
 }
 
-export interface RoomSummary extends Reading, Named {
+export interface RoomSummary extends GameStatus, Named {
   readonly phase: RoomPhase;
   readonly session: string | null;
-  readonly slips: readonly Slip[];
+  readonly slips: readonly SeatMistake[];
   /** The seats that have made a mistake, and have played correctly since. */
   readonly recovered: readonly Seat[];
   /** The current tasks of human players. Seats that should wait are omitted. They stay through a pause. */
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly SeatTask[];
   /** The tasks that a present player has left undone for too long and should do now. */
-  readonly idle: readonly Task[];
+  readonly idle: readonly SeatTask[];
   /** The seats that have moved since their players sat down. */
   readonly moved: readonly Seat[];
   /** Seats whose player does not have the room open, and that no bot has taken over. */
@@ -48,7 +54,7 @@ export interface SummaryFold {
   /** Game time of the last act of any seat, and of each. */
   lastAct: number;
   readonly acts: Map<Seat, number>;
-  slips: readonly Slip[];
+  slips: readonly SeatMistake[];
   /** For each seat that has made a mistake, the right moves that its player has made since the last one. */
   readonly rightSince: Map<Seat, number>;
   /** The seats that a bot plays now. */
@@ -62,7 +68,7 @@ export interface SummaryFold {
   reader: GameReader | null;
 }
 
-export function newTrace(settings: Partial<RoomSettings> = {}): SummaryFold {
+export function newSummaryFold(settings: Partial<RoomSettings> = {}): SummaryFold {
   return {
     read: 0,
     lastAct: 0,
@@ -78,7 +84,7 @@ export function newTrace(settings: Partial<RoomSettings> = {}): SummaryFold {
 }
 
 /** Adds the watched game's new events to the trace. */
-export function follow(rooms: Rooms, trace: SummaryFold, game: WatchedGame): void {
+export function updateSummary(rooms: RoomCardsPart, trace: SummaryFold, game: WatchedGame): void {
   trace.reader ??= rooms.newReader(game, trace.settings);
   for (const seen of game.seen.slice(trace.read)) {
     const { event, broken } = seen;
@@ -112,12 +118,12 @@ function begin(trace: SummaryFold, at: number): void {
 }
 
 /** Records a mistake. A repeat replaces the earlier entry, because only a finished game's account can count mistakes. */
-function slip(trace: SummaryFold, made: Slip): void {
+function slip(trace: SummaryFold, made: SeatMistake): void {
   trace.slips = [...trace.slips.filter(({ rule, seat }) => rule !== made.rule || seat !== made.seat), made];
 }
 
 /** `watched` is null if no game has begun, or none of its data has arrived yet. */
-export function summaryOf(
+export function roomSummaryOf(
   view: RoomView,
   watched: Pick<WatchedGame, 'walkers'> | null,
   trace: SummaryFold,
@@ -133,7 +139,7 @@ export function summaryOf(
   if (watched === null || trace.reader === null) return { ...NOTHING, ...room };
   const walkers = [...watched.walkers.values()];
   const still = walkers.filter(({ messenger }) => messenger.due === null);
-  const moment: Moment = {
+  const moment: GameSnapshot = {
     view,
     on: phase === 'playing' || phase === 'paused',
     moving: walkers.length > still.length,
@@ -145,7 +151,7 @@ export function summaryOf(
   const moved = [...trace.acts].flatMap(([seat, at]) => (at > (trace.seatedAt ?? 0) ? [seat] : []));
   const recovered = [...trace.rightSince].flatMap(([seat, right]) => (right >= MOVES_TO_RECOVER ? [seat] : []));
   const idle = tasks.filter(
-    ({ seat, since, mayWait }) => now - since >= OVERDUE_MS && !mayWait && !away.includes(seat),
+    ({ seat, since, mayWait }) => now - since >= MOVE_OVERDUE_MS && !mayWait && !away.includes(seat),
   );
   return { ...trace.reader.read(moment), ...room, slips: trace.slips, recovered, tasks, idle, moved };
 }
@@ -157,7 +163,7 @@ function phaseOf({ phase, game }: RoomView): RoomPhase {
 }
 
 /** The tasks of human players only, as their own pages show them. Time counts only since a player sat down or last moved. */
-function tasksIn(view: RoomView, { reader, acts, takenAt, seatedAt }: SummaryFold, now: number): readonly Task[] {
+function tasksIn(view: RoomView, { reader, acts, takenAt, seatedAt }: SummaryFold, now: number): readonly SeatTask[] {
   return view.seats.flatMap(({ seat, member, bot }) => {
     const from = Math.max(acts.get(seat) ?? 0, takenAt.get(seat) ?? seatedAt ?? 0);
     const task = member === null || bot ? null : reader?.taskOf(seat, from, now);

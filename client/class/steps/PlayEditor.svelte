@@ -2,7 +2,7 @@
   import type { PlayStep } from '../../../shared/class/model/plan.ts';
   import { defaultSettings } from '../../../shared/engine/room/settings.ts';
   import ClassLessons from '../lessons/ClassLessons.svelte';
-  import { choicesOf, titleWith } from '../lessons/lesson-choices.ts';
+  import { choicesOf, lessonTitleById } from '../lessons/lesson-choices.ts';
   import LessonOptions from '../lessons/LessonOptions.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
@@ -49,7 +49,9 @@
     <b>{m.plan_play_what()}</b>
     <select class="select wide-select" {value} onchange={({ currentTarget }) => choose(currentTarget.value)}>
       {#if value === 'unchanged'}
-        <option {value}>{step.lesson ? titleWith([protocol], step.lesson, view.lessons) : m.plan_play_free()}</option>
+        <option {value}>
+          {step.lesson ? lessonTitleById([protocol], step.lesson, view.lessons) : m.plan_play_free()}
+        </option>
       {/if}
       <option value="guided">{m.plan_play_all()}</option>
       <option value="settings">{m.plan_play_own()}</option>

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { playedProtocols } from '../model/class-protocols.ts';
+  import { dashboardProtocols } from '../model/class-protocols.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
   import type { ProjectorProps } from './step-views.ts';
-  import { tilesFor } from '../projector/name-size.ts';
+  import { tileGridFor } from '../projector/name-size.ts';
   import WallRoom from '../projector/WallRoom.svelte';
 
   /** The class against the red army. Players can see it, so it never says how a running battle stands. */
@@ -27,10 +27,10 @@
   const score = $derived(view.battles?.score);
   const rooms = $derived(all.filter(({ code }) => view.students.some(({ place }) => place?.room === code)));
   const kind = $derived(rooms.length <= MOST.names ? 'names' : rooms.length <= MOST.valleys ? 'valley' : 'score');
-  const { columns, rows, size } = $derived(tilesFor(rooms.length, { width, height }, NEEDS[kind]));
+  const { columns, rows, size } = $derived(tileGridFor(rooms.length, { width, height }, NEEDS[kind]));
 
   // Reading every game is costly, and only a charge needs it.
-  const cardsNow = watchRooms(playedProtocols(), () => ({
+  const cardsNow = watchRooms(dashboardProtocols(), () => ({
     model,
     view: kind === 'score' ? { ...view, rooms: [] } : view,
   }));

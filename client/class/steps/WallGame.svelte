@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { playedProtocols } from '../model/class-protocols.ts';
+  import { dashboardProtocols } from '../model/class-protocols.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { titleIn } from '../lessons/lesson-choices.ts';
+  import { roomLessonTitle } from '../lessons/lesson-choices.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
-  import { missionProgress, ranksOf } from '../rooms/mission-progress.ts';
+  import { missionProgress, roomRanksOf } from '../rooms/mission-progress.ts';
   import WallSeats from '../projector/WallSeats.svelte';
   import NightCard from '../../ui/parts/NightCard.svelte';
   import { awaitsFirstNight } from '../../game/model/room-view.ts';
@@ -14,7 +14,7 @@
   /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */
   let { model, view, protocol, left }: Omit<ProjectorProps<'play'>, 'step'> = $props();
 
-  const protocols = playedProtocols();
+  const protocols = dashboardProtocols();
   const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
   /** Show the march's task if any room is playing the march. A room with an older client plays something else. */
   const marcher = $derived(progress.find((room) => room.protocol !== protocol.outline.id));
@@ -31,7 +31,7 @@
   /** With more rooms, their tiles need all the space. */
   const MOST_BESIDE_SCORE = 30;
   const Score = $derived(view.rooms.length > MOST_BESIDE_SCORE ? undefined : played.dashboard?.rooms.score);
-  const ranks = $derived(ranksOf(progress));
+  const ranks = $derived(roomRanksOf(progress));
   const leader = $derived(progress.find(({ room }) => ranks.get(room) === 1));
   const lastNight = $derived(leader?.nights.at(-1));
 
@@ -63,7 +63,7 @@
 <div class="game on-valley">
   <header>
     <p class="spread aside">
-      <span>{lesson === undefined ? '' : titleIn([protocol], lesson)}</span>
+      <span>{lesson === undefined ? '' : roomLessonTitle([protocol], lesson)}</span>
       <!-- The time left is written in words, because "13:07" would read as a time to attack. -->
       {#if games === 'on' && left !== null && left > 0}<span role="timer">
           {m.wall_minutes_left({ minutes: Math.ceil(left / 60_000) })}

@@ -3,7 +3,7 @@
   import WallCode from '../projector/WallCode.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
   import WhoIsHere from './arrive/WhoIsHere.svelte';
-  import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { StepPanelProps, ProjectorProps, StepInfo } from './step-views.ts';
   import CodePlate from '../../game/room/joining/CodePlate.svelte';
 
   export const info: StepInfo<'arrive'> = {
@@ -22,7 +22,7 @@
 
 <script lang="ts">
   /** An arrival in a meeting that has begun. Before that, the dashboard shows `NewMeeting` instead. */
-  let { model, view, onroom, notes }: DashboardProps<'arrive'> = $props();
+  let { model, view, onroom, notes }: StepPanelProps<'arrive'> = $props();
 </script>
 
 <StepLayout {model} {view} {onroom} aside={notes}>

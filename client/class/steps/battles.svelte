@@ -3,7 +3,7 @@
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import FlagBox from './FlagBox.svelte';
   import { gameWarnings } from './game-warnings.ts';
-  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { StepPanelProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import WallBattles from './WallBattles.svelte';
   import CodePlate from '../../game/room/joining/CodePlate.svelte';
 
@@ -20,7 +20,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, step, onroom }: DashboardProps<'battles'> = $props();
+  let { model, view, step, onroom }: StepPanelProps<'battles'> = $props();
 </script>
 
 <RoomsBoard {model} {view} {onroom} heading={info.name?.(step)} goesOn>

@@ -6,9 +6,9 @@
   import { slidesIn } from '../model/protocol-parts.ts';
   import StepLayout from '../rooms/StepLayout.svelte';
   import SlideButtons from './SlideButtons.svelte';
-  import { withText } from './step-notes.ts';
+  import { withOwnNotes } from './step-notes.ts';
   import BriefSlide from './BriefSlide.svelte';
-  import type { DashboardProps, Press, ProjectorProps, StepInfo, AtStep } from './step-views.ts';
+  import type { StepPanelProps, StepAction, ProjectorProps, StepInfo, StepContext } from './step-views.ts';
 
   export const info: StepInfo<'brief'> = {
     about: m.plan_about_brief,
@@ -22,7 +22,7 @@
         builtIn: notes,
         own: slideNotes[SLIDES[slide] ?? SLIDES[0]],
         with(text) {
-          const changed = withText(slideNotes, SLIDES[slide] ?? SLIDES[0], text, notes);
+          const changed = withOwnNotes(slideNotes, SLIDES[slide] ?? SLIDES[0], text, notes);
           return Object.keys(changed).length === 0 ? step : { ...step, slideNotes: changed };
         },
       })),
@@ -32,7 +32,7 @@
   };
 
   /** Where one click leads. Undefined beyond either end of the briefing. */
-  function placeBeside({ view: { agenda }, protocol, step }: Omit<AtStep<'brief'>, 'model'>, by: 1 | -1) {
+  function placeBeside({ view: { agenda }, protocol, step }: Omit<StepContext<'brief'>, 'model'>, by: 1 | -1) {
     const places = slidesIn(protocol.lecture, step).flatMap(({ story, title }, slide, { length: count }) => {
       const beats = story?.moves.length ?? 0;
       return Array.from({ length: beats + 1 }, (_, beat) => ({ slide, beat, beats, title, count }));
@@ -42,7 +42,7 @@
     return places[places.findLastIndex(isReached) + by];
   }
 
-  function slidePress(at: AtStep<'brief'>, by: 1 | -1): Press | null {
+  function slidePress(at: StepContext<'brief'>, by: 1 | -1): StepAction | null {
     const place = placeBeside(at, by);
     if (place === undefined) return null;
     const { slide, beat, beats, title, count } = place;
@@ -58,7 +58,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol, step, onroom, notes }: DashboardProps<'brief'> = $props();
+  let { model, view, protocol, step, onroom, notes }: StepPanelProps<'brief'> = $props();
 
   const titles = $derived(slidesIn(protocol.lecture, step).map(({ title }) => title()));
   const next = $derived(placeBeside({ view, protocol, step }, 1));
@@ -87,7 +87,7 @@
   {@render preview(m.plan_wall(), view.agenda)}
 </StepLayout>
 
-{#snippet contents({ view, protocol, step }: Omit<AtStep<'brief'>, 'model'>)}
+{#snippet contents({ view, protocol, step }: Omit<StepContext<'brief'>, 'model'>)}
   <WithAnyProtocol of={view.settings.room}>
     {#each slidesIn(protocol.lecture, step) as { story }, slide (slide)}
       <div class="ruled">

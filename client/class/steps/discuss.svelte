@@ -7,11 +7,11 @@
   import { firstShot } from './discuss/shots.ts';
   import VoteResults from './discuss/VoteResults.svelte';
   import VoteWall from './discuss/VoteWall.svelte';
-  import type { AtStep, Press, StepInfo, DashboardProps } from './step-views.ts';
-  import { voting } from './voting.ts';
+  import type { StepContext, StepAction, StepInfo, StepPanelProps } from './step-views.ts';
+  import { votingActions } from './voting.ts';
 
   /** Turns to a neighbouring picture of the film, or out of it at either end. Null unless the film is showing. */
-  function turning({ number, film, stage }: DashboardDiscussion, by: 1 | -1): Press | null {
+  function turning({ number, film, stage }: DashboardDiscussion, by: 1 | -1): StepAction | null {
     if (film === null || film.shot === null) return null;
     const shot = film.shot + by;
     const command = { type: 'show-shot', discussion: number, shot } as const;
@@ -24,17 +24,17 @@
   }
 
   /** The order is the shortlist, the votes and the answer. A film plays only on request, and leads back to where it began. */
-  function next(at: AtStep<'discuss'>): Press | null {
+  function next(at: StepContext<'discuss'>): StepAction | null {
     const { discussion } = at.view;
     if (discussion === null) return { name: m.discuss_open(), command: { type: 'open-moment', ask: true } };
-    return turning(discussion, 1) ?? voting.next(at);
+    return turning(discussion, 1) ?? votingActions.next(at);
   }
 
-  function back(at: AtStep<'discuss'>): Press | null {
+  function back(at: StepContext<'discuss'>): StepAction | null {
     const { discussion } = at.view;
     if (discussion === null) return null;
     const command = { type: 'show-shortlist', after: discussion.number } as const;
-    return turning(discussion, -1) ?? voting.back(at) ?? { name: m.discuss_shortlist(), command };
+    return turning(discussion, -1) ?? votingActions.back(at) ?? { name: m.discuss_shortlist(), command };
   }
 
   export const info: StepInfo<'discuss'> = {
@@ -51,7 +51,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol, onroom }: DashboardProps<'discuss'> = $props();
+  let { model, view, protocol, onroom }: StepPanelProps<'discuss'> = $props();
 </script>
 
 {#if view.discussion === null}
@@ -60,7 +60,7 @@
   {#key view.discussion.number}<VoteResults {model} {view} discussion={view.discussion} {onroom} />{/key}
 {/if}
 
-{#snippet projector({ model, view }: AtStep<'discuss'>)}
+{#snippet projector({ model, view }: StepContext<'discuss'>)}
   {@const film = view.discussion?.film ?? null}
   {#if film !== null && film.shot !== null}
     {#key film.session}<NightFilm {model} {film} origin={view.discussion?.outcome?.origin ?? null} />{/key}

@@ -6,7 +6,7 @@
   import StepLayout from '../rooms/StepLayout.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Said from '../../ui/parts/Said.svelte';
-  import type { DashboardProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { StepPanelProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
   import { traitsOf } from '../../../shared/class/steps/traits.ts';
 
@@ -33,7 +33,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, onroom }: DashboardProps<'end'> = $props();
+  let { model, view, onroom }: StepPanelProps<'end'> = $props();
 </script>
 
 <StepLayout {model} {view} {onroom}>

@@ -1,8 +1,8 @@
 /** What Next and Back say when they leave a step in which the rooms play. */
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { AtStep } from './step-views.ts';
+import type { StepContext } from './step-views.ts';
 
-type AtGames = AtStep<'battles'> | AtStep<'missions'> | AtStep<'play'>;
+type AtGames = StepContext<'battles'> | StepContext<'missions'> | StepContext<'play'>;
 
 /** The number of this step's games that are under way. */
 export function gamesUnderWay({ model, view }: AtGames): number {

@@ -5,7 +5,7 @@
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { listed } from '../../ui/words/text.ts';
   import { gameWarnings, gamesUnderWay } from './game-warnings.ts';
-  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { StepPanelProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import MissionsEditor from './MissionsEditor.svelte';
   import WallGame from './WallGame.svelte';
 
@@ -23,7 +23,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol, step, onroom }: DashboardProps<'missions'> = $props();
+  let { model, view, protocol, step, onroom }: StepPanelProps<'missions'> = $props();
 
   const own = $derived(protocol.lecture?.missions);
   const words = $derived({ may: own?.may, time: m.now_missions_time, done: m.now_missions_done });

@@ -1,10 +1,10 @@
 <script lang="ts" module>
   import RoomsBoard from '../rooms/RoomsBoard.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { titleWith } from '../lessons/lesson-choices.ts';
+  import { lessonTitleById } from '../lessons/lesson-choices.ts';
   import { gameWarnings } from './game-warnings.ts';
   import PlayEditor from './PlayEditor.svelte';
-  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { StepPanelProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import WallGame from './WallGame.svelte';
 
   export const info: StepInfo<'play'> = {
@@ -12,7 +12,7 @@
     summary: ({ lesson, settings }, { lessons }, protocol) => {
       if (settings !== undefined) return m.plan_play_own();
       if (lesson === undefined) return m.plan_play_free();
-      return lesson === null ? m.plan_play_all() : titleWith([protocol], lesson, lessons);
+      return lesson === null ? m.plan_play_all() : lessonTitleById([protocol], lesson, lessons);
     },
     blank: () => ({ kind: 'play', minutes: 10, lesson: null }),
     start: m.plan_next_play,
@@ -23,7 +23,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, onroom }: DashboardProps<'play'> = $props();
+  let { model, view, onroom }: StepPanelProps<'play'> = $props();
 
   const phases = $derived(view.rooms.map((code) => model.rooms.get(code)?.view?.phase));
   const isOver = $derived(!phases.includes('playing') && phases.includes('over'));

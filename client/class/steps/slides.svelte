@@ -5,9 +5,9 @@
   import OwnSlide from './OwnSlide.svelte';
   import SlideButtons from './SlideButtons.svelte';
   import SlidesEditor from './SlidesEditor.svelte';
-  import type { AtStep, DashboardProps, EditorProps, Press, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { StepContext, StepPanelProps, EditorProps, StepAction, ProjectorProps, StepInfo } from './step-views.ts';
 
-  function turn({ view, step }: AtStep<'slides'>, by: 1 | -1): Press | null {
+  function turn({ view, step }: StepContext<'slides'>, by: 1 | -1): StepAction | null {
     const slide = view.agenda.slide + by;
     const text = step.slides[slide];
     if (text === undefined) return null;
@@ -31,7 +31,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, step, onroom, notes }: DashboardProps<'slides'> = $props();
+  let { model, view, step, onroom, notes }: StepPanelProps<'slides'> = $props();
 </script>
 
 <StepLayout {model} {view} {onroom} aside={notes}>

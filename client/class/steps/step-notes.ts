@@ -1,6 +1,6 @@
 /** A step's notes: the built-in ones, and the instructor's own text that replaces them. */
 import type { MeetingStep } from '../../../shared/class/model/plan.ts';
-import type { Notes } from '../model/protocol-parts.ts';
+import type { TeachingNotes } from '../model/protocol-parts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { sentences } from '../../ui/words/text.ts';
 
@@ -8,23 +8,23 @@ export interface StepNotes {
   /** The index of the slide that they belong to. Null: the whole step. */
   readonly slide: number | null;
   readonly heading: string;
-  readonly builtIn: Notes | null;
+  readonly builtIn: TeachingNotes | null;
   readonly own: string | undefined;
   /** Returns the step with these notes. The built-in text isn't stored, so that it still follows the reader's language. */
   readonly with: (text: string) => MeetingStep;
 }
 
-export function textOf(notes: Notes | null): string {
+export function builtInNotesText(notes: TeachingNotes | null): string {
   if (notes === null) return '';
   return `${sentences([m.notes_goal(), notes.goal()])}\n${sentences([m.notes_say(), notes.say()])}\n${sentences([m.notes_tip(), notes.tip()])}`;
 }
 
-export function withText<Holder extends object>(
+export function withOwnNotes<Holder extends object>(
   holder: Holder,
   key: string,
   text: string,
-  builtIn: Notes | null,
+  builtIn: TeachingNotes | null,
 ): Holder {
   const others = Object.entries(holder).filter(([other]) => other !== key);
-  return Object.fromEntries(text === textOf(builtIn) ? others : [...others, [key, text]]) as Holder;
+  return Object.fromEntries(text === builtInNotesText(builtIn) ? others : [...others, [key, text]]) as Holder;
 }

@@ -15,8 +15,8 @@ import * as vote from './vote.svelte';
 import * as warmUp from './warm-up.svelte';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import { lectureFor } from '../meetings/meeting-list.ts';
-import type { Lecture, Notes } from '../model/protocol-parts.ts';
-import { withText, type StepNotes } from './step-notes.ts';
+import type { Lecture, TeachingNotes } from '../model/protocol-parts.ts';
+import { withOwnNotes, type StepNotes } from './step-notes.ts';
 
 const MODULES: { readonly [Kind in StepKind]: StepModule<Kind> } = {
   slides,
@@ -33,9 +33,9 @@ const MODULES: { readonly [Kind in StepKind]: StepModule<Kind> } = {
 };
 
 /** In the order in which the plan editor offers them. */
-export const OFFERED_KINDS = Object.keys(MODULES) as readonly StepKind[];
+export const STEP_KINDS_IN_EDITOR = Object.keys(MODULES) as readonly StepKind[];
 
-export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }) {
+export function stepViewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }) {
   const { info, default: Dashboard, projector, editor, contents }: StepModule<Kind> = MODULES[kind];
   const { summary = () => '', material = () => [] } = info;
   return { ...info, summary, material, Dashboard, projector, editor, contents };
@@ -43,17 +43,17 @@ export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }
 
 /** The instructor's title for a step, or else the name of its kind. */
 export function titleOf(step: MeetingStep): string {
-  return step.title?.trim() || (viewsOf(step).name?.(step) ?? agendaStepName(step.kind));
+  return step.title?.trim() || (stepViewsOf(step).name?.(step) ?? agendaStepName(step.kind));
 }
 
-export function notesOf(step: MeetingStep, lecture: Lecture, view: DashboardView): readonly StepNotes[] {
-  const { notes, slideNotes } = viewsOf(step);
-  const whole = (builtIn: Notes | null): StepNotes => ({
+export function stepNotesOf(step: MeetingStep, lecture: Lecture, view: DashboardView): readonly StepNotes[] {
+  const { notes, slideNotes } = stepViewsOf(step);
+  const whole = (builtIn: TeachingNotes | null): StepNotes => ({
     slide: null,
     heading: titleOf(step),
     builtIn,
     own: step.notes,
-    with: (text) => withText(step, 'notes', text, builtIn),
+    with: (text) => withOwnNotes(step, 'notes', text, builtIn),
   });
   if (slideNotes) return [...(step.notes === undefined ? [] : [whole(null)]), ...slideNotes(step, lecture)];
   const given = lectureFor(lecture, view);
@@ -62,5 +62,5 @@ export function notesOf(step: MeetingStep, lecture: Lecture, view: DashboardView
 
 export function currentNotes(view: DashboardView, lecture: Lecture): readonly StepNotes[] {
   const { steps, at, slide } = view.agenda;
-  return steps[at] ? notesOf(steps[at], lecture, view).filter((one) => (one.slide ?? slide) === slide) : [];
+  return steps[at] ? stepNotesOf(steps[at], lecture, view).filter((one) => (one.slide ?? slide) === slide) : [];
 }

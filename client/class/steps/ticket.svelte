@@ -4,7 +4,7 @@
   import type { DashboardView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
   import ConceptChoice from '../homework/ConceptChoice.svelte';
-  import { isAnswer } from '../results/answer-rows.ts';
+  import { isAnsweredCell } from '../results/answer-rows.ts';
   import MostMissed from '../results/MostMissed.svelte';
   import { watchTicket } from '../results/ticket-results.svelte.ts';
   import TicketGrid from '../results/TicketGrid.svelte';
@@ -18,7 +18,7 @@
   import QuestionList from '../../learning/questions/QuestionList.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { firstLine } from '../../ui/words/first-line.ts';
-  import type { DashboardProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
+  import type { StepPanelProps, EditorProps, ProjectorProps, StepInfo } from './step-views.ts';
   import { sentences } from '../../ui/words/text.ts';
   import AnswerSwitches from '../results/AnswerSwitches.svelte';
   import StepLayout from '../rooms/StepLayout.svelte';
@@ -49,12 +49,12 @@
 </script>
 
 <script lang="ts">
-  let { model, view, onroom }: DashboardProps<'ticket'> = $props();
+  let { model, view, onroom }: StepPanelProps<'ticket'> = $props();
 
   // svelte-ignore state_referenced_locally (a dashboard keeps its model)
   const results = watchTicket(model, () => view);
   const { finished, students } = $derived(view.ticket);
-  const notBegun = $derived(results.rows.filter(({ cells }) => cells.length > 0 && !cells.some(isAnswer)).length);
+  const notBegun = $derived(results.rows.filter(({ cells }) => cells.length > 0 && !cells.some(isAnsweredCell)).length);
 </script>
 
 <StepLayout {model} {view} {onroom} isDiscreet={!results.choices.showsAnswers}>

@@ -6,8 +6,8 @@
   import { firstLine } from '../../ui/words/first-line.ts';
   import VoteResults from './discuss/VoteResults.svelte';
   import VoteWall from './discuss/VoteWall.svelte';
-  import type { EditorProps, StepInfo, DashboardProps, ProjectorProps } from './step-views.ts';
-  import { voting } from './voting.ts';
+  import type { EditorProps, StepInfo, StepPanelProps, ProjectorProps } from './step-views.ts';
+  import { votingActions } from './voting.ts';
 
   export const info: StepInfo<'vote'> = {
     about: m.plan_about_vote,
@@ -17,14 +17,14 @@
     blank: () => ({ kind: 'vote', minutes: 4, question: BLANK_QUESTION }),
     notes: () => ({ goal: m.notes_vote_goal, say: m.notes_vote_say, tip: m.notes_discuss_tip }),
     start: m.plan_next_vote,
-    ...voting,
+    ...votingActions,
   };
 
   export { projector, editor };
 </script>
 
 <script lang="ts">
-  let { model, view, onroom }: DashboardProps<'vote'> = $props();
+  let { model, view, onroom }: StepPanelProps<'vote'> = $props();
 </script>
 
 {#if view.discussion !== null}{#key view.discussion.number}<VoteResults

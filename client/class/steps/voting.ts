@@ -3,9 +3,9 @@ import type { DiscussionStage } from '../../../shared/class/model/discussion.ts'
 import type { StepKind } from '../../../shared/class/model/plan.ts';
 import { stageAfter } from '../../../shared/class/state/discussion.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { AtStep, Press } from './step-views.ts';
+import type { StepContext, StepAction } from './step-views.ts';
 
-type At = Pick<AtStep<StepKind>, 'model' | 'view'>;
+type At = Pick<StepContext<StepKind>, 'model' | 'view'>;
 
 const STAGE_NAMES: Readonly<Record<DiscussionStage, () => string>> = {
   'first-vote': m.discuss_first_vote,
@@ -14,21 +14,21 @@ const STAGE_NAMES: Readonly<Record<DiscussionStage, () => string>> = {
   revealed: m.discuss_next_reveal,
 };
 
-function pressFor(discussion: number, stage: DiscussionStage): Press {
+function pressFor(discussion: number, stage: DiscussionStage): StepAction {
   return { name: STAGE_NAMES[stage](), command: { type: 'advance-discussion', discussion, stage } };
 }
 
-function next({ view: { discussion } }: At): Press | null {
+function next({ view: { discussion } }: At): StepAction | null {
   const stage = discussion && stageAfter(discussion.stage);
   if (discussion === null || stage === null) return null;
   const hint = stage === 'second-vote' ? m.discuss_next_vote_hint() : '';
   return { ...pressFor(discussion.number, stage), hint };
 }
 
-function back({ view: { discussion } }: At): Press | null {
+function back({ view: { discussion } }: At): StepAction | null {
   if (!discussion?.previous) return null;
   const warning = discussion.stage === 'revealed' ? m.discuss_seen() : '';
   return { ...pressFor(discussion.number, discussion.previous), warning };
 }
 
-export const voting = { next, back };
+export const votingActions = { next, back };

@@ -2,7 +2,7 @@
   import { classPuzzlesOf } from '../../../shared/learning/puzzles/puzzles.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
-  import type { AtStep, DashboardProps, Press, ProjectorProps, StepInfo, EditorProps } from './step-views.ts';
+  import type { StepContext, StepPanelProps, StepAction, ProjectorProps, StepInfo, EditorProps } from './step-views.ts';
   import { atMove } from './warm-up/attempt-frame.ts';
   import PuzzleDesk from './warm-up/PuzzleDesk.svelte';
   import WallAttempt from './warm-up/WallAttempt.svelte';
@@ -10,7 +10,7 @@
   import Meter from '../results/Meter.svelte';
 
   /** Next and Back step through a projected attempt, so that a clicker can present it. */
-  function stepBy(moves: 1 | -1, { view }: AtStep<'warm-up'>): Press | null {
+  function stepBy(moves: 1 | -1, { view }: StepContext<'warm-up'>): StepAction | null {
     const { puzzle, shown } = view.warmUp;
     if (shown === null) return null;
     const at = (shown.at ?? shown.moves.length) + moves;
@@ -37,7 +37,7 @@
 </script>
 
 <script lang="ts">
-  let { model, view, protocol, onroom }: DashboardProps<'warm-up'> = $props();
+  let { model, view, protocol, onroom }: StepPanelProps<'warm-up'> = $props();
 
   const subject = $derived(`${view.meeting} ${view.warmUp.puzzle}`);
 </script>

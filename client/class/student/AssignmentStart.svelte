@@ -23,7 +23,7 @@
   import { goToRoom } from '../../platform/browser/navigation.ts';
   import { offerToDeleteData } from '../../replay/library/LeftBehind.svelte';
   import MeetingNotice from './MeetingNotice.svelte';
-  import type { Identity } from './StudentIdentity.svelte';
+  import type { IdentityControls } from './StudentIdentity.svelte';
   import Worksheet from './Worksheet.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
 
@@ -31,7 +31,7 @@
   interface Props {
     code: string;
     card: AssignmentCard;
-    identity: Identity;
+    identity: IdentityControls;
     /** Called when the server no longer agrees with `card`. */
     onstale: () => void;
   }

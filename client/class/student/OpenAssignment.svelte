@@ -9,10 +9,10 @@
   import RoomNote from '../../ui/parts/RoomNote.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import AssignmentStart from './AssignmentStart.svelte';
-  import type { Identity } from './StudentIdentity.svelte';
+  import type { IdentityControls } from './StudentIdentity.svelte';
 
   /** Fetches an assignment as this tab's student sees it. A different student creates a new component. */
-  let { code, number, identity }: { code: string; number: number; identity: Identity } = $props();
+  let { code, number, identity }: { code: string; number: number; identity: IdentityControls } = $props();
 
   let looked = $state.raw<Reply<'assignment'> | null>(null);
   const backoff = new JoinBackoff();

@@ -7,14 +7,14 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import Later from '../../ui/parts/Later.svelte';
   import PersonName from '../../game/room/PersonName.svelte';
-  import { isRecent } from '../meetings/dates.ts';
+  import { isTodaysSitting } from '../meetings/dates.ts';
   import HomeworkList from './HomeworkList.svelte';
 
   /** A student's page between meetings, and during one that they haven't come to. */
   let { view, onattend, onmarks }: { view: StudentView; onattend: () => void; onmarks: () => void } = $props();
 
   const cameAt = $derived(view.recess?.cameAt ?? null);
-  const isOver = $derived(isRecent(cameAt, Date.now()));
+  const isOver = $derived(isTodaysSitting(cameAt, Date.now()));
   const heading = $derived(
     isOver ? m.class_over() : view.recess ? m.class_recess() : m.term_meeting({ meeting: view.marks.meeting }),
   );

@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import type { Credential } from '../../platform/net/credentials.ts';
 
-  export interface Identity {
+  export interface IdentityControls {
     /** Null if this tab isn't signed in. */
     readonly place: Credential | null;
     /** Reads the credential again, after it was stored. */
@@ -38,7 +38,7 @@
    * Finds out which student this tab is: the one whose personal link was opened, or else the stored one. A link waits for
    * a person to confirm it, because mail scanners open links too.
    */
-  let { code, children }: { code: string; children: Snippet<[Identity]> } = $props();
+  let { code, children }: { code: string; children: Snippet<[IdentityControls]> } = $props();
 
   let place = $state.raw(untrack(() => classCredentials.recall(code)));
   /** The link that was opened. With neither `name` nor `refusal`, the server is being asked about it. */
@@ -48,7 +48,7 @@
     place = classCredentials.recall(code);
   }
 
-  const identity: Identity = {
+  const identity: IdentityControls = {
     get place() {
       return place;
     },

@@ -10,7 +10,7 @@ import type { MarksView } from '../../../shared/wire/marks-view.ts';
 import type { Connection } from '../../platform/net/connection.svelte.ts';
 import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
 import { bestAttempts } from '../../class/dashboard/gradebook/best-attempts.ts';
-import type { Details } from '../../class/dashboard/gradebook/grade-files.ts';
+import type { DetailColumns } from '../../class/dashboard/gradebook/grade-files.ts';
 
 type Request = Connection['request'];
 type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments'> &
@@ -37,7 +37,7 @@ export async function fetchGradeColumns(
   desk: Desk,
   column: WorkColumn,
   view: MarksView,
-): Promise<(Details & { readonly ok: true }) | Refusal> {
+): Promise<(DetailColumns & { readonly ok: true }) | Refusal> {
   const breakdown = await (column.kind === 'homework'
     ? homeworkBreakdown(request, desk, column.assignment)
     : meetingBreakdown(request, desk, column.meeting, view));

@@ -4,17 +4,17 @@
   import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
   import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
-  import { playedProtocols } from '../../model/class-protocols.ts';
-  import { replaysHere } from '../../model/replays.ts';
+  import { dashboardProtocols } from '../../model/class-protocols.ts';
+  import { providedReplays } from '../../model/replays.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { dateWords } from '../../../ui/words/dates.ts';
   import { allStudents } from '../../../ui/words/identities.ts';
   import { capitalised, sentences } from '../../../ui/words/text.ts';
-  import type { Students } from '../gradebook/students.ts';
-  import { titleWith } from '../../lessons/lesson-choices.ts';
+  import type { StudentsByAlias } from '../gradebook/students.ts';
+  import { lessonTitleById } from '../../lessons/lesson-choices.ts';
   import GoalMark from '../../rooms/GoalMark.svelte';
-  import { actsCsv, nameFor } from './exports.ts';
+  import { actsCsv, gameFileName } from './exports.ts';
   import type { fetchGame } from './fetch-game.ts';
   import { gameWords } from './session-words.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -24,7 +24,7 @@
   interface Props {
     game: PlayedGame;
     view: DashboardView;
-    students: Students | null;
+    students: StudentsByAlias | null;
     fetch: (game: PlayedGame) => ReturnType<typeof fetchGame>;
     countStops: () => Promise<number>;
     onlead: (session: string, from?: DebriefPosition) => void;
@@ -32,8 +32,8 @@
   }
   let { game, view, students, fetch, countStops, onlead, ondelete }: Props = $props();
 
-  const protocols = playedProtocols();
-  const replays = replaysHere();
+  const protocols = dashboardProtocols();
+  const replays = providedReplays();
   let coming = $state.raw(untrack(() => fetch(game)));
   let error = $state<string | null>(null);
 
@@ -58,7 +58,9 @@
 <li class="stack-1 ruled">
   <div class="line-2">
     <h3 class="heading-3">{name}</h3>
-    {#if game.lesson !== null}<span class="muted breaks">{titleWith(protocols, game.lesson, view.lessons)}</span>{/if}
+    {#if game.lesson !== null}<span class="muted breaks">
+        {lessonTitleById(protocols, game.lesson, view.lessons)}
+      </span>{/if}
     {#if game.at !== null}<span class="small quiet">{dateWords(game.at)}</span>{/if}
   </div>
   <div class="line-1-2">
@@ -97,9 +99,11 @@
       </summary>
       <div class="line-1-2">
         {#await coming then found}{#if !found.error}
-            {@render action(m.keep_record(), () => saveFile(`${nameFor(game)}.jsonl`, found.text, FILE_TYPES.record))}
+            {@render action(m.keep_record(), () =>
+              saveFile(`${gameFileName(game)}.jsonl`, found.text, FILE_TYPES.record),
+            )}
             {@render action(m.keep_csv(), () =>
-              saveFile(`${nameFor(game)}.csv`, actsCsv(protocols, [found], students), FILE_TYPES.csv),
+              saveFile(`${gameFileName(game)}.csv`, actsCsv(protocols, [found], students), FILE_TYPES.csv),
             )}
           {/if}{/await}
         {#if ondelete !== null}<SureButton

@@ -4,25 +4,25 @@
   import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
   import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { playedProtocols } from '../../model/class-protocols.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { dashboardProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { byAlias } from '../gradebook/students.ts';
+  import { indexByAlias } from '../gradebook/students.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
-  import { actsCsv, zipOf, type JudgedGame } from './exports.ts';
-  import { fetchGame, fetchStops } from './fetch-game.ts';
+  import { actsCsv, gamesZip, type ExportedGame } from './exports.ts';
+  import { fetchGame, fetchBlockedCount } from './fetch-game.ts';
   import { gameWords, occasionWords } from './session-words.ts';
   import SessionRow from './SessionRow.svelte';
   import SectionFilter from '../sections/SectionFilter.svelte';
-  import { fileSuffix, inSection } from '../../meetings/sections.ts';
+  import { sectionFileSuffix, inSection } from '../../meetings/sections.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** The finished games of a class or of one meeting, newest first. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** Starts a debrief of a game with the whole class. */
     onlead: (session: string, from?: DebriefPosition) => void;
     meeting?: number;
@@ -31,7 +31,7 @@
   }
   let { model, view, onlead, meeting, unlisted = 0 }: Props = $props();
 
-  const protocols = playedProtocols();
+  const protocols = dashboardProtocols();
 
   /** Each listed game is fetched, so earlier ones are listed on demand. */
   const PAGE = 12;
@@ -63,7 +63,7 @@
     untrack(() => model),
     () => section !== null || isNamed,
   );
-  const students = $derived(isNamed && records.all !== null ? byAlias(records.all) : null);
+  const students = $derived(isNamed && records.all !== null ? indexByAlias(records.all) : null);
 
   function isOn({ room, session }: PlayedGame): boolean {
     const its = model.rooms.get(room)?.view;
@@ -88,10 +88,10 @@
     return some.length - missing.length;
   }
 
-  async function save(name: string, type: string, make: typeof zipOf | typeof actsCsv): Promise<void> {
+  async function save(name: string, type: string, make: typeof gamesZip | typeof actsCsv): Promise<void> {
     if (isBusy || (section !== null && records.all === null)) return;
-    const only = section === null ? null : byAlias(inSection(records.all ?? [], section));
-    const kept: JudgedGame[] = [];
+    const only = section === null ? null : indexByAlias(inSection(records.all ?? [], section));
+    const kept: ExportedGame[] = [];
     const keep = async (game: PlayedGame): Promise<boolean> => {
       const found = await fetch(game);
       if (!found.error) kept.push(found);
@@ -128,14 +128,14 @@
       <button
         class="button"
         aria-disabled={isBusy}
-        onclick={() => void save(`three-armies${fileSuffix(section)}.zip`, FILE_TYPES.zip, zipOf)}
+        onclick={() => void save(`three-armies${sectionFileSuffix(section)}.zip`, FILE_TYPES.zip, gamesZip)}
       >
         {m.keep_all_zip()}
       </button>
       <button
         class="button"
         aria-disabled={isBusy}
-        onclick={() => void save(`acts${fileSuffix(section)}.csv`, FILE_TYPES.csv, actsCsv)}
+        onclick={() => void save(`acts${sectionFileSuffix(section)}.csv`, FILE_TYPES.csv, actsCsv)}
       >
         {m.keep_all_csv()}
       </button>
@@ -165,7 +165,7 @@
         {view}
         {students}
         {fetch}
-        countStops={() => inTurn(() => fetchStops(model.request, game))}
+        countStops={() => inTurn(() => fetchBlockedCount(model.request, game))}
         {onlead}
         ondelete={model.may('co-instructor') ? () => void remove([game]) : null}
       />

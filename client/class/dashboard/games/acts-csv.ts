@@ -2,12 +2,12 @@ import type { ActRow, BrokenRule } from '../../../../shared/class/marks/acts-spr
 import type { PlayedProtocol } from '../../../../shared/class/protocol.ts';
 import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
 import { csvText } from '../../model/csv-text.ts';
-import { identifierCells, identifierColumns, type Students } from '../gradebook/students.ts';
+import { identifierCells, identifierColumns, type StudentsByAlias } from '../gradebook/students.ts';
 import { letterSentBy, type GameEvent } from '../../../../shared/engine/game/events.ts';
 import { protocolIdOf, protocolIn, type Named } from '../../../../shared/engine/game/protocol-id.ts';
 
 /** The data that all acts of a game share: where it was played, and by whom. */
-export interface Setting extends Named {
+export interface GameContext extends Named {
   readonly round: number;
   readonly room: string;
   readonly session: string;
@@ -31,10 +31,10 @@ type Cells = Readonly<Record<string, string | number>>;
  * One CSV row per act. With several protocols, the later ones' columns come after the rule columns. If `students` is
  * null, the file has only pseudonyms.
  */
-export function csvOf(
+export function actRowsCsv(
   protocols: readonly Exported[],
-  games: readonly (readonly [Setting, readonly ActRow[]])[],
-  students: Students | null,
+  games: readonly (readonly [GameContext, readonly ActRow[]])[],
+  students: StudentsByAlias | null,
 ): string {
   const played = protocols.filter(({ outline }) => games.some(([setting]) => protocolIdOf(setting) === outline.id));
   const subjects = protocols.filter(({ outline: { id } }) =>
@@ -56,7 +56,7 @@ export function csvOf(
   );
 }
 
-function cellsOf({ teaching }: Exported, setting: Setting, row: ActRow, students: Students | null): Cells {
+function cellsOf({ teaching }: Exported, setting: GameContext, row: ActRow, students: StudentsByAlias | null): Cells {
   const { round, room, session, lesson, players } = setting;
   const { player } = row;
   const event = row.event as GameEvent;

@@ -9,12 +9,12 @@ import { protocolField } from '../../../../shared/engine/game/protocol-id.ts';
 import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
 import type { StudentsByMember } from '../../../../shared/wire/wire.ts';
 import { safeName } from '../../../platform/browser/save-file.ts';
-import type { Students } from '../gradebook/students.ts';
-import { csvOf } from './acts-csv.ts';
+import type { StudentsByAlias } from '../gradebook/students.ts';
+import { actRowsCsv } from './acts-csv.ts';
 
 type Exported = readonly (Protocol & { readonly teaching: TeachingPart })[];
 
-export interface JudgedGame {
+export interface ExportedGame {
   readonly game: PlayedGame;
   /** The game's record, as JSON Lines. */
   readonly text: string;
@@ -23,7 +23,7 @@ export interface JudgedGame {
 }
 
 /** A safe file name, unique for each game of a class. */
-export function nameFor({ round, room, session }: PlayedGame): string {
+export function gameFileName({ round, room, session }: PlayedGame): string {
   return safeName(`round-${round}-${room}-${session}`);
 }
 
@@ -34,11 +34,11 @@ export function nameFor({ round, room, session }: PlayedGame): string {
  */
 export function actsCsv(
   protocols: Exported,
-  games: readonly JudgedGame[],
-  students: Students | null,
-  only: Students | null = null,
+  games: readonly ExportedGame[],
+  students: StudentsByAlias | null,
+  only: StudentsByAlias | null = null,
 ): string {
-  return csvOf(
+  return actRowsCsv(
     protocols,
     games.map(({ game, text, verdict, players }) => {
       const read = readRecord(protocols, text);
@@ -54,16 +54,16 @@ export function actsCsv(
 }
 
 /** A zip file with one folder per game, plus a table of all acts. */
-export function zipOf(
+export function gamesZip(
   protocols: Exported,
-  games: readonly JudgedGame[],
-  students: Students | null,
-  only: Students | null = null,
+  games: readonly ExportedGame[],
+  students: StudentsByAlias | null,
+  only: StudentsByAlias | null = null,
 ): Uint8Array<ArrayBuffer> {
   const files: Zippable = { 'acts.csv': strToU8(actsCsv(protocols, games, students, only)) };
   for (const { game, text, verdict } of games) {
-    files[`${nameFor(game)}/record.jsonl`] = strToU8(text);
-    files[`${nameFor(game)}/verdict.json`] = strToU8(`${JSON.stringify(verdict)}\n`);
+    files[`${gameFileName(game)}/record.jsonl`] = strToU8(text);
+    files[`${gameFileName(game)}/verdict.json`] = strToU8(`${JSON.stringify(verdict)}\n`);
   }
   return zipSync(files);
 }

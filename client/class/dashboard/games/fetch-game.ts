@@ -1,17 +1,17 @@
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import type { PlayedGame } from '../../../../shared/wire/class-view.ts';
-import type { PlayedProtocols } from '../../model/class-protocols.ts';
+import type { DashboardProtocols } from '../../model/class-protocols.ts';
 import { fetchSession } from '../../model/replays.ts';
 import type { Connection } from '../../../platform/net/connection.svelte.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { withRetry } from '../../../platform/net/retry-when-busy.ts';
 import { refusalWords } from '../../../ui/words/refusals.ts';
 import { builtInLesson } from '../../lessons/lesson-choices.ts';
-import { reviewOf } from '../../rooms/review.ts';
+import { instructorReviewOf } from '../../rooms/review.ts';
 
 /** Fetches a game with its verdict and review. Returns only `error` if the game is currently unavailable. */
-export async function fetchGame(protocols: PlayedProtocols, request: Connection['request'], game: PlayedGame) {
+export async function fetchGame(protocols: DashboardProtocols, request: Connection['request'], game: PlayedGame) {
   const reply = await fetchSession(request, game.session);
   if (!reply.ok) return { error: () => refusalWords(reply) };
   if (reply.verdict === null) return { error: m.keep_unjudged };
@@ -19,12 +19,12 @@ export async function fetchGame(protocols: PlayedProtocols, request: Connection[
   const { verdict } = reply.verdict;
   const read = readRecord(protocols, text);
   const goals = builtInLesson(protocols, game.lesson)?.goals ?? [];
-  const review = read.ok ? reviewOf(protocolIn(protocols, verdict), read.record, verdict, goals) : null;
+  const review = read.ok ? instructorReviewOf(protocolIn(protocols, verdict), read.record, verdict, goals) : null;
   return { game, text, verdict, players, review };
 }
 
 /** Fetches how often the referee stopped a move, which the game's record doesn't include. 0 if the request fails. */
-export async function fetchStops(request: Connection['request'], { session }: PlayedGame): Promise<number> {
+export async function fetchBlockedCount(request: Connection['request'], { session }: PlayedGame): Promise<number> {
   const reply = await withRetry(() => request('deeds', { sessions: [session] }));
   const activity = (reply.ok ? reply.games[session] : null) ?? [];
   // A student is listed once for each seat that they had.

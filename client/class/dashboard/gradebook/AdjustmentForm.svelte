@@ -29,10 +29,10 @@
   import { markKindWords } from '../../../ui/words/marks.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import DeadlineField from '../../meetings/DeadlineField.svelte';
-  import { markIn } from '../uploaded-marks/marks-sheet.ts';
+  import { parseMark } from '../uploaded-marks/marks-sheet.ts';
   import { deadlineFor } from '../../../../shared/class/state/assignments.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
-  import { changeWords } from './MarkHistory.svelte';
+  import { markChangeWords } from './MarkHistory.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Edits one cell's overrides, excuse, extension and note. Each field shows the server's value until it is edited. */
@@ -107,7 +107,7 @@
     const value = adjustment[field] ?? null;
     return field === 'note' && value !== null
       ? m.book_theirs_note({ note: value })
-      : changeWords({ [field]: value }, column);
+      : markChangeWords({ [field]: value }, column);
   }
 
   /** Whether the form may close. With unsaved changes, the first call shows a warning and returns false. */
@@ -140,7 +140,7 @@
   /** The typed mark, or null if it is blank or invalid. A fraction is rounded to fit the column, but a plain number never is. */
   function markOf(kind: MarkKind): number | null {
     const text = plainText(textOf(kind));
-    const mark = markIn(text, 100);
+    const mark = parseMark(text, 100);
     if (typeof mark !== 'object' || mark.percent > 100) return null;
     const rounded = hasOneMark ? mark.percent : Math.round(mark.percent);
     return /[/%]/.test(text) || rounded === decimalIn(text) ? rounded : null;

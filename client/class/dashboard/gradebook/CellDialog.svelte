@@ -9,10 +9,10 @@
   import type { Activity } from '../../../../shared/class/model/evidence.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
   import ActivityList from '../../results/ActivityList.svelte';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import EvidenceList from '../../results/EvidenceList.svelte';
-  import { replaysHere } from '../../model/replays.ts';
+  import { providedReplays } from '../../model/replays.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Fold from '../../../ui/parts/Fold.svelte';
@@ -32,7 +32,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One student's meeting or homework: the marks, the instructor's adjustments, and the evidence. */
-  interface Props extends DeskProps, Omit<ComponentProps<typeof AdjustmentForm>, 'model'> {
+  interface Props extends DashboardProps, Omit<ComponentProps<typeof AdjustmentForm>, 'model'> {
     /** If set, the evidence comes first and is limited to this concept. */
     concept?: Concept | undefined;
     onclose: () => void;
@@ -54,7 +54,7 @@
     { pause: () => 1000 },
   );
   const protocols = classProtocols();
-  const replays = replaysHere();
+  const replays = providedReplays();
 
   const opened = untrack(() => row);
   const name = $derived(row.name ?? m.room_nameless());

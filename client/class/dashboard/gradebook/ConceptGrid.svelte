@@ -14,7 +14,7 @@
   import OwnResults from '../../results/OwnResults.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
   import { markKindWords, markingSchemeWords } from '../../../ui/words/marks.ts';
-  import { marksFor } from './column-details.ts';
+  import { countedMarksOf } from './column-details.ts';
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from '../../results/MarksGrid.svelte';
@@ -46,7 +46,7 @@
   );
 
   const index = $derived(book.columns.indexOf(column));
-  const diagnosis = (row: GradebookRow) => (fetched.answer === null ? undefined : marksFor(fetched.answer, row));
+  const diagnosis = (row: GradebookRow) => (fetched.answer === null ? undefined : countedMarksOf(fetched.answer, row));
   const everyone = $derived(book.rows.flatMap((row) => diagnosis(row) ?? []));
   const concepts = $derived(
     allConcepts(protocols).filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)),

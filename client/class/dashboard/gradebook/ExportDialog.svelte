@@ -13,12 +13,12 @@
   import { withIdentifier } from '../../../ui/words/identities.ts';
   import { markKindWords } from '../../../ui/words/marks.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { fetchDetails } from './column-details.ts';
-  import { canvasTitle, columnTitle, gradeFile, type FileOptions, type Omission } from './grade-files.ts';
+  import { fetchDetailColumns } from './column-details.ts';
+  import { canvasTitle, columnTitle, gradeFile, type GradeFileOptions, type Omission } from './grade-files.ts';
   import { columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
-  import { fileSuffix } from '../../meetings/sections.ts';
-  import { isRunning } from './running-meeting.ts';
+  import { sectionFileSuffix } from '../../meetings/sections.ts';
+  import { isMeetingRunning } from './running-meeting.ts';
   import RunningNotice from './RunningNotice.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
@@ -53,7 +53,7 @@
     namesake: m.book_omit_namesake,
   } as const satisfies Record<Omission['why'], unknown>;
 
-  let format = $state<FileOptions['format']>('spreadsheet');
+  let format = $state<GradeFileOptions['format']>('spreadsheet');
   /** Which mark to export. Changing it here doesn't change the mark that counts for the class, which students see. */
   let gradeBy = $state(untrack(() => shown.gradeBy));
   /** Null until the instructor has chosen. */
@@ -110,7 +110,7 @@
   }
 
   const fileName = (stem: string, mark: MarkKind | null): string =>
-    `${stem}${fileSuffix(section)}${mark === null ? '' : `-${mark}`}.csv`;
+    `${stem}${sectionFileSuffix(section)}${mark === null ? '' : `-${mark}`}.csv`;
 
   /** Refreshes the gradebook after the meeting ends, because that may add its column or make the column count. */
   async function showEnded(): Promise<void> {
@@ -126,7 +126,7 @@
     const [asked, mark, name] = [options, gradeBy, fileName(fileStem(column), namedMark)];
     const details =
       isSheet && column && column.kind !== 'upload'
-        ? await fetchDetails(protocols, model.request, view, column)
+        ? await fetchDetailColumns(protocols, model.request, view, column)
         : undefined;
     const current = await refresh();
     isBusy = false;
@@ -140,13 +140,13 @@
 </script>
 
 <Dialog title={m.grades_save()} {onclose}>
-  {#if isRunning(view)}<RunningNotice {model} {view} onended={() => void showEnded()} />{/if}
+  {#if isMeetingRunning(view)}<RunningNotice {model} {view} onended={() => void showEnded()} />{/if}
   <p class="no-gap bold" role="status">{hasEnded ? m.book_ended() : ''}</p>
   <Choice
     legend={m.book_format()}
     options={FORMATS.map(([one, label]) => [one, label()])}
     value={format}
-    onchange={(one: FileOptions['format']) => ([format, isSaved] = [one, false])}
+    onchange={(one: GradeFileOptions['format']) => ([format, isSaved] = [one, false])}
   />
   {#if !isSheet && !hasRoster}
     <p role="alert">{m.book_needs_roster()}</p>

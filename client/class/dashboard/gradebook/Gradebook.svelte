@@ -11,7 +11,7 @@
   } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../../shared/class/model/marks.ts';
   import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
-  import type { ClassModel, DeskProps } from '../../model/class-model.svelte.ts';
+  import type { ClassModel, DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
   import { markKindWords } from '../../../ui/words/marks.ts';
@@ -37,7 +37,7 @@
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Every student's marks for the term. Opening a column shows its results by concept. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** The id of the column that is shown instead of the term. */
     openedId?: string | null;
   }

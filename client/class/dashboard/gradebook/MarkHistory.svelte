@@ -8,7 +8,7 @@
     unexcuse: m.history_unexcuse_activity,
   };
 
-  export function changeWords(change: Partial<MarkChange>, column: GradebookColumn): string {
+  export function markChangeWords(change: Partial<MarkChange>, column: GradebookColumn): string {
     const { action, excused, until, note, uploaded } = change;
     const words: string[] = action === undefined ? [] : [ACTIONS[action]()];
     if (uploaded !== undefined)
@@ -31,7 +31,7 @@
   import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import type { MarkChange } from '../../../../shared/class/students/mark-history.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { deadlineWords } from '../../../ui/words/dates.ts';
@@ -40,7 +40,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Who has changed one cell of the gradebook, and when. The latest change is first. */
-  let { model, view, record, column }: DeskProps & { record: RecordId; column: GradebookColumn } = $props();
+  let { model, view, record, column }: DashboardProps & { record: RecordId; column: GradebookColumn } = $props();
 
   const history = new LiveQuery(
     () => model.request('markHistory', { record, column: column.id }),
@@ -57,7 +57,7 @@
     <ol class="stack-1">
       {#each changes.toReversed() as change, i (i)}
         <li class="breaks">
-          {changeWords(change, column)}<br />
+          {markChangeWords(change, column)}<br />
           <span class="small muted"><bdi>{teacherName(view, change.by)}</bdi> · {deadlineWords(change.at)}</span>
         </li>
       {/each}

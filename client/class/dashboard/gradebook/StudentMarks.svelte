@@ -8,16 +8,16 @@
   import { cellWords, columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { markKindWords } from '../../../ui/words/marks.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { attendanceOver } from './attendance.ts';
-  import { fetchWeakest } from './column-details.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { studentAttendance } from './attendance.ts';
+  import { fetchWeakConcepts } from './column-details.ts';
   import MarkFigures from './MarkFigures.svelte';
   import { withoutEarlyZeros } from './running-meeting.ts';
   import { watchGradebook } from './watch-gradebook.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** One student's marks for the term. All missed work can be excused at once, as for a late enrolment or an illness. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     record: string;
     /** If omitted, the component fetches the gradebook itself. */
     gradebook?: ReturnType<typeof watchGradebook>;
@@ -31,7 +31,7 @@
 
   const scopes = $derived(book?.columns.flatMap((column, i) => (row?.marks[i] && traitsOf(column).scope) ?? []) ?? []);
   const weakest = new LiveQuery(
-    () => fetchWeakest(model.request, scopes, row?.record ?? record),
+    () => fetchWeakConcepts(model.request, scopes, row?.record ?? record),
     () => JSON.stringify(row?.marks),
   );
   const concept = $derived(weakest.answer?.concepts[0]);
@@ -66,7 +66,7 @@
   <MarkFigures
     figures={[
       [m.term_average(), String(averageOf(book, row, book.gradeBy) ?? '–'), working],
-      [m.meetings_attendance(), m.book_attended(attendanceOver(view, book, row))],
+      [m.meetings_attendance(), m.book_attended(studentAttendance(view, book, row))],
       [m.book_weakest(), concept === undefined ? '–' : conceptWords(concept)],
     ]}
   />

@@ -3,13 +3,17 @@ import type { Gradebook, GradebookRow } from '../../../../shared/class/marks/gra
 import type { Sitting } from '../../../../shared/class/model/sections.ts';
 import { isGuest } from '../../../../shared/class/state/sittings.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { isUnbegun } from '../../meetings/meeting-list.ts';
+import { isUnstarted } from '../../meetings/meeting-list.ts';
 import { sittingsSoFar } from '../../meetings/term.ts';
 
 export const columnOf = ({ columns }: Gradebook, meeting: number): number =>
   columns.findLastIndex((column) => column.kind === 'meeting' && column.meeting === meeting);
 
-export function cameTo(book: Gradebook, meeting: number, here: readonly string[]): (row: GradebookRow) => boolean {
+export function attendedMeeting(
+  book: Gradebook,
+  meeting: number,
+  here: readonly string[],
+): (row: GradebookRow) => boolean {
   const index = columnOf(book, meeting);
   const id = book.columns[index]?.id;
   return ({ record, attended = [], adjusted, marks }) => {
@@ -20,17 +24,17 @@ export function cameTo(book: Gradebook, meeting: number, here: readonly string[]
 }
 
 /** The records of those who are in this meeting now. */
-export const presentAt = (view: DashboardView, meeting: number): readonly string[] =>
-  meeting === view.meeting && !isUnbegun(view) ? view.students.map(({ record }) => record) : [];
+export const recordsPresentAt = (view: DashboardView, meeting: number): readonly string[] =>
+  meeting === view.meeting && !isUnstarted(view) ? view.students.map(({ record }) => record) : [];
 
 /** `count`: the meetings that a student attended. `all`: those, plus any others that their section has held. */
-export function attendanceOver(
+export function studentAttendance(
   view: DashboardView,
   book: Gradebook,
   row: GradebookRow,
 ): { count: number; all: number } {
   const held = sittingsSoFar(view).filter((one) => one.held);
-  const came = held.filter(({ meeting }) => cameTo(book, meeting, presentAt(view, meeting))(row));
+  const came = held.filter(({ meeting }) => attendedMeeting(book, meeting, recordsPresentAt(view, meeting))(row));
   const own = held.filter((one) => !isGuest(one, row.section ?? null));
   const count = (some: readonly Sitting[]): number => new Set(some.map(({ meeting }) => meeting)).size;
   return { count: count(came), all: count([...came, ...own]) };

@@ -1,11 +1,11 @@
 import { isBetter } from '../../../../shared/learning/lessons/result.ts';
 import type { AttemptView } from '../../../../shared/wire/class-view.ts';
-import type { Students } from './students.ts';
+import type { StudentsByAlias } from './students.ts';
 
 /** An attempt with its student's record, which may hold the attempts of several pseudonyms. */
-export type Attempt = AttemptView & { readonly student?: ReturnType<Students['get']> };
+export type Attempt = AttemptView & { readonly student?: ReturnType<StudentsByAlias['get']> };
 
-export function withStudents(attempts: readonly AttemptView[], students: Students): readonly Attempt[] {
+export function withStudents(attempts: readonly AttemptView[], students: StudentsByAlias): readonly Attempt[] {
   return attempts.map((attempt) => {
     const student = students.get(attempt.person);
     return student === undefined ? attempt : { ...attempt, name: student.name, student };

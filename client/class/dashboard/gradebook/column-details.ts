@@ -11,13 +11,13 @@ import type { MarksView } from '../../../../shared/wire/marks-view.ts';
 import { fetchGradeColumns } from '../../../compat/dashboard/grade-columns.ts';
 import type { Connection } from '../../../platform/net/connection.svelte.ts';
 import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
-import type { Details } from './grade-files.ts';
+import type { DetailColumns } from './grade-files.ts';
 
 type Request = Connection['request'];
 type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster'>;
 
 /** The marks by concept of the work that counts for this student. */
-export function marksFor({ marks, counted }: MarksView, { record }: GradebookRow): Marks | undefined {
+export function countedMarksOf({ marks, counted }: MarksView, { record }: GradebookRow): Marks | undefined {
   return marks[counted[record] ?? ''];
 }
 
@@ -25,7 +25,7 @@ export function marksFor({ marks, counted }: MarksView, { record }: GradebookRow
 const RECENT_SCOPES = 4;
 
 /** The student's weakest concepts in their latest meetings and their latest homework. */
-export async function fetchWeakest(
+export async function fetchWeakConcepts(
   request: Request,
   scopes: readonly Scope[],
   who: string,
@@ -44,12 +44,12 @@ export async function fetchWeakest(
   return { ok: true, concepts: weakestConcepts([...counts]) };
 }
 
-export async function fetchDetails(
+export async function fetchDetailColumns(
   protocols: Outlined,
   request: Request,
   desk: Desk,
   column: WorkColumn,
-): Promise<(Details & { readonly ok: true }) | Refusal> {
+): Promise<(DetailColumns & { readonly ok: true }) | Refusal> {
   const view = await withRetry(() => request('marks', { scope: traitsOf(column).scope }));
   if (!view.ok) return view;
   const grade = await fetchGradeColumns(request, desk, column, view);
@@ -60,7 +60,7 @@ export async function fetchDetails(
     ok: true,
     columns: [...grade.columns, ...usernames, 'participation', 'understanding', 'weakest', ...concepts],
     cellsOf: (row) => {
-      const marks = marksFor(view, row);
+      const marks = countedMarksOf(view, row);
       const shares = concepts.map((concept) => {
         const count = marks?.byConcept[concept];
         return [concept, count === undefined ? '' : Math.round((100 * count.right) / count.asked)] as const;

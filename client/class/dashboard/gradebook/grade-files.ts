@@ -22,12 +22,12 @@ import { inSection } from '../../meetings/sections.ts';
 type Cells = Readonly<Record<string, string | number>>;
 
 /** The extra columns of the spreadsheet for one meeting or homework. */
-export interface Details {
+export interface DetailColumns {
   readonly columns: readonly string[];
   readonly cellsOf: (row: GradebookRow) => Cells;
 }
 
-export interface FileOptions {
+export interface GradeFileOptions {
   readonly format: 'spreadsheet' | 'moodle' | 'canvas';
   readonly code: string;
   /** The ids of the columns to export. */
@@ -41,7 +41,7 @@ export interface FileOptions {
   /** Replaces the name of a single column in Moodle and Canvas. */
   readonly title?: string | undefined;
   /** If set, a spreadsheet of a single column includes these details. */
-  readonly details?: Details | undefined;
+  readonly details?: DetailColumns | undefined;
 }
 
 /**
@@ -73,18 +73,18 @@ interface GradeItem {
   readonly gradeOf: (row: GradebookRow) => number | 'excused' | null;
 }
 
-export function itemTitle(code: string, column: string, mark: MarkKind | null): string {
+export function gradeItemTitle(code: string, column: string, mark: MarkKind | null): string {
   return `Three Armies ${code} ${column.replaceAll('_', ' ')}${mark === null ? '' : ` ${mark}`}`;
 }
 
 /** A column's title in the file. An uploaded column has only one mark, and a colon keeps its title from clashing with others. */
 export function columnTitle(code: string, column: GradebookColumn, mark: MarkKind | null): string {
-  return column.kind === 'upload' ? `Three Armies ${code}: ${column.title}` : itemTitle(code, column.id, mark);
+  return column.kind === 'upload' ? `Three Armies ${code}: ${column.title}` : gradeItemTitle(code, column.id, mark);
 }
 
 function gradeItems(
   book: Gradebook,
-  { code, columns, title, namesMark, withAverage }: FileOptions,
+  { code, columns, title, namesMark, withAverage }: GradeFileOptions,
 ): readonly GradeItem[] {
   const mark = namesMark ? book.gradeBy : null;
   const items = book.columns.flatMap((column, index): GradeItem[] => {
@@ -96,14 +96,14 @@ function gradeItems(
     return columns.includes(column.id) ? [{ title: name, gradeOf }] : [];
   });
   const average: GradeItem = {
-    title: itemTitle(code, 'average', mark),
+    title: gradeItemTitle(code, 'average', mark),
     gradeOf: (row) => averageOf(book, row, book.gradeBy),
   };
   return withAverage ? [...items, average] : items;
 }
 
 /** Rows keep the roster's order, so that a column can be pasted beside the instructor's own list. */
-export function gradeFile(book: Gradebook, options: FileOptions): GradeFile {
+export function gradeFile(book: Gradebook, options: GradeFileOptions): GradeFile {
   const { format, columns, details } = options;
   const rows = inSection(book.rows, options.section ?? null);
   if (format === 'spreadsheet') {
@@ -161,7 +161,7 @@ function termSheet(book: Gradebook, rows: readonly GradebookRow[], items: readon
   );
 }
 
-function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: number, details: Details): string {
+function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: number, details: DetailColumns): string {
   const blank = Object.fromEntries(details.columns.map((column) => [column, '']));
   const isUnassigned = ({ unassigned = [] }: GradebookRow) => unassigned.includes(book.columns[index]?.id ?? '');
   return csvText<string>(

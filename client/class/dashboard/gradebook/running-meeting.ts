@@ -4,18 +4,18 @@ import { TICKET_GRACE_MS } from '../../../../shared/class/model/plan.ts';
 import { isGuest } from '../../../../shared/class/state/sittings.ts';
 import { currentTraits } from '../../../../shared/class/steps/traits.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { isUnbegun } from '../../meetings/meeting-list.ts';
+import { isUnstarted } from '../../meetings/meeting-list.ts';
 
 /** Whether students can still earn marks in the current sitting. At the wrap-up, some may be finishing their tickets. */
-export function isRunning(view: DashboardView): boolean {
+export function isMeetingRunning(view: DashboardView): boolean {
   const { agenda, ticket } = view;
-  if (!currentTraits(agenda).isWrapUp) return !isUnbegun(view) || ticket.finished + ticket.finishing > 0;
+  if (!currentTraits(agenda).isWrapUp) return !isUnstarted(view) || ticket.finished + ticket.finishing > 0;
   return agenda.slide === 0 && ticket.finishing > 0 && (agenda.elapsed ?? 0) < TICKET_GRACE_MS;
 }
 
 /** The index of the running meeting's column. -1 if no meeting is running, or nobody has been marked in it. */
 export function runningColumn({ columns }: Gradebook, view: DashboardView): number {
-  if (!isRunning(view)) return -1;
+  if (!isMeetingRunning(view)) return -1;
   return columns.findIndex((one) => one.kind === 'meeting' && one.meeting === view.meeting && one.part !== 'legacy');
 }
 

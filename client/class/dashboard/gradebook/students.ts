@@ -2,9 +2,9 @@
 import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { IDENTIFIERS, type Identifiers } from '../../../../shared/class/students/roster.ts';
 
-export type Students = ReadonlyMap<string, Pick<RecordView, 'record' | 'name' | keyof Identifiers>>;
+export type StudentsByAlias = ReadonlyMap<string, Pick<RecordView, 'record' | 'name' | keyof Identifiers>>;
 
-export function byAlias(records: readonly RecordView[]): Students {
+export function indexByAlias(records: readonly RecordView[]): StudentsByAlias {
   return new Map(records.flatMap((record) => record.aliases.map(({ who }) => [who, record] as const)));
 }
 

@@ -1,7 +1,7 @@
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
-import { isRunning } from './running-meeting.ts';
+import { isMeetingRunning } from './running-meeting.ts';
 
 /** The class's gradebook, which stays current while the calling component is mounted. */
 export function watchGradebook(of: () => { readonly model: ClassModel; readonly view: DashboardView }) {
@@ -11,7 +11,7 @@ export function watchGradebook(of: () => { readonly model: ClassModel; readonly 
     // The refetch key is a single string, because the view is replaced much more often than any of these values changes.
     () => {
       const { marking, records, meeting, sittings, agenda, assignments } = view;
-      const progress = [meeting, sittings, agenda.at, isRunning(view)];
+      const progress = [meeting, sittings, agenda.at, isMeetingRunning(view)];
       return JSON.stringify([marking, records.changes, progress, assignments, model.status.state]);
     },
     {

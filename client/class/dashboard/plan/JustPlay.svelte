@@ -5,19 +5,19 @@
   import { attendanceOf } from '../../../ui/words/identities.ts';
   import { sentences } from '../../../ui/words/text.ts';
   import { currentKey } from '../../meetings/meeting-list.ts';
-  import type { Meeting } from './next-press.ts';
-  import { gamesOf, planWith, roomsFor, type Game } from './just-play.ts';
+  import type { MeetingContext } from './next-press.ts';
+  import { quickGamesOf, agendaWithGame, roomsNeededFor, type QuickGame } from './just-play.ts';
 
   /** Starts a game for everyone in one press. */
-  let { model, view, protocol, isFirstChoice }: Meeting & { isFirstChoice: boolean } = $props();
+  let { model, view, protocol, isFirstChoice }: MeetingContext & { isFirstChoice: boolean } = $props();
 
   const uid = $props.id();
   const { outline } = $derived(protocol);
-  const [first, ...others] = $derived(gamesOf(outline));
+  const [first, ...others] = $derived(quickGamesOf(outline));
   const { here } = $derived(attendanceOf(view));
-  let starting = $state<Game | null>(null);
+  let starting = $state<QuickGame | null>(null);
 
-  const NAMES: Readonly<Record<Game, () => string>> = {
+  const NAMES: Readonly<Record<QuickGame, () => string>> = {
     battle: m.just_battle,
     story: m.just_story,
     campaign: () => (outline.hasCunning ? m.just_march() : m.just_campaign()),
@@ -25,16 +25,16 @@
     puzzle: m.just_puzzle,
   };
 
-  function seating(game: Game): string {
+  function seating(game: QuickGame): string {
     if (game === 'puzzle') return m.just_puzzle_words();
-    const { size, rooms } = roomsFor(game, outline, here);
+    const { size, rooms } = roomsNeededFor(game, outline, here);
     return here === 0 ? m.just_rooms_of({ size }) : m.just_rooms({ rooms, size });
   }
 
-  async function start(game: Game): Promise<void> {
+  async function start(game: QuickGame): Promise<void> {
     if (starting !== null) return;
     starting = game;
-    const [before, steps] = [view.agenda.steps, planWith(game, { view, protocol }, newId)];
+    const [before, steps] = [view.agenda.steps, agendaWithGame(game, { view, protocol }, newId)];
     const refusal =
       steps === before
         ? null
@@ -65,7 +65,7 @@
           {NAMES[game]()}
           <small class="small muted">
             {game === 'story'
-              ? m.just_story_words({ size: roomsFor(game, outline, here).size })
+              ? m.just_story_words({ size: roomsNeededFor(game, outline, here).size })
               : m.just_campaign_words()}
           </small>
         </button>

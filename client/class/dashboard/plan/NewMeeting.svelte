@@ -9,15 +9,15 @@
   import { storedEdits } from '../../model/unsaved-plan.ts';
   import WhoIsHere from '../../steps/arrive/WhoIsHere.svelte';
   import { titleOf } from '../../steps/table.ts';
-  import { nextPress, type Meeting } from './next-press.ts';
+  import { nextAction, type MeetingContext } from './next-press.ts';
   import PlanChoice from './PlanChoice.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
-  import { isShortPlan } from './just-play.ts';
+  import { isQuickAgenda } from './just-play.ts';
   import JustPlay from './JustPlay.svelte';
   import CodePlate from '../../../game/room/joining/CodePlate.svelte';
 
   /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the plan. */
-  interface Props extends Meeting {
+  interface Props extends MeetingContext {
     access: Snippet;
     onedit: () => void;
     onread: () => void;
@@ -28,9 +28,9 @@
   const { steps } = $derived(view.agenda);
   const mayEdit = $derived(model.may('co-instructor'));
   const summary = $derived(view.meetings[view.meeting - 1]);
-  const isPrepared = $derived(!isShortPlan(steps));
+  const isPrepared = $derived(!isQuickAgenda(steps));
   const assigned = $derived(homeworkAfter(view, view.meeting - 1).filter((one) => 'assignment' in one));
-  const next = $derived(nextPress({ model, view, protocol }));
+  const next = $derived(nextAction({ model, view, protocol }));
 
   function begin({ detail }: MouseEvent): void {
     if (detail < 2 && typeof next?.command === 'object') void model.teach(next.command);

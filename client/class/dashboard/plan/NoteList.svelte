@@ -1,10 +1,10 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Notes } from '../../model/protocol-parts.ts';
+  import type { TeachingNotes } from '../../model/protocol-parts.ts';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** `own`: the instructor's text, which replaces the built-in notes. */
-  let { notes, own }: { notes: Notes | null; own?: string | undefined } = $props();
+  let { notes, own }: { notes: TeachingNotes | null; own?: string | undefined } = $props();
 </script>
 
 {#if own !== undefined}

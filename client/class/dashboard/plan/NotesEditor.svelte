@@ -4,16 +4,16 @@
   import { digestOf, stepKeyOf } from '../../../../shared/class/plan-edits.ts';
   import { AGENDA_LIMITS } from '../../../../shared/class/model/plan.ts';
   import { StoredDraft } from '../../../platform/browser/stored-draft.svelte.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import type { Lecture } from '../../model/protocol-parts.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { textOf, type StepNotes } from '../../steps/step-notes.ts';
+  import { builtInNotesText, type StepNotes } from '../../steps/step-notes.ts';
   import NoteList from './NoteList.svelte';
   import NotesField from './NotesField.svelte';
-  import { notesOf } from '../../steps/table.ts';
+  import { stepNotesOf } from '../../steps/table.ts';
 
   /** The notes of the current step or slide. An edit stays with its own step when the class moves on. */
-  let { model, view, lecture, children }: DeskProps & { lecture: Lecture; children?: Snippet } = $props();
+  let { model, view, lecture, children }: DashboardProps & { lecture: Lecture; children?: Snippet } = $props();
 
   const DRAFT = v.object({ step: v.string(), slide: v.nullable(v.number()), was: v.string(), text: v.string() });
   const stored = untrack(
@@ -25,8 +25,8 @@
 
   const { steps, at, slide } = $derived(view.agenda);
   const draft = $derived(stored.value);
-  const text = ({ own, builtIn }: StepNotes): string => own ?? textOf(builtIn);
-  const all = $derived(steps.flatMap((step) => notesOf(step, lecture, view).map((notes) => ({ ...notes, step }))));
+  const text = ({ own, builtIn }: StepNotes): string => own ?? builtInNotesText(builtIn);
+  const all = $derived(steps.flatMap((step) => stepNotesOf(step, lecture, view).map((notes) => ({ ...notes, step }))));
   const current = $derived(all.filter((one) => one.step === steps[at] && (one.slide ?? slide) === slide));
   const drafted = $derived(all.find((one) => stepKeyOf(one.step) === draft?.step && one.slide === draft.slide));
   /** The notes being edited. If the draft's step has been removed, the draft moves to the current step. */

@@ -3,11 +3,11 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import LimitedField from '../../../ui/parts/LimitedField.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
-  import { textOf, type StepNotes } from '../../steps/step-notes.ts';
+  import { builtInNotesText, type StepNotes } from '../../steps/step-notes.ts';
 
   let { notes, value, oninput }: { notes: StepNotes; value: string; oninput: (text: string) => void } = $props();
 
-  const original = $derived(textOf(notes.builtIn));
+  const original = $derived(builtInNotesText(notes.builtIn));
 </script>
 
 <LimitedField label={m.notes_for({ name: notes.heading })} rows={3} most={AGENDA_LIMITS.notes} {value} {oninput} />

@@ -2,11 +2,11 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { endsMeeting } from './next-press.ts';
-  import type { Pace } from './pace.svelte.ts';
+  import type { StepNavigator } from './pace.svelte.ts';
   import StepLine from './StepLine.svelte';
 
   /** Back and Next. Both stay on the page at every step, so they keep the focus. */
-  let { pace }: { pace: Pace } = $props();
+  let { pace }: { pace: StepNavigator } = $props();
 
   const uid = $props.id();
 

@@ -6,19 +6,19 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { currentKey } from '../../meetings/meeting-list.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
-  import { formatMinutes, timeLeft } from '../../model/step-times.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
+  import { formatMinutes, stepTimeLeft } from '../../model/step-times.ts';
   import { adoptEarlierDraft, storedEdits } from '../../model/unsaved-plan.ts';
   import { currentNotes, titleOf } from '../../steps/table.ts';
-  import { isJustPlaying } from './just-play.ts';
+  import { isInQuickGame } from './just-play.ts';
   import NotesEditor from './NotesEditor.svelte';
-  import { Pace } from './pace.svelte.ts';
+  import { StepNavigator } from './pace.svelte.ts';
   import PaceButtons from './PaceButtons.svelte';
   import PlanSteps from './PlanSteps.svelte';
 
   /** The plan along the bottom of the page. On a phone, only the current step, Back and Next show until it is unfolded. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** A hidden bar still handles the clicker's keys, and reappears while a press can be undone. */
     isHidden?: boolean;
     /** The bar's height in pixels, for other bars that stick to the bottom. */
@@ -33,7 +33,7 @@
   const SCENES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
 
   const protocols = classProtocols();
-  const meeting = $derived({ model, view, protocol: meetingProtocol(protocols, view.settings.room) });
+  const meeting = $derived({ model, view, protocol: loadedProtocolOf(protocols, view.settings.room) });
   const { lecture } = $derived(meeting.protocol);
   const draft = $derived(storedEdits(view.code, currentKey(view)));
   onMount(() => adoptEarlierDraft(view.code, currentKey(view)));
@@ -41,7 +41,7 @@
   let showsNotes = $state(false);
 
   // svelte-ignore state_referenced_locally (another class makes another page)
-  const pace = new Pace(model, () => meeting, showStep);
+  const pace = new StepNavigator(model, () => meeting, showStep);
   const clock = new PolledValue(() => performance.now());
   const since = $derived(Math.max(0, clock.now - model.seenAt));
   const { steps, at, elapsed } = $derived(view.agenda);
@@ -52,7 +52,7 @@
 
   /** The time that is left, or the time so far in a step that has no limit. */
   const time = $derived.by(() => {
-    const left = timeLeft(view.agenda, since);
+    const left = stepTimeLeft(view.agenda, since);
     if (left === null) return elapsed === null || elapsed > 3_600_000 ? '' : formatMinutes(elapsed + since);
     return left >= 0 ? formatMinutes(left) : m.plan_over({ minutes: Math.ceil(-left / 60_000) });
   });
@@ -60,7 +60,7 @@
   const line = $derived.by(() => {
     if (draft.value !== null) return m.plan_edit_unsaved();
     const notes = lecture && currentNotes(view, lecture).at(-1);
-    return notes?.own ?? (isJustPlaying(view.agenda) ? m.plan_any_order() : notes?.builtIn?.say());
+    return notes?.own ?? (isInQuickGame(view.agenda) ? m.plan_any_order() : notes?.builtIn?.say());
   });
 
   /** Puts the join code or the seats on the projector until the class moves on. */

@@ -2,38 +2,38 @@
   import { digestOf } from '../../../../shared/class/plan-edits.ts';
   import { BATTLE_AGENDAS, minutesOf, AGENDAS, type MeetingStep } from '../../../../shared/class/model/plan.ts';
   import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
-  import { GAMES } from './just-play.ts';
+  import { QUICK_GAMES } from './just-play.ts';
   import ReplacePlan from './ReplacePlan.svelte';
   import {
     currentKey,
-    followsSequel,
+    hasSequelStep,
     hasStep,
-    isSamePlan,
-    nearestPlan,
-    plansAfter,
+    isSameAgenda,
+    nearestAgenda,
+    preparedAgendas,
   } from '../../meetings/meeting-list.ts';
 
   /** Chooses the meeting's protocol and a prepared plan, before the meeting begins. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const protocols = classProtocols();
   const { steps } = $derived(view.agenda);
   const protocol = $derived(protocolIdOf(view.settings.room));
   const earlier = $derived(view.meetings.slice(0, view.meeting - 1));
-  const usual = $derived(plansAfter(protocolIn(protocols, { protocol }).outline, earlier));
+  const usual = $derived(preparedAgendas(protocolIn(protocols, { protocol }).outline, earlier));
   const sequel = $derived(protocolIn(protocols, { protocol }).lecture?.sequel?.steps() ?? []);
   /** A protocol's sequel is listed as a separate subject, so the plans of other lengths aren't offered for it. */
-  const isSequel = $derived(followsSequel(steps, sequel, usual));
+  const isSequel = $derived(hasSequelStep(steps, sequel, usual));
   const subject = $derived(isSequel ? `${protocol} sequel` : protocol);
   const plans = $derived(isSequel ? [sequel] : usual);
   /** The choice that waits for confirmation. */
   let asked = $state.raw<(() => void) | null>(null);
 
-  const isCurrent = (plan: readonly MeetingStep[]): boolean => isSamePlan(plan, steps);
+  const isCurrent = (plan: readonly MeetingStep[]): boolean => isSameAgenda(plan, steps);
 
   function choose(plan: readonly MeetingStep[], id = protocol): void {
     if (id === protocol && isCurrent(plan)) return;
@@ -53,7 +53,7 @@
       ...Object.values(BATTLE_AGENDAS),
       ...usual,
       sequel,
-      Object.values(GAMES),
+      Object.values(QUICK_GAMES),
     ].flat();
     if (steps.every((step) => hasStep(kept, step))) replace();
     else asked = replace;
@@ -70,7 +70,7 @@
     select.value = subject;
     change = {
       from: wanted,
-      plan: wantsSequel && lecture?.sequel ? lecture.sequel.steps() : nearestPlan(outline, wanted, earlier),
+      plan: wantsSequel && lecture?.sequel ? lecture.sequel.steps() : nearestAgenda(outline, wanted, earlier),
     };
     choose(change.plan, id);
   }

@@ -5,21 +5,21 @@
   import { stepRefusal } from '../../../../shared/class/steps/table.ts';
   import { protocolIdOf } from '../../../../shared/engine/game/protocol-id.ts';
   import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { meetingProtocol, classProtocols } from '../../model/class-protocols.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { loadedProtocolOf, classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { newId } from '../../../platform/net/new-id.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import MoveButtons from '../../../ui/parts/MoveButtons.svelte';
-  import { OFFERED_KINDS, titleOf, viewsOf } from '../../steps/table.ts';
+  import { STEP_KINDS_IN_EDITOR, titleOf, stepViewsOf } from '../../steps/table.ts';
   import { agendaStepName } from '../../../ui/words/by-id.ts';
   import { localized } from '../../../ui/words/lesson-texts.ts';
   import { agendaFormFaultWords } from '../../../ui/words/plan-faults.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import { listed } from '../../../ui/words/text.ts';
-  import { storedEdits, type Edits } from '../../model/unsaved-plan.ts';
-  import { draftOf } from './plan-draft.ts';
+  import { storedEdits, type AgendaEdits } from '../../model/unsaved-plan.ts';
+  import { agendaDraftOf } from './plan-draft.ts';
   import PlanFileButtons from './PlanFileButtons.svelte';
   import StepFields from './StepFields.svelte';
   import type { MeetingWithSteps } from '../../../../shared/wire/meeting-view.ts';
@@ -29,7 +29,7 @@
   import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
   /** Edits the plan of any meeting. It keeps editing the same meeting even if the class moves on to another. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     meeting: MeetingWithSteps;
     onclose: () => void;
   }
@@ -41,10 +41,12 @@
   const { view, isCurrent, isRemoved } = $derived(watched);
   const meeting = $derived(watched.meeting ?? known);
   const stored = untrack(() => storedEdits(view.code, known.key));
-  const draft = $derived(draftOf(protocols, stored, view));
+  const draft = $derived(agendaDraftOf(protocols, stored, view));
   const { steps, lessons } = $derived(draft);
-  const protocol = $derived(meetingProtocol(protocols, draft));
-  const kinds = $derived(OFFERED_KINDS.filter((kind) => !stepRefusal(protocol.outline, viewsOf({ kind }).blank())));
+  const protocol = $derived(loadedProtocolOf(protocols, draft));
+  const kinds = $derived(
+    STEP_KINDS_IN_EDITOR.filter((kind) => !stepRefusal(protocol.outline, stepViewsOf({ kind }).blank())),
+  );
   const isSwitched = $derived(draft.protocol !== protocolIdOf(view.settings.room));
   /** The class as it will be once the draft is saved. */
   const planned = $derived({
@@ -61,7 +63,7 @@
   let checked = $state<string | null>(null);
   let saving = $state(false);
   /** The status message. `step`: the step beside which it is shown. `undo`: the edits before the action that it reports. */
-  let said = $state.raw<{ words: string; kind?: string | undefined; step?: unknown; undo?: Edits | null } | null>(
+  let said = $state.raw<{ words: string; kind?: string | undefined; step?: unknown; undo?: AgendaEdits | null } | null>(
     untrack(() => (draft.isChanged ? { words: m.plan_edit_restored() } : null)),
   );
   onMount(() => {
@@ -96,7 +98,7 @@
   }
 
   function add(kind: StepKind): void {
-    const step = { ...viewsOf({ kind }).blank(), id: newId() };
+    const step = { ...stepViewsOf({ kind }).blank(), id: newId() };
     splice(place ?? steps.length, 0, step);
     [open, place] = [stepKeyOf(step), null];
     void focus('.fields input');
@@ -155,7 +157,7 @@
         </label>
         {#each kinds as kind (kind)}
           <button class="button entry" type="button" onclick={({ detail }) => detail > 1 || add(kind)}>
-            {agendaStepName(kind)} <small class="small muted">{viewsOf({ kind }).about()}</small>
+            {agendaStepName(kind)} <small class="small muted">{stepViewsOf({ kind }).about()}</small>
           </button>
         {/each}
       </div>
@@ -198,7 +200,7 @@
                 {step}
                 text={[
                   step.minutes === null ? '' : m.plan_edit_length({ minutes: step.minutes }),
-                  viewsOf(step).summary(step, planned, protocol),
+                  stepViewsOf(step).summary(step, planned, protocol),
                 ]
                   .filter((part) => part !== '')
                   .join(' · ')}

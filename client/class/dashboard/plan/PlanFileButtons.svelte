@@ -3,17 +3,17 @@
   import { FILE_LIMITS, sizeFault } from '../../../../shared/files/text-file.ts';
   import { protocolIdOf, protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import { saveText } from '../../../platform/browser/save-file.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { agendaFaultWords } from '../../../ui/words/plan-faults.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
-  import type { draftOf } from './plan-draft.ts';
+  import type { agendaDraftOf } from './plan-draft.ts';
   import { downloadPictures, providedUpload } from '../../../platform/net/pictures.ts';
   import FileButton from '../../material/FileButton.svelte';
 
-  interface Props extends DeskProps {
-    draft: ReturnType<typeof draftOf>;
+  interface Props extends DashboardProps {
+    draft: ReturnType<typeof agendaDraftOf>;
     /** Validates the draft and shows any error, because an invalid plan's file couldn't be loaded again. */
     check: () => Promise<boolean>;
     onload: (plan: AgendaFile) => void;

@@ -6,7 +6,7 @@
   import { formatCode } from '../../../platform/net/credentials.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import PrintButton from '../../../ui/parts/PrintButton.svelte';
-  import { notesOf, titleOf, viewsOf } from '../../steps/table.ts';
+  import { stepNotesOf, titleOf, stepViewsOf } from '../../steps/table.ts';
   import NoteList from './NoteList.svelte';
   import StepLine from './StepLine.svelte';
 
@@ -16,9 +16,9 @@
   const { steps } = $derived(view.agenda);
   const sections = $derived(
     steps.flatMap((step, at) => {
-      const outline = viewsOf(step).outline?.(step) ?? [];
+      const outline = stepViewsOf(step).outline?.(step) ?? [];
       const isRepeated = steps.slice(0, at).some(({ kind, notes }) => kind === step.kind && notes === undefined);
-      return notesOf(step, lecture, view)
+      return stepNotesOf(step, lecture, view)
         .map((notes) => ({ ...notes, step, outline, builtIn: isRepeated ? null : notes.builtIn }))
         .filter(({ own, builtIn }) => own !== undefined || builtIn !== null || outline.length > 0);
     }),

@@ -4,16 +4,16 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { timeWords } from '../../../ui/words/dates.ts';
-  import { startTimes } from '../../model/step-times.ts';
-  import { titleOf, viewsOf } from '../../steps/table.ts';
-  import { pressTo, type Meeting } from './next-press.ts';
-  import type { Pace } from './pace.svelte.ts';
+  import { stepStartTimes } from '../../model/step-times.ts';
+  import { titleOf, stepViewsOf } from '../../steps/table.ts';
+  import { goToStepAction, type MeetingContext } from './next-press.ts';
+  import type { StepNavigator } from './pace.svelte.ts';
   import StepLine from './StepLine.svelte';
 
   /** The plan's steps in a row. Pressing one offers to go there, because one click must never move the whole class. */
   interface Props {
-    meeting: Meeting;
-    pace: Pace;
+    meeting: MeetingContext;
+    pace: StepNavigator;
     /** Milliseconds since the view arrived. */
     since: number;
     /** The current step's time. */
@@ -23,7 +23,7 @@
 
   const { view, protocol } = $derived(meeting);
   const { steps, at, finished, gamesAt } = $derived(view.agenda);
-  const starts = $derived(startTimes(view.agenda, since, Date.now()));
+  const starts = $derived(stepStartTimes(view.agenda, since, Date.now()));
 
   /** The button of the step whose "go there" confirmation is open. The confirmation closes when the class moves. */
   let opener = $state.raw<HTMLElement | null>(null);
@@ -61,7 +61,7 @@
 
 <ol>
   {#each steps as step, i (step.id)}
-    {@const jump = opener?.dataset['step'] === step.id ? pressTo(meeting, i) : null}
+    {@const jump = opener?.dataset['step'] === step.id ? goToStepAction(meeting, i) : null}
     {@const isDone = i !== at && finished.includes(step.id)}
     <li class:done={isDone} aria-current={i === at ? 'step' : undefined} {@attach i === at && keepInView}>
       <button
@@ -86,7 +86,7 @@
                 .join(' · ')}
             </span>
           </p>
-          <p class="muted no-gap"><StepLine {step} text={viewsOf(step).summary(step, view, protocol)} /></p>
+          <p class="muted no-gap"><StepLine {step} text={stepViewsOf(step).summary(step, view, protocol)} /></p>
           {#if jump.warning}<p class="bold">{jump.warning}</p>{/if}
           <button
             class="button primary"

@@ -4,9 +4,9 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import LimitedField from '../../../ui/parts/LimitedField.svelte';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
-  import { textOf } from '../../steps/step-notes.ts';
+  import { builtInNotesText } from '../../steps/step-notes.ts';
   import type { EditorProps } from '../../steps/step-views.ts';
-  import { notesOf, viewsOf } from '../../steps/table.ts';
+  import { stepNotesOf, stepViewsOf } from '../../steps/table.ts';
   import { agendaStepName } from '../../../ui/words/by-id.ts';
   import NotesField from './NotesField.svelte';
 
@@ -47,7 +47,11 @@
     oninput={(text) => onchange({ ...step, minutes: minutesIn((typed = text)) })}
   />
 </div>
-<WithAnyProtocol of={view.settings.room}>{@render viewsOf(step).editor?.(props)}</WithAnyProtocol>
-{#each protocol.lecture ? notesOf(step, protocol.lecture, view) : [] as notes (notes.slide)}
-  <NotesField {notes} value={notes.own ?? textOf(notes.builtIn)} oninput={(text) => onchange(notes.with(text))} />
+<WithAnyProtocol of={view.settings.room}>{@render stepViewsOf(step).editor?.(props)}</WithAnyProtocol>
+{#each protocol.lecture ? stepNotesOf(step, protocol.lecture, view) : [] as notes (notes.slide)}
+  <NotesField
+    {notes}
+    value={notes.own ?? builtInNotesText(notes.builtIn)}
+    oninput={(text) => onchange(notes.with(text))}
+  />
 {/each}

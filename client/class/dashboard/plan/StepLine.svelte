@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
   import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
-  import { viewsOf } from '../../steps/table.ts';
+  import { stepViewsOf } from '../../steps/table.ts';
 
   /** A line about a step. It may quote the instructor's own slide or question, whose formulas are then typeset. */
   let { step, text }: { step: MeetingStep | undefined; text: string } = $props();
 
   const isRich = $derived(
     step !== undefined &&
-      viewsOf(step)
+      stepViewsOf(step)
         .material(step)
         .some(({ rich }) => rich),
   );

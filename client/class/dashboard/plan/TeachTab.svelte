@@ -5,17 +5,17 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
   import CurrentSitting from '../../meetings/CurrentSitting.svelte';
-  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
-  import { showsConcepts } from '../../model/concepts-grid.svelte.ts';
+  import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
+  import { isConceptsGridShown } from '../../model/concepts-grid.svelte.ts';
   import ClassConcepts from '../../results/ClassConcepts.svelte';
-  import type { DashboardProps } from '../../steps/step-views.ts';
-  import { currentNotes, viewsOf } from '../../steps/table.ts';
-  import { isGathering } from './just-play.ts';
+  import type { StepPanelProps } from '../../steps/step-views.ts';
+  import { currentNotes, stepViewsOf } from '../../steps/table.ts';
+  import { isAwaitingStudents } from './just-play.ts';
   import NewMeeting from './NewMeeting.svelte';
   import NoteList from './NoteList.svelte';
 
   /** The current step, which has the whole area between the top bar and the plan. */
-  interface Props extends Omit<DashboardProps<StepKind>, 'protocol' | 'step' | 'notes'> {
+  interface Props extends Omit<StepPanelProps<StepKind>, 'protocol' | 'step' | 'notes'> {
     /** A reminder to secure the class, if it needs one. */
     access: Snippet;
     onedit: () => void;
@@ -25,7 +25,7 @@
   let { model, view, onroom, access, onedit, onread }: Props = $props();
 
   const protocols = classProtocols();
-  const protocol = $derived(meetingProtocol(protocols, view.settings.room));
+  const protocol = $derived(loadedProtocolOf(protocols, view.settings.room));
   const step = $derived(view.agenda.steps[view.agenda.at]);
 </script>
 
@@ -38,12 +38,12 @@
 {/snippet}
 
 <CurrentSitting {model} {view} />
-{#if isGathering(view)}
+{#if isAwaitingStudents(view)}
   <NewMeeting {model} {view} {protocol} {access} {onedit} {onread} />
-{:else if showsConcepts(view)}
+{:else if isConceptsGridShown(view)}
   <ClassConcepts {model} {view} />
 {:else if step !== undefined}
-  {@const { Dashboard } = viewsOf(step)}
+  {@const { Dashboard } = stepViewsOf(step)}
   {#if traitsOf(step).isWrapUp}{@render access()}{/if}
   {#key step.id}<WithAnyProtocol of={view.settings.room}>
       <Dashboard {model} {view} {protocol} {step} {onroom} {notes} />

@@ -9,11 +9,11 @@ import {
 import { hasSeats, type Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { contentOf, isSamePlan, isUnbegun, plansAfter } from '../../meetings/meeting-list.ts';
-import { viewsOf } from '../../steps/table.ts';
-import type { Meeting } from './next-press.ts';
+import { stepDigest, isSameAgenda, isUnstarted, preparedAgendas } from '../../meetings/meeting-list.ts';
+import { stepViewsOf } from '../../steps/table.ts';
+import type { MeetingContext } from './next-press.ts';
 
-export const GAMES = {
+export const QUICK_GAMES = {
   battle: { kind: 'battles', minutes: null, optional: true, sets: true },
   story: { kind: 'battles', minutes: null, optional: true, story: true, sets: true },
   campaign: { kind: 'missions', minutes: null, optional: true },
@@ -21,10 +21,10 @@ export const GAMES = {
   puzzle: { kind: 'warm-up', minutes: null },
 } as const satisfies Readonly<Record<string, MeetingStep>>;
 
-export type Game = keyof typeof GAMES;
+export type QuickGame = keyof typeof QUICK_GAMES;
 
 /** The kinds of game that a class can play with this protocol. The first is the default. */
-export function gamesOf(outline: Outline): readonly [Game, ...Game[]] {
+export function quickGamesOf(outline: Outline): readonly [QuickGame, ...QuickGame[]] {
   if (!hasSeats(outline)) return ['puzzle'];
   const campaign = outline.nights ? (['campaign'] as const) : [];
   return outline.hasCunning
@@ -39,51 +39,55 @@ const shortPlan = (game: MeetingStep): readonly MeetingStep[] => [
   ...(['discuss', 'ticket', 'end'] as const).map(untimed),
 ];
 
-export const isShortPlan = (steps: readonly MeetingStep[]): boolean =>
-  Object.values(GAMES).some((game) => isSamePlan(shortPlan(game), steps));
+export const isQuickAgenda = (steps: readonly MeetingStep[]): boolean =>
+  Object.values(QUICK_GAMES).some((game) => isSameAgenda(shortPlan(game), steps));
 
 /** Whether the class is at the game step of a short plan, whose remaining steps are optional. */
-export const isJustPlaying = ({ steps, at }: AgendaView): boolean => at === 1 && isShortPlan(steps);
+export const isInQuickGame = ({ steps, at }: AgendaView): boolean => at === 1 && isQuickAgenda(steps);
 
 /** Whether students are arriving for a meeting that hasn't begun. */
-export function isGathering(view: DashboardView): boolean {
+export function isAwaitingStudents(view: DashboardView): boolean {
   const [first] = view.agenda.steps;
-  return isUnbegun(view) && first !== undefined && viewsOf(first).showsCode === true;
+  return isUnstarted(view) && first !== undefined && stepViewsOf(first).showsCode === true;
 }
 
 /** Whether replacing the plan loses nothing: it is as it was prepared, and no other section has been taught from it. */
-export function isUntouched({ view, protocol: { outline, lecture } }: Omit<Meeting, 'model'>): boolean {
+export function isAgendaUntouched({ view, protocol: { outline, lecture } }: Omit<MeetingContext, 'model'>): boolean {
   const { steps } = view.agenda;
   if (view.sittings?.some(({ held, meeting }) => held && meeting === view.meeting)) return false;
   const prepared = [
     ...Object.values(AGENDAS),
     ...Object.values(BATTLE_AGENDAS),
     ...presetAgendas(outline),
-    ...plansAfter(outline, view.meetings.slice(0, view.meeting - 1)),
+    ...preparedAgendas(outline, view.meetings.slice(0, view.meeting - 1)),
     lecture?.sequel?.steps() ?? [],
   ];
-  return isShortPlan(steps) || prepared.some((plan) => isSamePlan(plan, steps));
+  return isQuickAgenda(steps) || prepared.some((plan) => isSameAgenda(plan, steps));
 }
 
 /**
  * Whether to offer the choice between playing and teaching instead of the plan bar: only until the instructor has chosen,
  * or has edited the plan.
  */
-export const leadsWithOffers = (meeting: Meeting): boolean =>
-  isGathering(meeting.view) && meeting.model.may('co-instructor') && isUntouched(meeting);
+export const offersPlayOrTeach = (meeting: MeetingContext): boolean =>
+  isAwaitingStudents(meeting.view) && meeting.model.may('co-instructor') && isAgendaUntouched(meeting);
 
 /** The plan with this game directly after the arrival step. */
-export function planWith(game: Game, meeting: Omit<Meeting, 'model'>, newId: () => string): readonly MeetingStep[] {
+export function agendaWithGame(
+  game: QuickGame,
+  meeting: Omit<MeetingContext, 'model'>,
+  newId: () => string,
+): readonly MeetingStep[] {
   const { steps } = meeting.view.agenda;
   const [arrival, second] = steps;
-  if (arrival === undefined || (second && contentOf(second) === contentOf(GAMES[game]))) return steps;
-  if (isUntouched(meeting))
-    return shortPlan(GAMES[game]).map((step, at) => ({ ...step, id: at === 0 ? arrival.id : newId() }));
-  return [arrival, { ...GAMES[game], id: newId() }, ...steps.slice(1)];
+  if (arrival === undefined || (second && stepDigest(second) === stepDigest(QUICK_GAMES[game]))) return steps;
+  if (isAgendaUntouched(meeting))
+    return shortPlan(QUICK_GAMES[game]).map((step, at) => ({ ...step, id: at === 0 ? arrival.id : newId() }));
+  return [arrival, { ...QUICK_GAMES[game], id: newId() }, ...steps.slice(1)];
 }
 
 /** The seats in a room of this game, and the rooms that this many students need. */
-export function roomsFor(game: Game, outline: Outline, students: number): { size: number; rooms: number } {
+export function roomsNeededFor(game: QuickGame, outline: Outline, students: number): { size: number; rooms: number } {
   const size = (
     game === 'story' && outline.story ? outline.story.seats : outline.seats(defaultSettings(outline).armies)
   ).length;

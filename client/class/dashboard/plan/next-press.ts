@@ -3,17 +3,17 @@ import type { StepKind } from '../../../../shared/class/model/plan.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { endCommand } from '../../meetings/term.ts';
-import type { Press, AtStep } from '../../steps/step-views.ts';
-import { titleOf, viewsOf } from '../../steps/table.ts';
+import type { StepAction, StepContext } from '../../steps/step-views.ts';
+import { titleOf, stepViewsOf } from '../../steps/table.ts';
 import { agendaStepName } from '../../../ui/words/by-id.ts';
 import { sentences } from '../../../ui/words/text.ts';
 import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
 /** The context that a step's views receive, without the step itself. */
-export type Meeting = Omit<AtStep<StepKind>, 'step'>;
+export type MeetingContext = Omit<StepContext<StepKind>, 'step'>;
 
 /** What Next does. Null at the end of the plan. */
-export function nextPress(meeting: Meeting): Press | null {
+export function nextAction(meeting: MeetingContext): StepAction | null {
   const { steps, at } = meeting.view.agenda;
   const step = steps[at];
   if (step === undefined) return null;
@@ -23,21 +23,21 @@ export function nextPress(meeting: Meeting): Press | null {
     return { name: m.plan_next_stop(), command: () => debrief.step(1) };
   // A clicker that is pressed once too often must not start the next meeting.
   if (meeting.view.recess) return endDebrief(meeting.model);
-  const press = viewsOf(step).next?.({ ...meeting, step }) ?? pressTo(meeting, at + 1);
+  const press = stepViewsOf(step).next?.({ ...meeting, step }) ?? goToStepAction(meeting, at + 1);
   if (press === null) return endDebrief(meeting.model);
   return debrief.goesOn ? { ...press, hint: m.plan_next_skips() } : press;
 }
 
 /** The press that ends the meeting after its last step. A clicker can't trigger it, because an ended meeting can't be resumed. */
-export function endPress({ model, view }: Meeting): Press | null {
+export function endMeetingAction({ model, view }: MeetingContext): StepAction | null {
   const warning = isPlaying(model) ? m.plan_next_ends() : '';
   return view.recess ? null : { name: m.sitting_end(), hint: m.plan_end_hint(), warning, command: endCommand(view) };
 }
 
-export const endsMeeting = ({ command }: Press): boolean => 'recess' in command;
+export const endsMeeting = ({ command }: StepAction): boolean => 'recess' in command;
 
 /** What Back does. Null at the very start. */
-export function backPress(meeting: Meeting): Press | null {
+export function backAction(meeting: MeetingContext): StepAction | null {
   const { steps, at } = meeting.view.agenda;
   const step = steps[at];
   if (step === undefined) return null;
@@ -45,20 +45,20 @@ export function backPress(meeting: Meeting): Press | null {
   const { cursor, halts } = debrief;
   if (cursor !== null && halts?.session === cursor.session && halts.places.some(({ seq }) => seq < cursor.seq))
     return { name: m.plan_back_stop(), command: () => debrief.step(-1) };
-  return endDebrief(meeting.model) ?? viewsOf(step).back?.({ ...meeting, step }) ?? pressTo(meeting, at - 1);
+  return endDebrief(meeting.model) ?? stepViewsOf(step).back?.({ ...meeting, step }) ?? goToStepAction(meeting, at - 1);
 }
 
-function endDebrief({ debrief }: ClassModel): Press | null {
+function endDebrief({ debrief }: ClassModel): StepAction | null {
   return debrief.cursor && { name: m.debrief_end(), command: () => debrief.finish() };
 }
 
 /** Goes to another step of the plan. Null if there is no such step. */
-export function pressTo(meeting: Meeting, to: number): Press | null {
+export function goToStepAction(meeting: MeetingContext, to: number): StepAction | null {
   const { model, view, protocol } = meeting;
   const { steps, at, gamesAt, finished } = view.agenda;
   const [step, target] = [steps[at], steps[to]];
   if (step === undefined || target === undefined || to === at) return null;
-  const [views, here] = [viewsOf(step), { ...meeting, step }];
+  const [views, here] = [stepViewsOf(step), { ...meeting, step }];
   const command = {
     type: 'go',
     from: at,
@@ -67,7 +67,7 @@ export function pressTo(meeting: Meeting, to: number): Press | null {
   } as const;
   if (to < at) {
     const isOver = to !== gamesAt && finished.includes(target.id) && view.rooms.length > 0;
-    const warnings = [views.backWarning?.(here), isOver && viewsOf(target).returnWarning?.()];
+    const warnings = [views.backWarning?.(here), isOver && stepViewsOf(target).returnWarning?.()];
     return { name: titleOf(target), warning: sentences(warnings), command };
   }
   const resumes = to === gamesAt && isPlaying(model);
@@ -76,16 +76,16 @@ export function pressTo(meeting: Meeting, to: number): Press | null {
     name: resumes
       ? m.plan_next_resume()
       : isNew && titleOf(target) === agendaStepName(target.kind)
-        ? viewsOf(target).start()
+        ? stepViewsOf(target).start()
         : titleOf(target),
     about: target,
-    hint: isNew ? viewsOf(target).summary(target, view, protocol) : m.plan_next_again(),
+    hint: isNew ? stepViewsOf(target).summary(target, view, protocol) : m.plan_next_again(),
     warning: views.nextWarning?.(here) || (endsGames(meeting, command) ? m.plan_next_ends() : ''),
     command,
   };
 }
 
-export function endsGames({ model, view: { agenda } }: Meeting, command: Press['command']): boolean {
+export function endsGames({ model, view: { agenda } }: MeetingContext, command: StepAction['command']): boolean {
   const isPast = typeof command !== 'function' && command.type === 'go' && command.to > (agenda.gamesAt ?? Infinity);
   return isPast && isPlaying(model);
 }

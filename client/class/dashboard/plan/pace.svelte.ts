@@ -4,8 +4,8 @@ import { on } from 'svelte/events';
 import { pressedKey } from '../../../platform/browser/keyboard.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Press } from '../../steps/step-views.ts';
-import { backPress, endPress, endsGames, endsMeeting, nextPress, type Meeting } from './next-press.ts';
+import type { StepAction } from '../../steps/step-views.ts';
+import { backAction, endMeetingAction, endsGames, endsMeeting, nextAction, type MeetingContext } from './next-press.ts';
 
 /** Games and meetings that have ended can't be brought back, so a press that ends them can be undone for this long. */
 const HOLD_SECONDS = 5;
@@ -16,25 +16,25 @@ const STEP_GAP_MS = 600;
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** Whether the press only turns a page: a slide, a picture of a film, or a turning point. */
-function isLight({ command, warning }: Press): boolean {
+function isLight({ command, warning }: StepAction): boolean {
   if (typeof command === 'function') return true;
   return !warning && (command.type === 'slide' || (command.type === 'show-shot' && command.shot !== null));
 }
 
 /** Must be constructed during component initialisation. */
-export class Pace {
+export class StepNavigator {
   /** The press that is about to end the games or the meeting, and the seconds left to undo it. */
-  held = $state.raw<{ readonly press: Press; readonly seconds: number } | null>(null);
+  held = $state.raw<{ readonly press: StepAction; readonly seconds: number } | null>(null);
   /** True while the server is slow to answer the last press. */
   isWaiting = $state(false);
   #accepts = $state<'none' | 'light' | 'all'>('all');
   #presses = 0;
   readonly #model: ClassModel;
-  readonly #meeting: () => Meeting | null;
+  readonly #meeting: () => MeetingContext | null;
   #onmove: () => void;
 
   /** `onmove` is called when a press of this page has moved the class on or back. */
-  constructor(model: ClassModel, meeting: () => Meeting | null, onmove = (): void => undefined) {
+  constructor(model: ClassModel, meeting: () => MeetingContext | null, onmove = (): void => undefined) {
     this.#model = model;
     this.#meeting = meeting;
     this.#onmove = onmove;
@@ -69,34 +69,34 @@ export class Pace {
     });
   }
 
-  get next(): Press | null {
+  get next(): StepAction | null {
     const meeting = this.#meeting();
-    return meeting && nextPress(meeting);
+    return meeting && nextAction(meeting);
   }
 
-  get end(): Press | null {
+  get end(): StepAction | null {
     const meeting = this.#meeting();
-    return meeting && endPress(meeting);
+    return meeting && endMeetingAction(meeting);
   }
 
-  get back(): Press | null {
+  get back(): StepAction | null {
     const meeting = this.#meeting();
     if (this.held !== null) return { name: m.plan_undo(), command: () => (this.held = null) };
-    return meeting && backPress(meeting);
+    return meeting && backAction(meeting);
   }
 
   get isSettled(): boolean {
     return this.#accepts === 'all';
   }
 
-  accepts(press: Press | null): press is Press {
+  accepts(press: StepAction | null): press is StepAction {
     if (press === null) return false;
     if (this.held !== null) return typeof press.command === 'function';
     return this.#accepts === 'all' || (this.#accepts === 'light' && isLight(press));
   }
 
   /** `clicks` is a pointer's count of clicks in a row, which follows the user's own setting for a double click. */
-  take(press: Press | null, clicks = 0): void {
+  take(press: StepAction | null, clicks = 0): void {
     const meeting = this.#meeting();
     if (meeting === null || clicks === 2 || !this.accepts(press)) return;
     if (endsMeeting(press) || endsGames(meeting, press.command)) void this.#hold(press);
@@ -112,7 +112,7 @@ export class Pace {
   }
 
   /** Starts the undo countdown. Any question about the sitting is asked first, because the user may have left by the end. */
-  async #hold(press: Press): Promise<void> {
+  async #hold(press: StepAction): Promise<void> {
     const hasQuestion = typeof press.command !== 'function' && this.#model.needsSittingFor(press.command);
     if (!hasQuestion || (await this.#model.askSitting())) this.held = { press, seconds: HOLD_SECONDS };
   }
@@ -131,7 +131,7 @@ export class Pace {
     return on(window, 'beforeunload', (event) => this.#model.trouble === null && event.preventDefault());
   }
 
-  async #send({ command }: Press): Promise<void> {
+  async #send({ command }: StepAction): Promise<void> {
     if (typeof command === 'function') return command();
     // End any debrief first, or its replay would cover whatever comes next.
     if (this.#model.debrief.cursor !== null) this.#model.debrief.finish();
@@ -139,7 +139,7 @@ export class Pace {
   }
 
   /** Ignores further presses until shortly after the server answers, so a second click can't hit a label that has just changed. */
-  async #settle(press: Press, sent: Promise<void>): Promise<void> {
+  async #settle(press: StepAction, sent: Promise<void>): Promise<void> {
     const turn = ++this.#presses;
     this.#accepts = 'none';
     const slow = setTimeout(() => (this.isWaiting = true), STEP_GAP_MS);

@@ -15,14 +15,14 @@ import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../../shared/wire/refusal.ts';
 import type { StoredDraft } from '../../../platform/browser/stored-draft.svelte.ts';
 import type { ClassModel } from '../../model/class-model.svelte.ts';
-import type { Edits } from '../../model/unsaved-plan.ts';
+import type { AgendaEdits } from '../../model/unsaved-plan.ts';
 import { newId } from '../../../platform/net/new-id.ts';
 import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
 
 type Steps = AgendaView['steps'];
 
 /** The stored edits on top of the class's plan as it is now. */
-export function draftOf(protocols: BaseProtocols, stored: StoredDraft<Edits>, view: DashboardView) {
+export function agendaDraftOf(protocols: BaseProtocols, stored: StoredDraft<AgendaEdits>, view: DashboardView) {
   const { agenda } = view;
   const { base, steps: mine, file } = stored.value ?? { base: agenda.steps, steps: agenda.steps };
   const { steps: merged, conflicts } = mergeSteps(base, mine, agenda.steps);

@@ -5,16 +5,16 @@
   import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';
   import { SimulatedStudent } from '../../../../shared/simulation/student.ts';
   import { goHome, goToDashboard } from '../../../platform/browser/navigation.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { meetingProtocol, classProtocols, playedProtocols } from '../../model/class-protocols.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { loadedProtocolOf, classProtocols, dashboardProtocols } from '../../model/class-protocols.ts';
   import RehearsalBadge from '../../student/RehearsalBadge.svelte';
-  import { bringBack } from '../../model/unsaved-plan.ts';
+  import { copyRehearsalEdits } from '../../model/unsaved-plan.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import OpenClass from '../OpenClass.svelte';
   import { isDemo } from '../../../platform/net/demo-class.ts';
   import { openSocket } from '../../../platform/net/open-socket.ts';
   import type { ClientSocket } from '../../../platform/net/socket-interface.ts';
-  import { demoStep, leadProjector, rehearsedIn } from './rehearsal.ts';
+  import { demoStep, projectRehearsal, rehearsedIn } from './rehearsal.ts';
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
   import {
     DEMO_STUDENTS,
@@ -26,9 +26,9 @@
   import { currentTraits } from '../../../../shared/class/steps/traits.ts';
 
   /** Plays the students of a rehearsal for as long as its dashboard is open. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
-  const [played, protocols] = [playedProtocols(), classProtocols()];
+  const [played, protocols] = [dashboardProtocols(), classProtocols()];
 
   /** The simulated students' delay range in ms. It is several times faster than people, so that an hour takes ten minutes. */
   const FAST = [1000, 3000] as const;
@@ -44,7 +44,7 @@
   const protocol = $derived(protocolIdOf(view.settings.room));
   const pace = (): readonly [number, number] => (view.students.length > cast.length ? SLOW : FAST);
 
-  $effect(() => (isOn && real !== null ? leadProjector(code, real) : undefined));
+  $effect(() => (isOn && real !== null ? projectRehearsal(code, real) : undefined));
 
   /** The step that a demo skips to once its students have joined. Null after the first step has been taken. */
   const skipsTo = $derived(demo && isOn && view.agenda.elapsed === null ? demoStep(view.agenda.steps) : null);
@@ -60,7 +60,7 @@
   }
 
   async function end(): Promise<void> {
-    if (real !== null) bringBack(code, real, view.agenda.steps, protocol);
+    if (real !== null) copyRehearsalEdits(code, real, view.agenda.steps, protocol);
     // The server doesn't know that a class from an earlier release is a rehearsal, so that one is locked instead.
     const ended = model.teach(view.rehearsal === undefined ? { type: 'lock', on: true } : { type: 'end-rehearsal' });
     // Leaving closes the connection. Without one, there is nothing to wait for.
@@ -74,7 +74,7 @@
 
   // Reruns if the instructor changes the protocol, and the same simulated students then rejoin.
   $effect(() => {
-    const taught = meetingProtocol(protocols, { protocol });
+    const taught = loadedProtocolOf(protocols, { protocol });
     if (!isOn || !isTeachable(taught)) return undefined;
     const concepts = conceptsOf(taught.outline);
     const known = [taught, ...played.filter(isTeachable)];

@@ -83,16 +83,16 @@ async function copyLesson(id: string, from: Credential, to: Credential): Promise
 }
 
 /** The rehearsal of this class whose dashboard is open in this browser. */
-export function openRehearsalOf(real: string): string | null {
+export function activeRehearsalOf(real: string): string | null {
   const [code = null, until] = recall(`rehearsing/${real}`)?.split(' ') ?? [];
   return Date.now() < Number(until) ? code : null;
 }
 
 /** Tells the projector to show this rehearsal, until the page closes or the returned function is called. */
-export function leadProjector(code: string, real: string): () => void {
+export function projectRehearsal(code: string, real: string): () => void {
   const claim = (ms: number): void => void remember(`rehearsing/${real}`, `${code} ${Date.now() + ms}`);
   // Of two rehearsals, the projector shows the one that was opened last.
-  const isOurs = (): boolean => (openRehearsalOf(real) ?? code) === code;
+  const isOurs = (): boolean => (activeRehearsalOf(real) ?? code) === code;
   const renew = (ms: number) => (): void => {
     if (isOurs()) claim(ms);
   };
@@ -108,7 +108,7 @@ export function leadProjector(code: string, real: string): () => void {
 }
 
 /** The class that the projector at this address shows: its real class, or the rehearsal that is running instead. */
-export function projected(own: Credential): Credential {
+export function projectedClass(own: Credential): Credential {
   const real = rehearsedIn(own.code) ?? own.code;
-  return recallOwnClass(openRehearsalOf(real) ?? real) ?? own;
+  return recallOwnClass(activeRehearsalOf(real) ?? real) ?? own;
 }

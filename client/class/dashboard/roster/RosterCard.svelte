@@ -2,13 +2,13 @@
   import { MESSAGE_BYTES } from '../../../../shared/wire/wire.ts';
   import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { ROLES, type Role } from './roster-columns.ts';
+  import { COLUMN_ROLES, type ColumnRole } from './roster-columns.ts';
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { groupingOf, NO_CHOICES } from './roster-groups.ts';
+  import { groupingOf, NO_GROUP_CHOICES } from './roster-groups.ts';
   import RosterGroups from './RosterGroups.svelte';
   import { leaversOn, withoutLeavers } from './roster-leavers.ts';
   import { parseRoster, type FlaggedRows } from './roster.ts';
@@ -22,7 +22,7 @@
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   /** The least time between two previews, because every keystroke and every arrival may change them. */
   const PAUSE_MS = 400;
@@ -31,8 +31,8 @@
 
   let text = $state('');
   /** The column roles that the user chose. The other roles are guessed. */
-  let chosen = $state.raw<ReadonlyMap<number, Role>>(new Map());
-  let choices = $state.raw(NO_CHOICES);
+  let chosen = $state.raw<ReadonlyMap<number, ColumnRole>>(new Map());
+  let choices = $state.raw(NO_GROUP_CHOICES);
   let byName = $state(false);
   let hidden = $state.raw<readonly number[]>([]);
   let leavesOut = $state.raw<ReadonlyMap<FlaggedRows['status'], boolean>>(new Map());
@@ -93,7 +93,7 @@
     if ((await model.ask('roster', { students: [], only, mode: 'add' })) !== null) only = isOnly;
   }
 
-  const ROLE_WORDS: Readonly<Record<Role, () => string>> = {
+  const ROLE_WORDS: Readonly<Record<ColumnRole, () => string>> = {
     name: m.roster_role_name,
     first: m.roster_role_first,
     last: m.roster_role_last,
@@ -107,7 +107,7 @@
   };
 
   /** Sets a column's role. No two columns have the same role, except for statuses. */
-  function setRole(column: number, role: Role): void {
+  function setRole(column: number, role: ColumnRole): void {
     chosen = new Map([
       ...[...chosen].filter(([other, its]) => other !== column && (its !== role || role === 'status')),
       [column, role],
@@ -116,7 +116,8 @@
 
   function read(next: string, isNew: boolean): void {
     [text, sent] = [next, false];
-    if (isNew) [chosen, choices, byName, leavesOut, removesLeavers] = [new Map(), NO_CHOICES, false, new Map(), false];
+    if (isNew)
+      [chosen, choices, byName, leavesOut, removesLeavers] = [new Map(), NO_GROUP_CHOICES, false, new Map(), false];
   }
 
   const labelOf = (entry: RosterEntry): string => withIdentifier(entry.name, entry);
@@ -171,9 +172,9 @@
                         number: i + 1,
                         head: (roster.head ?? roster.rows[0])?.[i] ?? '',
                       })}
-                      onchange={({ currentTarget: { value } }) => setRole(i, value as Role)}
+                      onchange={({ currentTarget: { value } }) => setRole(i, value as ColumnRole)}
                     >
-                      {#each ROLES as one (one)}<option value={one}>{ROLE_WORDS[one]()}</option>{/each}
+                      {#each COLUMN_ROLES as one (one)}<option value={one}>{ROLE_WORDS[one]()}</option>{/each}
                     </select>
                   </td>
                 {/each}

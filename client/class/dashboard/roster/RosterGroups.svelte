@@ -5,7 +5,7 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { withIdentifier } from '../../../ui/words/identities.ts';
   import { listed } from '../../../ui/words/text.ts';
-  import type { Group, GroupChoices, Grouping, Member } from './roster-groups.ts';
+  import type { RosterGroup, GroupChoices, Grouping, GroupMember } from './roster-groups.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
@@ -26,16 +26,16 @@
     if (compound.some(({ isTicked }) => isTicked)) showsCompound = true;
   });
 
-  function tick(some: readonly Group[], on: boolean): void {
+  function tick(some: readonly RosterGroup[], on: boolean): void {
     choices = { ...choices, ticks: new Map([...choices.ticks, ...some.map(({ name }) => [name, on] as const)]) };
   }
 
-  function pick(some: readonly Member[], section: Section | null): void {
+  function pick(some: readonly GroupMember[], section: Section | null): void {
     choices = { ...choices, picks: new Map([...choices.picks, ...some.map(({ key }) => [key, section] as const)]) };
   }
 </script>
 
-{#snippet boxes(some: readonly Group[])}
+{#snippet boxes(some: readonly RosterGroup[])}
   <div class="short-list tick-columns" class:one-column={some.some(({ name }) => name.length > SHORT_NAME)}>
     {#each some as group (group.name)}
       <TickBox checked={group.isTicked} onchange={() => tick([group], !group.isTicked)}>
@@ -45,7 +45,7 @@
   </div>
 {/snippet}
 
-{#snippet picker(label: string, some: readonly Member[])}
+{#snippet picker(label: string, some: readonly GroupMember[])}
   {@const [first] = some}
   <div class="picker row-2">
     <bdi class:bold={some.length > 1} aria-hidden="true">{label}</bdi>

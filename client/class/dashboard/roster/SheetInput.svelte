@@ -5,8 +5,8 @@
   import {
     checkedSheet,
     linesAfterEdit,
-    LONGEST_LINE,
-    MOST_ROWS,
+    MAX_SHEET_LINE_LENGTH,
+    MAX_SHEET_ROWS,
     type RosterRefusal,
     type Sheet,
   } from './roster-table.ts';
@@ -111,8 +111,8 @@
     return {
       'too-large': () => m.file_too_large({ limit: FILE_LIMITS.roster }),
       'unpacks-too-large': () => m.roster_refused_unpacked({ limit: FILE_LIMITS.unpackedRoster }),
-      'too-long': () => m.roster_refused_rows({ most: MOST_ROWS }),
-      'too-wide': () => m.roster_refused_line({ most: LONGEST_LINE }),
+      'too-long': () => m.roster_refused_rows({ most: MAX_SHEET_ROWS }),
+      'too-wide': () => m.roster_refused_line({ most: MAX_SHEET_LINE_LENGTH }),
       encrypted: m.roster_refused_encrypted,
       damaged: m.roster_refused_damaged,
       binary: m.roster_refused_binary,

@@ -1,6 +1,6 @@
 /** Finds a roster's heading row, and guesses the role of each column from its heading or its content. */
 
-export const ROLES = [
+export const COLUMN_ROLES = [
   'name',
   'first',
   'last',
@@ -19,18 +19,18 @@ const SECTION_HEADINGS = [
   ...'section sections classsection coursesection sectionname sectionnumber 分班 教学班 实验班'.split(' '),
   ...'groups group 小组 分组 gruppen groupes grupos'.split(' '),
 ];
-export type Role = (typeof ROLES)[number];
+export type ColumnRole = (typeof COLUMN_ROLES)[number];
 
 export type Cells = readonly string[];
 
 /** Ignores case, width, accents, spaces and punctuation, so "Student_ID" and "学 号" are recognised. */
-export const keyOf = (heading: string): string =>
+export const headingKey = (heading: string): string =>
   heading
     .normalize('NFKD')
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]/gu, '');
 
-export const isSectionHeading = (cell: string): boolean => SECTION_HEADINGS.includes(keyOf(cell));
+export const isSectionHeading = (cell: string): boolean => SECTION_HEADINGS.includes(headingKey(cell));
 
 /** These headings are used for row numbers as often as for ids. */
 const NUMBERS = 'no, nr, number, 编号, 編號, 番号, 번호';
@@ -38,7 +38,7 @@ const NUMBERS = 'no, nr, number, 编号, 編號, 番号, 번호';
 const SHORT_IDS = 'uid, uin, perm';
 
 /** Where several columns could have a role, the earlier line wins. */
-const HEADINGS: readonly (readonly [Role, string])[] = [
+const HEADINGS: readonly (readonly [ColumnRole, string])[] = [
   ['last', 'last name, last, lname, surname, family name, name last, nachname, familienname'],
   [
     'last',
@@ -76,7 +76,7 @@ const HEADINGS: readonly (readonly [Role, string])[] = [
   ['canvasId', 'canvas user id, canvas id'],
 ];
 const KNOWN = new Map(
-  HEADINGS.flatMap(([role, all], rank) => all.split(', ').map((one) => [keyOf(one), { role, rank }] as const)),
+  HEADINGS.flatMap(([role, all], rank) => all.split(', ').map((one) => [headingKey(one), { role, rank }] as const)),
 );
 
 /** "StudentLast" and "STUDENT_LAST" are two words, too. */
@@ -112,10 +112,10 @@ const partNamed = (bare: string, whole: string): RegExp =>
 const LAST = partNamed('last', '(sur|family ?)names?|\\bl ?name');
 const FIRST = partNamed('fi?rst|given', '(fore|christian )names?|\\bf ?name');
 
-const isPart = (role: Role | undefined): boolean => role === 'first' || role === 'last';
+const isPart = (role: ColumnRole | undefined): boolean => role === 'first' || role === 'last';
 
 interface Meaning {
-  readonly role: Role;
+  readonly role: ColumnRole;
   /** Where several columns could have the role, the lowest rank wins. */
   readonly rank: number;
   /** The heading's unrecognised words, if `byWords` matched it. */
@@ -132,7 +132,7 @@ function byWords(heading: string): Meaning | null {
   const text = words.join(' ').replaceAll(OWN, ' ').replaceAll(/ +/g, ' ').trim();
   const [isLast, isFirst] = [LAST, FIRST].map((part) => text.search(part) !== -1);
   if (!isLast && !isFirst) {
-    const known = KNOWN.get(keyOf(text));
+    const known = KNOWN.get(headingKey(text));
     return known === undefined || known.role === 'id' ? null : { ...known, rank: known.rank + HEADINGS.length };
   }
   const rest = text.replaceAll(LAST, ' ').replaceAll(FIRST, ' ');
@@ -146,7 +146,7 @@ function byWords(heading: string): Meaning | null {
 function meaningOf(heading: string): Meaning | null {
   if (heading.length > 60 || /\S@|[:：]$/.test(heading)) return null;
   // "Student #" is a number, although "Student" is a name.
-  const exact = KNOWN.get(keyOf(heading.replace(/(\S) ?#$/, '$1 number')));
+  const exact = KNOWN.get(headingKey(heading.replace(/(\S) ?#$/, '$1 number')));
   if (exact !== undefined) return exact;
   const [part = '', aside = ''] = heading.split(/[/(（[]/);
   // "Surname (Parent)" is somebody else's, but "Name (as your teacher knows it)" is not.
@@ -156,7 +156,7 @@ function meaningOf(heading: string): Meaning | null {
   const [han = ''] = /^\p{Script=Han}+(?= ?[a-z])/iu.exec(heading) ?? [];
   const ending = isPersonal(part) ? spaced(part).replace(QUALIFIER, '') : '';
   const readings = [part, ending, ending.replace(QUALIFIER, ''), han.length > 1 ? han : ''];
-  const [loose] = readings.flatMap((one) => KNOWN.get(keyOf(one)) ?? []);
+  const [loose] = readings.flatMap((one) => KNOWN.get(headingKey(one)) ?? []);
   if (loose === undefined) return byWords(part) ?? worded;
   // "Student SIS ID" still outranks "Student ID", whereas "Full name (pinyin)" yields to any plain name.
   return { ...loose, rank: loose.rank + (loose.role === 'id' ? 0.5 : HEADINGS.length) };
@@ -188,14 +188,14 @@ export const isId = (cell: string): boolean =>
   (/^#?(?=.*\d{3})[\w/-]+$/.test(cell.normalize('NFKC')) && !/^\d+[/-]\w+[/-](\d\d?|\d{4})$/.test(cell));
 
 /** How many cells of this row are known headings. A row with an id or an address has none. */
-export function headingsIn(cells: Cells): number {
+export function countHeadings(cells: Cells): number {
   // With more unknown words it may be a title, such as "Sorted by surname".
   const count = meaningsOf(cells).filter((meaning) => meaning !== null && (meaning.unknown?.length ?? 0) < 2).length;
   return count === 1 && cells.some((cell) => isMail(cell) || /^\d{5,}$/.test(cell)) ? 0 : count;
 }
 
 const filled = (cells: Cells): Cells => cells.filter((cell) => cell !== '');
-export const columnOf = (rows: readonly Cells[], i: number): Cells => filled(rows.map((row) => row[i] ?? ''));
+export const filledCellsIn = (rows: readonly Cells[], i: number): Cells => filled(rows.map((row) => row[i] ?? ''));
 export const mostly = <One>(all: readonly One[], is: (one: One) => boolean): boolean =>
   all.filter(is).length > all.length / 2;
 
@@ -203,10 +203,10 @@ export const mostly = <One>(all: readonly One[], is: (one: One) => boolean): boo
 const LONGEST_PREAMBLE = 30;
 
 /** The index of the heading row, or -1 if there is none. */
-export function findHeadings(rows: readonly Cells[]): number {
+export function findHeadingRow(rows: readonly Cells[]): number {
   const top = rows.slice(0, LONGEST_PREAMBLE);
   const scores = top.map((cells, i) => {
-    const count = headingsIn(cells);
+    const count = countHeadings(cells);
     // A cell such as "Student" that repeats in adjacent rows is data, not a heading.
     const repeats = (cell: string, at: number): boolean => cell === rows[i + 1]?.[at] || cell === rows[i - 1]?.[at];
     if (count === 0 || (count === 1 && cells.some((cell, at) => meaningOf(cell) !== null && repeats(cell, at))))
@@ -224,7 +224,7 @@ export function findHeadings(rows: readonly Cells[]): number {
   const first = top.findIndex((cells) => filled(cells).length > 1);
   const [head = [], ...body] = first === -1 ? [] : rows.slice(first);
   const isAbove = (cell: string, i: number): boolean =>
-    isWords(cell) && mostly(columnOf(body, i), (one) => isId(one) || isMail(one));
+    isWords(cell) && mostly(filledCellsIn(body, i), (one) => isId(one) || isMail(one));
   return head.some(isAbove) && !head.some((cell) => isId(cell) || isMail(cell)) ? first : -1;
 }
 
@@ -240,7 +240,7 @@ interface Column {
   readonly meaning: Meaning | null;
   /** The cells that are not empty. */
   readonly cells: Cells;
-  role: Role;
+  role: ColumnRole;
 }
 
 const contains = (whole: Column, part: Column): boolean =>
@@ -255,43 +255,43 @@ function mayHoldNames({ role, heading, cells }: Omit<Column, 'meaning'>): boolea
 }
 
 /** Whether the column of names seems to have only a part of each: they are single words, and a heading or a spare column suggests more. */
-export function hasHalfNames(head: Cells | null, body: readonly Cells[], roles: readonly Role[]): boolean {
-  const columns = roles.map((role, i) => ({ role, heading: head?.[i] ?? '', cells: columnOf(body, i) }));
+export function hasHalfNames(head: Cells | null, body: readonly Cells[], roles: readonly ColumnRole[]): boolean {
+  const columns = roles.map((role, i) => ({ role, heading: head?.[i] ?? '', cells: filledCellsIn(body, i) }));
   const name = columns.find(({ role }) => role === 'name');
   if (name === undefined || !mostly(name.cells, (cell) => isWords(cell) && !isFullName(cell))) return false;
   return isPart(byWords(name.heading)?.role) || columns.some(mayHoldNames);
 }
 
 /** `head` is null if the roster has no headings. `isSheet`: the cells come from a spreadsheet. */
-export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: boolean): readonly Role[] {
+export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: boolean): readonly ColumnRole[] {
   const width = Math.max(head?.length ?? 0, ...body.map((cells) => cells.length));
   const meanings = meaningsOf(head ?? []);
   const columns = Array.from({ length: width }, (_, i): Column => {
     const heading = head?.[i] ?? '';
-    const [meaning, cells] = [meanings[i] ?? null, columnOf(body, i)];
+    const [meaning, cells] = [meanings[i] ?? null, filledCellsIn(body, i)];
     const isMisread = meaning !== null && HEADINGS[Math.floor(meaning.rank)]?.[1] === SHORT_IDS && !mostly(cells, isId);
     const other = /uid/i.test(heading) ? ({ role: 'username', rank: 3 * HEADINGS.length } as const) : null;
     return { heading, meaning: isMisread ? other : meaning, cells, role: 'none' };
   });
-  const withRole = (wanted: Role): Column | undefined => columns.find(({ role }) => role === wanted);
+  const withRole = (wanted: ColumnRole): Column | undefined => columns.find(({ role }) => role === wanted);
   // Unassigned columns whose cells mostly pass `is` and whose headings don't rule them out. Headings that match `hint` come first.
   const free = (is: (cell: string) => boolean, hint: RegExp, mayHead = isPersonal): readonly Column[] =>
     columns
       .filter(({ role, heading, cells }) => role === 'none' && mayHead(heading) && mostly(cells, is))
       .sort((a, b) => Number(hint.test(spaced(b.heading))) - Number(hint.test(spaced(a.heading))));
-  const give = (role: Role, column: Column | undefined): void => {
+  const give = (role: ColumnRole, column: Column | undefined): void => {
     if (column !== undefined && withRole(role) === undefined) column.role = role;
   };
 
   // Canvas's own ID is useless elsewhere, so it is kept apart from the school's. Its import expects it back.
-  const keys = columns.map(({ heading }) => keyOf(heading));
+  const keys = columns.map(({ heading }) => headingKey(heading));
   const ofCanvas =
     keys.includes('sisloginid') ||
     (keys.includes('id') && keys.includes('sisuserid')) ||
     (keys.join().includes('student,id,') && keys.includes('section'));
   if (ofCanvas) give('canvasId', columns[keys.indexOf('id')]);
   if (keys.includes('studentsisid')) give('canvasId', columns[keys.indexOf('studentid')]);
-  for (const heading of SECTION_HEADINGS) give('section', columns[keys.indexOf(keyOf(heading))]);
+  for (const heading of SECTION_HEADINGS) give('section', columns[keys.indexOf(headingKey(heading))]);
   const rank = ({ meaning, cells }: Column): number => (cells.length === 0 ? 1000 : (meaning?.rank ?? 0));
   for (const column of columns.toSorted((a, b) => rank(a) - rank(b))) {
     const { heading, meaning, cells } = column;
@@ -376,30 +376,34 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
   return columns.map(({ role }) => role);
 }
 
-const IDENTIFYING: readonly Role[] = ['id', 'email', 'username', 'canvasId'];
+const IDENTIFYING: readonly ColumnRole[] = ['id', 'email', 'username', 'canvasId'];
 /** The headings under which Moodle and Canvas expect their identifiers back. */
-const LMS_HEADINGS = ['ID number', 'Email address', 'Username', 'SIS User ID', 'SIS Login ID'].map(keyOf);
+const LMS_HEADINGS = ['ID number', 'Email address', 'Username', 'SIS User ID', 'SIS Login ID'].map(headingKey);
 
 /** The roles to show, and the column to read for each role, or -1. */
 export interface Layout {
-  readonly roles: readonly Role[];
-  readonly columnFor: (role: Role) => number;
+  readonly roles: readonly ColumnRole[];
+  readonly columnFor: (role: ColumnRole) => number;
 }
 
 /**
  * Applies the roles that the user chose to the guessed ones. An identifier from Moodle or Canvas that is given a similar
  * role also keeps its own, because an import would not find the student by it under another heading.
  */
-export function layoutOf(head: Cells | null, guessed: readonly Role[], chosen: ReadonlyMap<number, Role>): Layout {
+export function layoutOf(
+  head: Cells | null,
+  guessed: readonly ColumnRole[],
+  chosen: ReadonlyMap<number, ColumnRole>,
+): Layout {
   // A role chosen for one column is not guessed for another, except for statuses. Canvas's numbers can only come from its own column.
-  const isTaken = (role: Role): boolean =>
+  const isTaken = (role: ColumnRole): boolean =>
     role !== 'canvasId' && role !== 'status' && [...chosen.values()].includes(role);
   const roles = guessed.map((role, i) => chosen.get(i) ?? (isTaken(role) ? 'none' : role));
-  const columnFor = (role: Role): number => {
+  const columnFor = (role: ColumnRole): number => {
     const own = guessed.indexOf(role);
     const ownRole = roles[own] ?? 'none';
     if (role === 'canvasId' && ownRole !== 'none') return own;
-    const isKept = IDENTIFYING.includes(ownRole) && LMS_HEADINGS.includes(keyOf(head?.[own] ?? ''));
+    const isKept = IDENTIFYING.includes(ownRole) && LMS_HEADINGS.includes(headingKey(head?.[own] ?? ''));
     return isKept && !roles.includes(role) ? own : roles.indexOf(role);
   };
   return { roles, columnFor };

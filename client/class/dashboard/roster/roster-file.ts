@@ -3,13 +3,13 @@ import { sizeFault } from '../../../../shared/files/text-file.ts';
 import { decodeText, guessEncoding, type Encoding } from './roster-encoding.ts';
 import {
   checkedSheet,
-  MOST_CELLS,
-  MOST_LINES,
+  MAX_SHEET_CELLS,
+  MAX_SHEET_LINES,
   SheetWriter,
-  TooLarge,
+  SheetTooLargeError,
   type RosterRefusal,
   type Sheet,
-  type Format,
+  type UnsupportedFormat,
 } from './roster-table.ts';
 
 /** `encoding` is null for a workbook. At least one sheet can be used, and only a refused one is empty. */
@@ -37,16 +37,16 @@ export async function openRoster(file: Blob, chosen?: Encoding): Promise<RosterF
   const encoding = chosen ?? guessed;
   const text = decodeText(bytes, encoding);
   const isPage = /^\s*<[!?a-z]/i.test(text) && /<(html|table)\b/i.test(text);
-  if (isPage && text.split(/<tr\b/i, MOST_LINES + 1).length > MOST_LINES) return { refused: 'too-long' };
+  if (isPage && text.split(/<tr\b/i, MAX_SHEET_LINES + 1).length > MAX_SHEET_LINES) return { refused: 'too-long' };
   try {
     return opened(isPage ? tablesIn(text) : [checkedSheet('', text)], encoding);
   } catch (error) {
-    if (error instanceof TooLarge) return { refused: 'unpacks-too-large' };
+    if (error instanceof SheetTooLargeError) return { refused: 'unpacks-too-large' };
     throw error;
   }
 }
 
-const TEXT_FORMATS: readonly (readonly [Format, RegExp])[] = [
+const TEXT_FORMATS: readonly (readonly [UnsupportedFormat, RegExp])[] = [
   ['RTF', /^\{\\rtf/],
   ['JSON', /^\s*(\{\s*"|\[\s*["[{])/],
   ['XML', /^\s*<\?xml(?![^]*<html)/i],
@@ -87,7 +87,7 @@ function tablesIn(html: string): readonly Sheet[] {
         const end = column + Math.min(span('colspan'), WIDEST_SPAN);
         for (; column < end; column += 1) freeFrom[column] = at + span('rowspan');
         // Empty merged cells cost time too.
-        if (covered + column > MOST_CELLS) throw new TooLarge();
+        if (covered + column > MAX_SHEET_CELLS) throw new SheetTooLargeError();
       }
       covered += column;
     }

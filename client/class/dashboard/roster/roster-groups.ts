@@ -24,9 +24,9 @@ export interface GroupChoices {
   readonly picks: ReadonlyMap<string, Section | null>;
 }
 
-export const NO_CHOICES: GroupChoices = { ticks: new Map(), picks: new Map() };
+export const NO_GROUP_CHOICES: GroupChoices = { ticks: new Map(), picks: new Map() };
 
-export interface Group {
+export interface RosterGroup {
   readonly name: string;
   readonly students: number;
   readonly isTicked: boolean;
@@ -34,7 +34,7 @@ export interface Group {
   readonly isCompound: boolean;
 }
 
-export interface Member {
+export interface GroupMember {
   readonly key: string;
   readonly entry: RosterEntry;
   readonly cells: Cells;
@@ -45,8 +45,8 @@ export interface Member {
 }
 
 export interface Grouping {
-  readonly groups: readonly Group[];
-  readonly members: readonly Member[];
+  readonly groups: readonly RosterGroup[];
+  readonly members: readonly GroupMember[];
   /** Nothing is ticked, and the instructor has yet to say that no group meets. */
   readonly needsTicks: boolean;
   /** The entries to upload. Null while a choice is missing. */
@@ -73,7 +73,7 @@ function partsIn(cell: string): readonly (readonly [start: number, end: number])
 }
 
 /** False if some of the cell's groups can't be offered. */
-export function isReadable(cell: string): boolean {
+export function areGroupsReadable(cell: string): boolean {
   const parts = partsIn(cell);
   return (
     !isCut(cell) &&
@@ -143,7 +143,7 @@ export function groupingOf(
   const isTicked = (name: string): boolean => ticks.get(name) ?? (isSection(name) || fresh.has(name));
 
   const stored = new Map(roster.map((entry) => [fingerprint(entry), sectionIn(entry)]));
-  const members = students.map((entry, i): Member => {
+  const members = students.map((entry, i): GroupMember => {
     const cells = groupCells[i] ?? [];
     const options = inOrder(namesOf(cells, isTicked).filter(isTicked));
     const key = fingerprint(entry) + JSON.stringify(options);
@@ -162,7 +162,7 @@ export function groupingOf(
   return { groups, members, needsTicks, students: isOpen ? null : members.map(entryOf) };
 }
 
-function entryOf({ entry, cells, section = null }: Member): RosterEntry {
+function entryOf({ entry, cells, section = null }: GroupMember): RosterEntry {
   if (cells.length === 0) return entry;
   // If the list of groups was too long to store, the chosen section is stored in its place.
   return section === null ? { ...entry, meetsWith: null } : withMeetsWith({ section, ...entry }, section);

@@ -5,9 +5,9 @@ import { nameKey } from '../../../../shared/engine/room/names.ts';
 import { isMail, isWords, type Cells } from './roster-columns.ts';
 
 /** The fields that identify a student, strongest first. */
-export const FIELDS = ['id', 'canvasId', 'email', 'username'] as const;
+export const IDENTIFIER_FIELDS = ['id', 'canvasId', 'email', 'username'] as const;
 
-export const isIdentified = (entry: RosterEntry): boolean => FIELDS.some((field) => entry[field]);
+export const isIdentified = (entry: RosterEntry): boolean => IDENTIFIER_FIELDS.some((field) => entry[field]);
 
 interface Listed {
   readonly entry: RosterEntry;
@@ -15,7 +15,8 @@ interface Listed {
 
 /** `byName`: rows without any identifier are one student if they have the same name. `unclear` rows fit several students. */
 export function rowsByStudent<Row extends Listed>(rows: readonly Row[], byName: boolean) {
-  const rank = ({ entry }: Row): string => FIELDS.map((field) => (entry[field] ? 0 : 1)).join('') + fingerprint(entry);
+  const rank = ({ entry }: Row): string =>
+    IDENTIFIER_FIELDS.map((field) => (entry[field] ? 0 : 1)).join('') + fingerprint(entry);
   const isSame = ({ entry: a }: Row, { entry: b }: Row): boolean =>
     sameStudent(a, b) || (byName && !isIdentified(a) && !isIdentified(b));
   const unclear: Row[] = [];
@@ -32,8 +33,8 @@ export function rowsByStudent<Row extends Listed>(rows: readonly Row[], byName: 
 }
 
 /** Merges one student's rows into one entry, leaving out any identifier on which they disagree. */
-export function jointEntry(rows: readonly [Listed, ...Listed[]]): Listed & { readonly isDisputed: boolean } {
-  const values = FIELDS.map((field) => rows.flatMap(({ entry }) => entry[field] ?? []));
+export function mergeStudentRows(rows: readonly [Listed, ...Listed[]]): Listed & { readonly isDisputed: boolean } {
+  const values = IDENTIFIER_FIELDS.map((field) => rows.flatMap(({ entry }) => entry[field] ?? []));
   const differ = (all: readonly string[]): boolean => new Set(all.map(identifierKey)).size > 1;
   const [id = null, canvasId, email = null, username = null] = values.map((all) => (differ(all) ? undefined : all[0]));
   const capitalised = rows.find(({ entry }) => /\p{Lu}\p{Ll}/u.test(entry.name));

@@ -1,10 +1,10 @@
 /** Reads what a roster says about each student's enrolment, in the words of learning platforms and registrars. */
-import { keyOf, mostly, type Cells } from './roster-columns.ts';
+import { headingKey, mostly, type Cells } from './roster-columns.ts';
 
 type Standing = 'enrolled' | 'left' | 'unknown';
 
 /** A reason to ask whether a row belongs on the roster. */
-export interface Flag {
+export interface StatusFlag {
   /** The heading and the cell, as in "Status: Dropped". */
   readonly label: string;
   readonly standing: Exclude<Standing, 'enrolled'>;
@@ -61,7 +61,7 @@ function saysMore(words: string, status: RegExp): boolean {
 
 /** `isStatus`: the heading or the instructor says that this cell is about enrolment. */
 function standingOf(heading: string, cell: string, isStatus: boolean): Standing {
-  const [key, words] = [keyOf(heading), wordsOf(cell)];
+  const [key, words] = [headingKey(heading), wordsOf(cell)];
   if (LEFT_HEADING.test(key) && (words === '' || NO.test(words))) return 'enrolled';
   if (LEFT_HEADING.test(key) && (YES.test(words) || /[1-9]/.test(words))) return 'left';
   if (ENROLLED_CODE.test(words) || (ENROLLED_HEADING.test(key) && YES.test(words))) return 'enrolled';
@@ -79,8 +79,8 @@ function standingOf(heading: string, cell: string, isStatus: boolean): Standing 
 
 export function isStatusHeading(heading: string): boolean {
   const [part = ''] = heading.split(/[/(（]/);
-  const isNamed = [heading, part].some((one) => STATUS_HEADING.test(keyOf(one))) && !WORK_HEADING.test(heading);
-  return isNamed || [ENROLLED_HEADING, LEFT_HEADING].some((pattern) => pattern.test(keyOf(heading)));
+  const isNamed = [heading, part].some((one) => STATUS_HEADING.test(headingKey(one))) && !WORK_HEADING.test(heading);
+  return isNamed || [ENROLLED_HEADING, LEFT_HEADING].some((pattern) => pattern.test(headingKey(heading)));
 }
 
 /** Whether a remark, such as a note beside a name, may say that the student has left. */
@@ -91,7 +91,7 @@ const isBareStatus = (cell: string): boolean => [ENROLLED, LEFT, ENDED].some((on
 /** `cells` are those that aren't empty. */
 export function isStatusColumn(heading: string, cells: Cells): boolean {
   // "Enrolled" can also head the dates of enrolment.
-  if (ENROLLED_HEADING.test(keyOf(heading)) && mostly(cells, (cell) => /\d\d/.test(cell))) return false;
+  if (ENROLLED_HEADING.test(headingKey(heading)) && mostly(cells, (cell) => /\d\d/.test(cell))) return false;
   const isCoded = /status/i.test(heading) && mostly(cells, (cell) => ENROLLED_CODE.test(wordsOf(cell)));
   return isStatusHeading(heading) || (isCoded && !WORK_HEADING.test(heading)) || mostly(cells, isBareStatus);
 }
@@ -100,7 +100,7 @@ export function isStatusColumn(heading: string, cells: Cells): boolean {
  * Returns a function that flags the cells of one column. `all` includes the empty cells, which are flagged only if most
  * rows say "enrolled". In a column of remarks, only a mention of leaving is flagged.
  */
-export function flagsIn(heading: string, all: Cells, isChosen: boolean): (cell: string) => Flag | null {
+export function statusFlaggerFor(heading: string, all: Cells, isChosen: boolean): (cell: string) => StatusFlag | null {
   const isRemarks = !isChosen && !isStatusColumn(heading, all.filter(Boolean));
   const isStatus = isChosen || heading === '' || [heading, heading.replace(BROADER, '')].some(isStatusHeading);
   const isExpected = mostly(all, (cell) => cell !== '' && standingOf(heading, cell, isStatus) === 'enrolled');

@@ -2,7 +2,7 @@
 import Papa from 'papaparse';
 import { sizeFault } from '../../../../shared/files/text-file.ts';
 import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
-import { headingsIn, isCjk, isId, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
+import { countHeadings, isCjk, isId, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
 import { isStatusColumn, isStatusHeading } from './roster-status.ts';
 
 export interface Sheet {
@@ -18,7 +18,7 @@ export interface Sheet {
 type Oversize = 'too-large' | 'too-long' | 'too-wide';
 
 /** Formats that are recognised but not read. They have the same names in every language. */
-export type Format =
+export type UnsupportedFormat =
   | 'Excel 97–2003 (.xls)'
   | 'Excel (.xlsb)'
   | 'OpenDocument (.ods)'
@@ -32,10 +32,10 @@ export type Format =
   | 'ZIP';
 
 export type RosterRefusal =
-  | { readonly refused: 'format'; readonly format: Format }
+  | { readonly refused: 'format'; readonly format: UnsupportedFormat }
   | { readonly refused: Oversize | 'unpacks-too-large' | 'encrypted' | 'damaged' | 'binary' | 'empty' | 'unread' };
 
-export interface Row {
+export interface SheetRow {
   /** The line of the text or the row of the sheet, from 1. */
   readonly line: number;
   readonly cells: Cells;
@@ -45,13 +45,13 @@ export interface Row {
 const MOST_COLUMNS = 500;
 
 /** Leaves room for titles, repeated headings and duplicates. */
-export const MOST_ROWS = 5 * MOST_NAMES;
+export const MAX_SHEET_ROWS = 5 * MOST_NAMES;
 /** Has room for a list of a student's groups. The patterns that read a cell would be slow on a very long one. */
 export const LONGEST_CELL = 1000;
 
 /** Includes empty lines, and the line breaks within quoted cells. */
-export const MOST_LINES = 10 * MOST_ROWS;
-export const LONGEST_LINE = 100_000;
+export const MAX_SHEET_LINES = 10 * MAX_SHEET_ROWS;
+export const MAX_SHEET_LINE_LENGTH = 100_000;
 const LINE_BREAK = /\r\n?|[\n\v\u0085\u2028\u2029]/g;
 
 /** Every text passes this check before it is parsed or shown, because a browser takes minutes to lay out a huge one. */
@@ -59,10 +59,12 @@ export function checkedSheet(name: string, whole: string): Sheet {
   const refuse = (refused: Oversize): Sheet => ({ name, text: '', refused });
   if (sizeFault('roster', whole.length) !== null) return refuse('too-large');
   const text = withoutEmptyEnd(whole);
-  const lines = text.split(LINE_BREAK, MOST_LINES + 1);
-  if (lines.length > MOST_LINES) return refuse('too-long');
-  if (lines.some(({ length }) => length > LONGEST_LINE)) return refuse('too-wide');
-  return lines.length > MOST_ROWS && splitText(text).length > MOST_ROWS ? refuse('too-long') : { name, text };
+  const lines = text.split(LINE_BREAK, MAX_SHEET_LINES + 1);
+  if (lines.length > MAX_SHEET_LINES) return refuse('too-long');
+  if (lines.some(({ length }) => length > MAX_SHEET_LINE_LENGTH)) return refuse('too-wide');
+  return lines.length > MAX_SHEET_ROWS && splitIntoRows(text).length > MAX_SHEET_ROWS
+    ? refuse('too-long')
+    : { name, text };
 }
 
 /** Where these lines, counted from 1, are after an edit. One that was deleted or replaced with others is left out. */
@@ -82,14 +84,14 @@ export function linesAfterEdit(lines: readonly number[], before: string, after: 
 function withoutEmptyEnd(text: string): string {
   let end = text.length;
   while (end > 0 && ',;"\t\r\n '.includes(text.charAt(end - 1))) end -= 1;
-  const [rest = '', ...empty] = text.slice(end).split(LINE_BREAK, MOST_ROWS);
-  return empty.length + 1 < MOST_ROWS ? text : text.slice(0, end) + rest;
+  const [rest = '', ...empty] = text.slice(end).split(LINE_BREAK, MAX_SHEET_ROWS);
+  return empty.length + 1 < MAX_SHEET_ROWS ? text : text.slice(0, end) + rest;
 }
 
 /** Skips empty rows, because a sheet can have a million of them, and stops as soon as the row limit is exceeded. */
-function rowsOf<Line>(lines: readonly Line[], cellsOf: (line: Line) => Cells): readonly Row[] {
-  const rows: Row[] = [];
-  for (let i = 0; i < lines.length && rows.length <= MOST_ROWS; i += 1) {
+function rowsOf<Line>(lines: readonly Line[], cellsOf: (line: Line) => Cells): readonly SheetRow[] {
+  const rows: SheetRow[] = [];
+  for (let i = 0; i < lines.length && rows.length <= MAX_SHEET_ROWS; i += 1) {
     const cells = cellsOf(lines[i] as Line).slice(0, MOST_COLUMNS);
     if (cells.some((cell) => cell.trim() !== '')) rows.push({ line: i + 1, cells: cells.map(tidyCell) });
   }
@@ -97,10 +99,10 @@ function rowsOf<Line>(lines: readonly Line[], cellsOf: (line: Line) => Cells): r
 }
 
 /** The limit for all sheets of a file together. It counts the empty cells before the last row and column in use. */
-export const MOST_CELLS = 2_000_000;
+export const MAX_SHEET_CELLS = 2_000_000;
 
 /** Thrown when a small file expands to more cells or text than any roster has. */
-export class TooLarge extends Error {}
+export class SheetTooLargeError extends Error {}
 
 class TooManyRows extends Error {}
 
@@ -119,16 +121,16 @@ export class SheetWriter {
     if (!Number.isInteger(row) || row < 0) throw new RangeError('A cell has no row.');
     // Many cells can share one long text, so this is checked before any work on it.
     this.#characters += content.length;
-    if (sizeFault('roster', this.#characters) !== null) throw new TooLarge();
+    if (sizeFault('roster', this.#characters) !== null) throw new SheetTooLargeError();
     const text = content.replaceAll(/\s+/g, ' ').trim().slice(0, LONGEST_CELL);
     if (text === '') return;
     [this.#height, this.#width] = [Math.max(this.#height, row + 1), Math.max(this.#width, column + 1)];
-    if (this.#cells + this.#height * this.#width > MOST_CELLS) throw new TooLarge();
+    if (this.#cells + this.#height * this.#width > MAX_SHEET_CELLS) throw new SheetTooLargeError();
     const cells = this.#rows.get(row) ?? [];
     while (cells.length < column) cells.push('');
     cells[column] = text;
     this.#rows.set(row, cells);
-    if (this.#rows.size > MOST_ROWS) throw new TooManyRows();
+    if (this.#rows.size > MAX_SHEET_ROWS) throw new TooManyRows();
   }
 
   hide(row: number): void {
@@ -177,7 +179,7 @@ const SEPARATORS = ['\t', ';', '|', ',', '，', '；', '、'];
 const SAMPLE = 100;
 const LONGEST_SAMPLE = 50_000;
 
-export function splitText(raw: string): readonly Row[] {
+export function splitIntoRows(raw: string): readonly SheetRow[] {
   // Line endings may be mixed, if text was pasted below an export.
   const whole = raw.replace(/^\uFEFF/, '').replaceAll(LINE_BREAK, '\n');
   // Excel's hint about the separator. It becomes an empty line, so that the other lines keep their numbers.
@@ -200,7 +202,7 @@ export function splitText(raw: string): readonly Row[] {
 /** A line copied from an email program: "Lee, Bo" <bo@x.edu>; Ann Smith <ann@x.edu>. */
 const RECIPIENTS = /^[^\d\t<]+<\S+@.*>[;, ]*$/;
 
-function recipientsIn(lines: readonly string[]): readonly Row[] {
+function recipientsIn(lines: readonly string[]): readonly SheetRow[] {
   return lines.flatMap((text, i) =>
     (text.match(/[^;, ][^>]*>/g) ?? []).map((one) => ({ line: i + 1, cells: [tidyCell(one)] })),
   );
@@ -210,7 +212,7 @@ function recipientsIn(lines: readonly string[]): readonly Row[] {
 function separatorOf(lines: readonly string[]): string | null {
   const present = SEPARATORS.filter((one) => lines.some((line) => line.includes(one)));
   const known = (cells: Cells): number =>
-    headingsIn(cells) + Number(cells.some((cell) => isSectionHeading(cell) || isStatusHeading(cell)));
+    countHeadings(cells) + Number(cells.some((cell) => isSectionHeading(cell) || isStatusHeading(cell)));
   const headings = present.map((one) => Math.max(...lines.map((line) => known(line.split(one, MOST_COLUMNS)))));
   const most = Math.max(...headings);
   if (most > 1) return present[headings.indexOf(most)] ?? null;
@@ -248,7 +250,7 @@ function splitAtSpaces(whole: string): Cells {
   const headings = line.trim().match(/(?:(?:student|first|last|full) )?\S+(?: (?:number|address))?/gi) ?? [];
   const parts = words.some((word) => isId(word) || isMail(word)) || /^\d+\s/.test(line);
   if (words.length > 2 && words.every((word) => word.length > 1 && isCjk(word))) return words;
-  if (!parts) return headingsIn(headings) > 1 ? headings : [line];
+  if (!parts) return countHeadings(headings) > 1 ? headings : [line];
   // Consecutive words form one cell.
   const cells: string[] = [];
   for (const word of words) {
@@ -261,9 +263,9 @@ function splitAtSpaces(whole: string): Cells {
 }
 
 /** A single line of three or more names, or of addresses, is a list of students. */
-function listed(rows: readonly Row[]): readonly Row[] {
+function listed(rows: readonly SheetRow[]): readonly SheetRow[] {
   const [only] = rows;
-  if (only === undefined || rows.length > 1 || headingsIn(only.cells) > 0) return rows;
+  if (only === undefined || rows.length > 1 || countHeadings(only.cells) > 0) return rows;
   const cells = only.cells.filter((cell) => cell !== '');
   const isList = (cells.length > 2 && cells.every(isWords)) || cells.every((cell) => cell.includes('@'));
   return isList ? cells.map((cell) => ({ line: only.line, cells: [cell] })) : rows;

@@ -5,7 +5,7 @@
 import { unzipSync } from 'fflate';
 import { Parser } from 'saxen';
 import { sizeFault, unicodeOf } from '../../../../shared/files/text-file.ts';
-import { SheetWriter, TooLarge, type RosterRefusal, type Sheet } from './roster-table.ts';
+import { SheetWriter, SheetTooLargeError, type RosterRefusal, type Sheet } from './roster-table.ts';
 
 /** The files of the archive by their paths, in lower case and without a leading slash. */
 type Parts = ReadonlyMap<string, Uint8Array>;
@@ -25,13 +25,13 @@ export function readWorkbook(bytes: Uint8Array): readonly Sheet[] | RosterRefusa
     });
     const other = otherFormat(names);
     if (other !== null) return other;
-    if (sizeFault('unpackedRoster', size) !== null) throw new TooLarge();
+    if (sizeFault('unpackedRoster', size) !== null) throw new SheetTooLargeError();
     const parts = new Map(Object.entries(unpacked).map(([name, part]) => [pathOf('', name), part]));
     const book =
       [...linksOf(parts, '').values()].find(({ type }) => type === 'officeDocument')?.path ?? 'xl/workbook.xml';
     return sheetsOf(parts, book) ?? { refused: 'format', format: 'ZIP' };
   } catch (error) {
-    return { refused: error instanceof TooLarge ? 'unpacks-too-large' : 'damaged' };
+    return { refused: error instanceof SheetTooLargeError ? 'unpacks-too-large' : 'damaged' };
   }
 }
 

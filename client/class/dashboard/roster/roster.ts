@@ -10,11 +10,11 @@ import { LONGEST_SECTION } from '../../../../shared/class/model/sections.ts';
 import { LONGEST_NAME, MOST_NAMES, nameKey, tidyName, tidyText } from '../../../../shared/engine/room/names.ts';
 import { familyName } from '../../model/by-name.ts';
 import {
-  columnOf,
-  findHeadings,
+  filledCellsIn,
+  findHeadingRow,
   guessRoles,
   hasHalfNames,
-  headingsIn,
+  countHeadings,
   isCjk,
   isId,
   isMail,
@@ -23,12 +23,12 @@ import {
   mostly,
   type Cells,
   type Layout,
-  type Role,
+  type ColumnRole,
 } from './roster-columns.ts';
-import { isReadable } from './roster-groups.ts';
-import { FIELDS, isIdentified, jointEntry, rowsByStudent, withoutRepeats } from './roster-repeats.ts';
-import { flagsIn, isStatusColumn, mentionsLeaving, type Flag } from './roster-status.ts';
-import { MOST_ROWS, splitText, type Row, type Sheet } from './roster-table.ts';
+import { areGroupsReadable } from './roster-groups.ts';
+import { IDENTIFIER_FIELDS, isIdentified, mergeStudentRows, rowsByStudent, withoutRepeats } from './roster-repeats.ts';
+import { statusFlaggerFor, isStatusColumn, mentionsLeaving, type StatusFlag } from './roster-status.ts';
+import { MAX_SHEET_ROWS, splitIntoRows, type SheetRow, type Sheet } from './roster-table.ts';
 
 /** Why a row was skipped. */
 type Skip = 'blank' | 'no-student' | 'test-student' | 'nameless' | 'unreadable' | 'too-long' | 'duplicate' | 'unclear';
@@ -66,7 +66,7 @@ export interface FlaggedRows {
 /** Parsing options: the user's choices, and facts that aren't in the text itself. */
 export interface RosterOptions {
   /** The roles that the user chose, by column. The other roles are guessed. */
-  readonly chosen?: ReadonlyMap<number, Role>;
+  readonly chosen?: ReadonlyMap<number, ColumnRole>;
   /** See `rowsByStudent`. */
   readonly byName?: boolean;
   /** The lines that the workbook hides. */
@@ -87,7 +87,7 @@ export interface Roster {
   readonly doubts: readonly RosterRemark<Doubt>[];
   /** True if there are more students than a roster can have. */
   readonly tooMany: boolean;
-  readonly roles: readonly Role[];
+  readonly roles: readonly ColumnRole[];
   /** The column headings; null if there are none. */
   readonly head: Cells | null;
   /** The rows of the first students. */
@@ -99,10 +99,10 @@ const ROWS_SHOWN = 3;
 const SHEETS_COMPARED = 20;
 
 export function parseRoster(text: string, options: RosterOptions = {}): Roster {
-  const { chosen = new Map<number, Role>(), byName = false } = options;
-  const whole = splitText(text);
-  const all = whole.slice(0, MOST_ROWS);
-  const at = findHeadings(all.map(({ cells }) => cells));
+  const { chosen = new Map<number, ColumnRole>(), byName = false } = options;
+  const whole = splitIntoRows(text);
+  const all = whole.slice(0, MAX_SHEET_ROWS);
+  const at = findHeadingRow(all.map(({ cells }) => cells));
   const [head, body] = stacked(all[at]?.cells ?? null, all.slice(at + 1));
   // Notes and totals would mislead the guess.
   const typical = body.map(({ cells }) => cells).filter((cells) => !isSummary(cells.find((cell) => cell !== '') ?? ''));
@@ -111,7 +111,7 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
   const readers = roles.map((role, i) => {
     if (role !== 'status') return null;
     const [heading, cells] = [head?.[i] ?? '', typical.map((row) => row[i] ?? '')];
-    return flagsIn(heading, cells, chosen.has(i));
+    return statusFlaggerFor(heading, cells, chosen.has(i));
   });
   const { listed, skipped } = screened(
     body.map((row) => flaggedLine(row, layout, readers)),
@@ -134,10 +134,10 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
     students: kept.map(({ entry }) => entry),
     groupCells: kept.map(({ groupCells }) => groupCells),
     flagged,
-    leftOut: rowsByStudent([...out], byName).students.map((rows) => jointEntry(rows).entry),
+    leftOut: rowsByStudent([...out], byName).students.map((rows) => mergeStudentRows(rows).entry),
     remarks: [...titles, ...skipped, ...remarks, ...gapsIn(body)].toSorted((a, b) => a.line - b.line),
     doubts: [...halves, ...doubts],
-    tooMany: kept.length > MOST_NAMES || whole.length > MOST_ROWS,
+    tooMany: kept.length > MOST_NAMES || whole.length > MAX_SHEET_ROWS,
     roles,
     head: head && roles.map((_, i) => head[i] ?? ''),
     rows: kept.slice(0, ROWS_SHOWN).map(({ cells }) => cells),
@@ -154,23 +154,23 @@ export function likeliestSheet(sheets: readonly Sheet[]): number {
   if (sheets.length === 1) return 0;
   const scores = sheets.slice(0, SHEETS_COMPARED).map(({ text, refused }) => {
     // Rank a refused sheet highly, so that a cover sheet doesn't hide the refusal of the real list.
-    if (refused !== undefined) return MOST_ROWS;
+    if (refused !== undefined) return MAX_SHEET_ROWS;
     const { head, students, leftOut } = parseRoster(text);
-    return students.length + leftOut.length + (headingsIn(head ?? []) > 1 ? MOST_ROWS : 0);
+    return students.length + leftOut.length + (countHeadings(head ?? []) > 1 ? MAX_SHEET_ROWS : 0);
   });
   return scores.indexOf(Math.max(...scores));
 }
 
 /** Statuses are found first, or they could be taken for names. Any spare column that mentions leaving is one too. */
-function rolesWithStatuses(head: Cells | null, grid: readonly Cells[], isSheet: boolean): readonly Role[] {
+function rolesWithStatuses(head: Cells | null, grid: readonly Cells[], isSheet: boolean): readonly ColumnRole[] {
   const width = Math.max(0, ...grid.map(({ length }) => length));
   const isStatus = Array.from({ length: width }, (_, i) => {
     const heading = head?.[i] ?? '';
-    return width > 1 && headingsIn([heading]) === 0 && isStatusColumn(heading, columnOf(grid, i));
+    return width > 1 && countHeadings([heading]) === 0 && isStatusColumn(heading, filledCellsIn(grid, i));
   });
   const rest = grid.map((cells) => cells.map((cell, i) => (isStatus[i] ? '' : cell)));
   return guessRoles(head, head === null ? withoutRepeats(rest) : rest, isSheet).map((role, i) =>
-    role === 'none' && (isStatus[i] || columnOf(grid, i).some(mentionsLeaving)) ? 'status' : role,
+    role === 'none' && (isStatus[i] || filledCellsIn(grid, i).some(mentionsLeaving)) ? 'status' : role,
   );
 }
 
@@ -184,7 +184,7 @@ const remark = <What>(line: number, what: What, name: string, first = line): Ros
 const textOf = (cells: Cells): string => cells.filter((cell) => cell !== '').join(', ');
 
 /** One remark for each run of empty lines between two rows. */
-function gapsIn(rows: readonly Row[]): readonly RosterRemark<Skip>[] {
+function gapsIn(rows: readonly SheetRow[]): readonly RosterRemark<Skip>[] {
   return rows.flatMap(({ line }, i) => {
     const next = (rows[i - 1]?.line ?? line) + 1;
     return next < line ? [remark(line - 1, 'blank' as const, '', next)] : [];
@@ -192,7 +192,7 @@ function gapsIn(rows: readonly Row[]): readonly RosterRemark<Skip>[] {
 }
 
 /** A sign-in sheet repeats its columns side by side. This puts the blocks below one another. */
-function stacked(head: Cells | null, body: readonly Row[]): readonly [Cells | null, readonly Row[]] {
+function stacked(head: Cells | null, body: readonly SheetRow[]): readonly [Cells | null, readonly SheetRow[]] {
   const start = head?.findIndex((cell) => cell !== '') ?? 0;
   const width = (head?.indexOf(head[start] ?? '', start + 1) ?? 0) - start;
   const repeats = head?.every((cell, i) => i < start + width || cell === '' || cell === head[i - width]);
@@ -205,7 +205,7 @@ function stacked(head: Cells | null, body: readonly Row[]): readonly [Cells | nu
 }
 
 /** A row as it is written, before anything is checked. */
-export interface Line extends Row {
+export interface Line extends SheetRow {
   readonly name: string;
   /** The family name. Empty unless the row gives it separately. */
   readonly family: string;
@@ -219,10 +219,10 @@ export interface Line extends Row {
 /** What people write for "none". Two students who have it must not count as one. */
 const PLACEHOLDER = /^([-–—.?/]+|0|#?n\/?a|none|null|nan|tb[ad]|unknown|pending|#[a-z/0]+[!?]|#+|无|無|暂无)$/i;
 
-export function lineOf({ line, cells }: Row, { roles, columnFor }: Layout): Line {
-  const cell = (role: Role): string => cells[columnFor(role)] ?? '';
+export function rosterLineOf({ line, cells }: SheetRow, { roles, columnFor }: Layout): Line {
+  const cell = (role: ColumnRole): string => cells[columnFor(role)] ?? '';
   // Brightspace puts a # before ids and usernames.
-  const identifier = (role: Role): string => {
+  const identifier = (role: ColumnRole): string => {
     const text = cell(role).normalize('NFKC');
     return PLACEHOLDER.test(text) ? '' : text.replace(/^(#|mailto:)/i, '');
   };
@@ -242,20 +242,24 @@ export function lineOf({ line, cells }: Row, { roles, columnFor }: Layout): Line
 }
 
 interface FlaggedLine extends Line {
-  readonly flags: readonly Flag[];
+  readonly flags: readonly StatusFlag[];
 }
 
 /** A status may also follow the name, as in "Bo Lee (dropped)". `readers` flag the cells of each column of statuses. */
-function flaggedLine(row: Row, layout: Layout, readers: readonly (ReturnType<typeof flagsIn> | null)[]): FlaggedLine {
+function flaggedLine(
+  row: SheetRow,
+  layout: Layout,
+  readers: readonly (ReturnType<typeof statusFlaggerFor> | null)[],
+): FlaggedLine {
   const flags = readers.flatMap((read, i) => read?.(row.cells[i] ?? '') ?? []);
   const cells = row.cells.map((cell, i) => {
     if (!['name', 'first', 'last'].includes(layout.roles[i] ?? '')) return cell;
     const [, name = '', note = ''] = /^(.+?) ?[(（[]([^()（）]+)[)）\]]$/.exec(cell) ?? [];
-    const flag = flagsIn('', [], false)(note);
+    const flag = statusFlaggerFor('', [], false)(note);
     if (flag !== null) flags.push(flag);
     return flag === null ? cell : name;
   });
-  return { ...lineOf({ ...row, cells }, layout), flags };
+  return { ...rosterLineOf({ ...row, cells }, layout), flags };
 }
 
 /** Undoes a spreadsheet's number format where no digit was lost: 20240041.0, 20,240,041 and 2.0240041E+07. */
@@ -302,7 +306,7 @@ function isNoStudent({ cells, name, id, email, username }: Line, head: Cells | n
   const texts = cells.filter((cell) => cell !== '');
   if (isMail(email)) return false;
   if (isSummary(name) || name.startsWith('```')) return true;
-  if (headingsIn(cells) > 1 || (head !== null && textOf(cells) === textOf(head))) return true;
+  if (countHeadings(cells) > 1 || (head !== null && textOf(cells) === textOf(head))) return true;
   if (isId(id) && id.length > 3) return false;
   if (username === '' && isSummary(texts[0] ?? '') && !name.includes(' ')) return true;
   return notesStandOut && NOTE.test(texts.length === 1 ? textOf(texts) : name);
@@ -393,7 +397,7 @@ function duplicatesIn(rows: readonly Listed[]): readonly RosterRemark<Skip>[] {
 
 function keptOf(rows: readonly [Listed, ...Listed[]]): Kept {
   const [first = rows[0]] = rows.toSorted(byPosition);
-  const { entry, isDisputed } = jointEntry(rows);
+  const { entry, isDisputed } = mergeStudentRows(rows);
   const groupCells = [...new Set(rows.flatMap(({ section }) => tidyText(section, Infinity) ?? []))].sort();
   const section = tidyText(groupCells.join(', '), LONGEST_SECTION);
   return { ...first, entry: { ...entry, ...(section !== null && { section }) }, groupCells, isDisputed };
@@ -419,7 +423,7 @@ const GARBLED = /[?\uFFFD]|[ÃÂ][\u0080-\u00BF]|<\/\w+>|&#?\w+;|\*\*|\[\d+m/;
 function doubtsAbout(kept: readonly Kept[], head: Cells | null): readonly RosterRemark<Doubt>[] {
   const mostAreIdentified = mostly(kept, ({ entry }) => isIdentified(entry));
   const keys = kept.map(({ entry }) => nameKey(entry.name));
-  const identifiers = kept.map(({ entry }) => FIELDS.map((field) => identifierKey(entry[field] ?? '')));
+  const identifiers = kept.map(({ entry }) => IDENTIFIER_FIELDS.map((field) => identifierKey(entry[field] ?? '')));
   return kept.flatMap((one, i) => {
     const { line, cells, id, email, username, canvasId, entry } = one;
     const namesake = kept.find(
@@ -434,7 +438,7 @@ function doubtsAbout(kept: readonly Kept[], head: Cells | null): readonly Roster
       ['long-id', id.length > LONGEST_ID || username.length > LONGEST_EMAIL],
       ['bad-email', email !== '' && entry.email === null && !one.isDisputed],
       ['disputed', one.isDisputed],
-      ['long-group', !one.groupCells.every(isReadable)],
+      ['long-group', !one.groupCells.every(areGroupsReadable)],
       ['garbled', GARBLED.test(one.name)],
       ['extra-cells', head !== null && cells.slice(head.length).some((cell) => cell !== '')],
       ['namesake', namesake !== undefined],

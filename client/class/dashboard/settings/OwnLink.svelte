@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../../shared/class/model/people.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Credential } from '../../../platform/net/credentials.ts';
   import { isTiedHere, removeAccountClass } from '../../../platform/net/campus-account.ts';
@@ -21,7 +21,7 @@
   import OpenAtPublicUrl from '../OpenAtPublicUrl.svelte';
 
   /** The instructor's ways to open the class: their link, its QR code and a passphrase. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     place: Credential;
     /** Called after the link is replaced. */
     onplace: (place: Credential) => void;

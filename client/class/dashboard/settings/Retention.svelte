@@ -2,9 +2,9 @@
   import { KEEP_DAYS } from '../../../../shared/class/state/games.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
 
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   /** A shorter period deletes older games, so it needs confirmation. Undefined while the selection equals the current setting. */
   let wanted = $state.raw<number | null | undefined>(undefined);

@@ -6,7 +6,7 @@
   import type { Credential } from '../../../platform/net/credentials.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
   import { markKindWords } from '../../../ui/words/marks.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { rehearsalOf } from '../rehearsal/rehearsal.ts';
   import { positionWords, teacherName } from '../team/team-words.ts';
   import TeamCard from '../team/TeamCard.svelte';
@@ -17,7 +17,7 @@
   import Retention from './Retention.svelte';
 
   /** What is set once for a whole class. Each colleague sees the parts that their role may change. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     place: Credential;
     /** Called when the instructor's link is replaced. */
     onplace: (place: Credential) => void;

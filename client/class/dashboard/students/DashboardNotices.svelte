@@ -2,14 +2,14 @@
   import type { LimitWarning } from '../../../../shared/wire/class-view.ts';
   import Notice from '../../../game/room/notices/Notice.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import MatchAccounts from './MatchAccounts.svelte';
   import RejoinRequests from './RejoinRequests.svelte';
 
   /** What awaits the instructor on every tab: limits that are near, requests to rejoin, and campus accounts to match. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
   const SENTENCES = {
     size: m.near_limit_size,
     disk: m.near_limit_disk,

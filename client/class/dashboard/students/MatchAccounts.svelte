@@ -9,13 +9,13 @@
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import { listed } from '../../../ui/words/text.ts';
   import { byName } from '../../model/by-name.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
   import PickForm from './PickForm.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The instructor says which student each waiting account is. */
-  let { model, view, onclose }: DeskProps & { onclose: () => void } = $props();
+  let { model, view, onclose }: DashboardProps & { onclose: () => void } = $props();
 
   const records = untrack(() => watchRecords(model));
   const waiting = new LiveQuery(

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { inviteAddress, isLoopback, personalLink } from '../../../platform/net/invite-address.svelte.ts';
   import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
@@ -11,11 +11,11 @@
   import LinkCards, { type LinkCard } from './LinkCards.svelte';
   import { byName } from '../../model/by-name.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
-  import { fileSuffix, inSection } from '../../meetings/sections.ts';
+  import { sectionFileSuffix, inSection } from '../../meetings/sections.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Exports and prints the personal links of the whole roster. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();
 
@@ -49,7 +49,7 @@
       link,
     }));
     saveFile(
-      `personal-links-${view.code}${fileSuffix(section)}.csv`,
+      `personal-links-${view.code}${sectionFileSuffix(section)}.csv`,
       csvText(['name', 'email', 'id', 'link'], rows),
       FILE_TYPES.csv,
     );

@@ -4,18 +4,18 @@
   import { recall, remember } from '../../../platform/browser/storage.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Notice from '../../../game/room/notices/Notice.svelte';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { watchRecords } from '../../model/records.svelte.ts';
   import { nameWords } from '../../rooms/seat-options.ts';
   import MergeButtons from './MergeButtons.svelte';
-  import { suggestionsAmong } from './suggested-merges.ts';
+  import { mergeSuggester } from './suggested-merges.ts';
 
   /**
    * Reports deletion requests and students off the roster, and offers to merge those whom the roster seems to have. Students
    * may see the screen, so it never says who has asked for deletion, and names nobody while names are hidden.
    */
-  let { model, view, onreview }: DeskProps & { onreview: () => void } = $props();
+  let { model, view, onreview }: DashboardProps & { onreview: () => void } = $props();
 
   /** Further merge suggestions appear as these are dealt with, so that the notices never fill the screen. */
   const MOST_OFFERS = 2;
@@ -35,7 +35,7 @@
   const records = untrack(() => watchRecords(model, () => suggests));
   const offers = $derived.by(() => {
     if (!suggests || records.all === null) return [];
-    const candidatesFor = suggestionsAmong(records.all, view);
+    const candidatesFor = mergeSuggester(records.all, view);
     return records.all
       .map((from) => ({ from, candidates: candidatesFor(from) }))
       .filter(({ candidates }) => candidates.length > 0)

@@ -8,12 +8,12 @@
   import { allStudents, rosterByKey, withIdentifier } from '../../../ui/words/identities.ts';
   import { sentences } from '../../../ui/words/text.ts';
   import { byName } from '../../model/by-name.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
 
   /** Students' requests to rejoin. A single request is answered in place, and several are shown as a list. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();
   /** In the order of the list. */

@@ -3,7 +3,7 @@
   import type { ClassCommand } from '../../../../shared/class/model/class.ts';
   import { hasSeats } from '../../../../shared/engine/game/outline.ts';
   import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
   import { useCast } from '../../../ui/parts/cast.ts';
@@ -13,7 +13,7 @@
   import { movesFor, nameWords, placeWords, swapsFor } from '../../rooms/seat-options.ts';
 
   /** What the instructor can do with a student who has come to this meeting. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     one: StudentOfClass;
     /** Their name in games and on the projector. */
     typed: string;

@@ -20,9 +20,9 @@
   import PickForm from './PickForm.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
   import RestartHomework from './RestartHomework.svelte';
-  import { mergesFor, type Merge } from './search.ts';
+  import { mergesFor, type MergeCommand } from './search.ts';
   import MergeButtons from './MergeButtons.svelte';
-  import { suggestionsAmong } from './suggested-merges.ts';
+  import { mergeSuggester } from './suggested-merges.ts';
   import { withRosterNames } from '../../model/roster-names.ts';
   import StudentLink from './StudentLink.svelte';
 
@@ -76,7 +76,7 @@
 
   const run = (command: RecordCommand, words: () => string) => attempt(() => records.run(command), words);
 
-  function clashesOf({ from, into }: Merge): readonly MergeClash[] {
+  function clashesOf({ from, into }: MergeCommand): readonly MergeClash[] {
     const find = (id: RecordId) => records.all?.find((one) => one.record === id);
     return clashesBetween(find(into), find(from));
   }
@@ -114,7 +114,7 @@
       <p class="muted breaks">{[m.student_listed(), ...identifiersOf(student)].join(' · ')}</p>
     {:else if student.unlisted !== undefined}
       {@const from = student.record}
-      {@const candidates = view && model.may('co-instructor') ? suggestionsAmong(records.all ?? [], view)(student) : []}
+      {@const candidates = view && model.may('co-instructor') ? mergeSuggester(records.all ?? [], view)(student) : []}
       <p class="muted" id="{uid}-unlisted">{m.student_unlisted()}</p>
       {#if candidates.length > 0}
         <div class="wrap-2">
@@ -206,9 +206,9 @@
           label={m.student_merge_with()}
           button={m.student_merge()}
           groups={merges}
-          onpick={(command: Merge) => void run(command, m.student_merge_done)}
+          onpick={(command: MergeCommand) => void run(command, m.student_merge_done)}
         >
-          {#snippet effect(merge: Merge)}
+          {#snippet effect(merge: MergeCommand)}
             {@const clashes = clashesOf(merge)}
             {#if clashes.length === 0}
               <p class="muted small">{m.student_merge_keeps()}</p>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RecordId } from '../../../../shared/class/model/people.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { inviteAddress, personalLink } from '../../../platform/net/invite-address.svelte.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
@@ -9,7 +9,8 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Copies or replaces a personal link.  */
-  let { model, view, record, replace }: DeskProps & { record: RecordId; replace: () => Promise<boolean> } = $props();
+  let { model, view, record, replace }: DashboardProps & { record: RecordId; replace: () => Promise<boolean> } =
+    $props();
 
   /** Safari copies only during a press, so the link is fetched beforehand. */
   const links = new LiveQuery(

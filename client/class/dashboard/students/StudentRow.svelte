@@ -4,7 +4,7 @@
   import Badge from '../../../ui/parts/Badge.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { formatGameTime } from '../../../ui/words/events.ts';
-  import { doingWords, missedWords } from '../../rooms/people-words.ts';
+  import { studentActivityWords, missedWords } from '../../rooms/people-words.ts';
   import { presenceWords, roleWords } from '../../rooms/seat-options.ts';
   import { FILTERS, type Row } from './student-list.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
@@ -22,7 +22,7 @@
       stored?.section,
       present?.place && roleWords(protocol.cast, present.place),
       present && presenceWords(present, since),
-      present && doingWords(protocol, present),
+      present && studentActivityWords(protocol, present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
       present?.struggle && missedWords(present.struggle),
       stored?.unlisted !== undefined && m.desk_unlisted(),

@@ -4,34 +4,34 @@
   import type { LeftoverPolicy } from '../../../../shared/class/model/people.ts';
   import { isSizedToGroup } from '../../../../shared/class/state/seating.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { classProtocols, playedProtocols } from '../../model/class-protocols.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { classProtocols, dashboardProtocols } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Fold from '../../../ui/parts/Fold.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { peopleOf } from '../../rooms/people.ts';
+  import { studentStatuses } from '../../rooms/people.ts';
   import { watchRooms } from '../../rooms/room-card-model.svelte.ts';
   import RosterCard from '../roster/RosterCard.svelte';
   import { waitingIn } from '../../rooms/seat-options.ts';
   import PersonalLinks from './PersonalLinks.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
-  import { FILTERS, fits, groupsOf, rowsOf, type Filter, type Row } from './student-list.ts';
+  import { FILTERS, matchesSearch, groupsOf, studentListRows, type StudentFilter, type Row } from './student-list.ts';
   import StudentDialog from './StudentDialog.svelte';
   import StudentRow from './StudentRow.svelte';
   import { hasSeats, campaignOutline } from '../../../../shared/engine/game/outline.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
   import SectionEditor from '../sections/SectionEditor.svelte';
 
-  interface Props extends DeskProps {
-    filter: Filter;
+  interface Props extends DashboardProps {
+    filter: StudentFilter;
     marks?: Snippet<[record: string]>;
   }
   let { model, view, filter = $bindable(), marks }: Props = $props();
 
-  const FILTER_WORDS: Readonly<Record<Filter, () => string>> = {
+  const FILTER_WORDS: Readonly<Record<StudentFilter, () => string>> = {
     all: m.students_show_all,
     help: m.students_show_help,
     away: m.students_show_away,
@@ -39,7 +39,7 @@
   };
 
   const uid = $props.id();
-  const protocols = playedProtocols();
+  const protocols = dashboardProtocols();
   const subjects = classProtocols();
   const records = untrack(() => watchRecords(model));
   const cardsNow = watchRooms(protocols, () => ({ model, view }));
@@ -51,13 +51,14 @@
 
   const protocol = $derived(protocolIn(subjects, view.settings.room));
   const since = $derived(Math.max(0, clock.now - Math.ceil(model.seenAt / 1000)));
-  const rows = $derived(rowsOf(view, peopleOf(view, cardsNow()), records.all ?? []));
+  const rows = $derived(studentListRows(view, studentStatuses(view, cardsNow()), records.all ?? []));
   const isWhole = $derived(filter === 'all' && section === null && search.trim() === '');
   const found = $derived(
     isWhole
       ? rows
       : rows.filter(
-          (row) => FILTERS[filter](row) && fits(row, search) && (section === null || row.stored?.section === section),
+          (row) =>
+            FILTERS[filter](row) && matchesSearch(row, search) && (section === null || row.stored?.section === section),
         ),
   );
   const groups = $derived(
@@ -131,10 +132,10 @@
     class="select"
     aria-label={m.students_show()}
     value={filter}
-    onchange={({ currentTarget }) => (filter = currentTarget.value as Filter)}
+    onchange={({ currentTarget }) => (filter = currentTarget.value as StudentFilter)}
   >
     {#each Object.entries(FILTERS) as [value, passes] (value)}
-      <option {value}>{FILTER_WORDS[value as Filter]()} ({rows.filter(passes).length})</option>
+      <option {value}>{FILTER_WORDS[value as StudentFilter]()} ({rows.filter(passes).length})</option>
     {/each}
   </select>
   <SectionFilter {view} bind:section />

@@ -6,7 +6,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { studentRecordLabel } from '../../../ui/words/identities.ts';
 import { byName } from '../../model/by-name.ts';
 
-export type Merge = Extract<RecordCommand, { type: 'merge' }>;
+export type MergeCommand = Extract<RecordCommand, { type: 'merge' }>;
 
 const MOST_SUGGESTIONS = 5;
 
@@ -21,10 +21,10 @@ export function fitsSearch(record: RecordView, search: string): boolean {
   return plainKey(record.section ?? '').includes(wanted) || wanted.split(' ').every((word) => text.includes(word));
 }
 
-const wordsOf = (record: RecordView): readonly string[] => wordsIn(textsOf(record).join(' '));
+const wordsOf = (record: RecordView): readonly string[] => searchWordsIn(textsOf(record).join(' '));
 
 /** Each Chinese character is a word. A whole class shares its e-mail domain, so that is left out. */
-export function wordsIn(whole: string): readonly string[] {
+export function searchWordsIn(whole: string): readonly string[] {
   const text = whole.replaceAll(/@\S*|'/g, '');
   return [...new Set(text.match(/\p{Script=Han}|(?:(?!\p{Script=Han})[\p{L}\p{M}])+|\p{N}+/gu))];
 }
@@ -56,7 +56,7 @@ export function likelyMatches(record: RecordView, others: readonly RecordView[])
 export function mergesFor(own: RecordView, all: readonly RecordView[]) {
   const others = all.filter(({ record, key }) => record !== own.record && (key === undefined || own.key === undefined));
   const likely = likelyMatches(own, others);
-  const option = (other: RecordView): { readonly label: string; readonly value: Merge } => {
+  const option = (other: RecordView): { readonly label: string; readonly value: MergeCommand } => {
     const [from, into] = other.key === undefined ? [other, own] : [own, other];
     return { label: studentRecordLabel(other), value: { type: 'merge', from: from.record, into: into.record } };
   };

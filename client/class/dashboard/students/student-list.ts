@@ -39,10 +39,10 @@ export const FILTERS = {
   away: ({ present }) => present?.is !== 'here',
   review: ({ stored }) => stored?.asksDeletion === true || stored?.unlisted !== undefined,
 } satisfies Record<string, (row: Row) => boolean>;
-export type Filter = keyof typeof FILTERS;
+export type StudentFilter = keyof typeof FILTERS;
 
 /** `people` are in the order of `students`. */
-export function rowsOf(
+export function studentListRows(
   { students }: DashboardView,
   people: readonly Person[],
   records: readonly RecordView[],
@@ -72,7 +72,7 @@ export function rowsOf(
   ].sort(byName);
 }
 
-export function fits({ name, stored }: Row, search: string): boolean {
+export function matchesSearch({ name, stored }: Row, search: string): boolean {
   return stored === undefined ? plainKey(name).includes(plainKey(search)) : fitsSearch(stored, search);
 }
 

@@ -5,7 +5,7 @@ import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { identifierKey, identifiersOf } from '../../../../shared/class/students/roster.ts';
 import { plainKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-import { wordsIn } from './search.ts';
+import { searchWordsIn } from './search.ts';
 
 /** A name with more candidates than this is too ambiguous, and gets no suggestions. */
 const MOST_CANDIDATES = 3;
@@ -39,7 +39,7 @@ function closeness(typed: readonly string[], words: readonly string[]): number {
 }
 
 /** Returns a function that gives a record's candidates, the likeliest first. */
-export function suggestionsAmong(
+export function mergeSuggester(
   records: readonly RecordView[],
   { students, roster }: Pick<DashboardView, 'students' | 'roster'>,
 ): (record: RecordView) => readonly RecordView[] {
@@ -49,14 +49,14 @@ export function suggestionsAmong(
     .filter(({ key }) => key !== undefined)
     .map((entry) => ({
       entry,
-      words: wordsIn(plainKey(entry.name ?? '')),
+      words: searchWordsIn(plainKey(entry.name ?? '')),
       ids: identifiersOf(entry).map(identifierKey),
     }));
   return (own) => {
     const name = withoutNumber(own.name ?? '');
     // The server matches such a name itself, unless somebody has said that this is another person.
     if (own.unlisted === undefined || index.called(name).length === 1) return [];
-    const typed = wordsIn(plainKey(name));
+    const typed = searchWordsIn(plainKey(name));
     const keys = [name, ...name.split(' '), ...typed].map(identifierKey).filter(({ length }) => length > 3);
     const candidates = listed
       .map(({ entry, words, ids }) => {

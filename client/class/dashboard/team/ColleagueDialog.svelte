@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { ColleagueView } from '../../../../shared/wire/class-view.ts';
   import type { Requests } from '../../../../shared/wire/schemas.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { linkOf } from '../../../platform/net/instructor-credentials.ts';
   import { inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
@@ -17,7 +17,7 @@
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** Invites a colleague, or changes one. The server stores only a link's hash, so a link is shown once. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** Null for a new one. */
     colleague: ColleagueView | null;
     onclose: () => void;

@@ -1,11 +1,11 @@
 <script lang="ts">
   import type { ColleagueView } from '../../../../shared/wire/class-view.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import ColleagueDialog from './ColleagueDialog.svelte';
   import { positionWords, teacherName } from './team-words.ts';
 
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();
   const team = $derived(view.team?.filter(({ name, revoked }) => name !== null || !revoked) ?? []);

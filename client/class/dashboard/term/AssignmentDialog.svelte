@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
   import type { AssignmentView, LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { inviteAddress, joinLink } from '../../../platform/net/invite-address.svelte.ts';
   import { withRetry } from '../../../platform/net/retry-when-busy.ts';
@@ -14,10 +14,10 @@
   import DeadlineField from '../../meetings/DeadlineField.svelte';
   import { withStudents } from '../gradebook/best-attempts.ts';
   import CsvButton from '../gradebook/CsvButton.svelte';
-  import { byAlias } from '../gradebook/students.ts';
+  import { indexByAlias } from '../gradebook/students.ts';
   import { attemptsCsv } from '../gradebook/attempts-csv.ts';
   import SectionFilter from '../sections/SectionFilter.svelte';
-  import { fileSuffix, inSection } from '../../meetings/sections.ts';
+  import { sectionFileSuffix, inSection } from '../../meetings/sections.ts';
   import { isAssignmentOpen } from '../../../../shared/class/state/assignments.ts';
   import LaptopNote from '../../homework/LaptopNote.svelte';
   import MeetingSelect from '../../homework/MeetingSelect.svelte';
@@ -27,7 +27,7 @@
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** One assignment: its link, its deadline and its controls. Its results are a column of the gradebook. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     assignment: AssignmentView;
     onresults: () => void;
     onclose: () => void;
@@ -86,7 +86,7 @@
     if (!results.ok) return results;
     const reply = await withRetry(() => model.request('records', {}));
     if (!reply.ok) return reply;
-    const students = byAlias(inSection(reply.records, section));
+    const students = indexByAlias(inSection(reply.records, section));
     const kept = results.attempts.filter(({ person }) => section === null || students.has(person));
     return attemptsCsv(lesson, withStudents(kept, students), !isNameless);
   }
@@ -150,7 +150,7 @@
       <div class="line-2">
         <SectionFilter {view} bind:section />
         <CsvButton
-          name="assignment-{number}{fileSuffix(section)}.csv"
+          name="assignment-{number}{sectionFileSuffix(section)}.csv"
           label={m.assign_csv()}
           text={() => attemptsText(assignment)}
         />

@@ -5,17 +5,17 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
-  import { dayOf, isDay, noonOn, withLaterDays } from '../../meetings/dates.ts';
+  import { dayOf, isDay, noonOn, rescheduleFrom } from '../../meetings/dates.ts';
   import { meetingTitle } from '../../meetings/meeting-list.ts';
-  import { groupsOf, plannedDay } from '../../meetings/term.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import { meetingSections, plannedDay } from '../../meetings/term.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
   /** The dates of all meetings, for each section. One date is enough to fill a weekly term. */
-  let { model, view, onclose }: DeskProps & { onclose: () => void } = $props();
+  let { model, view, onclose }: DashboardProps & { onclose: () => void } = $props();
 
-  const { meetings, groups } = untrack(() => ({ meetings: view.meetings, groups: groupsOf(view) }));
+  const { meetings, groups } = untrack(() => ({ meetings: view.meetings, groups: meetingSections(view) }));
   /** By group, and then by meeting. An empty string is no date. */
   const stored = groups.map((section) =>
     meetings.map((meeting) => {
@@ -31,7 +31,7 @@
 
   function enter(group: number, row: number, day: string): void {
     const column = before[group] ?? [];
-    days = before.with(group, movesLater && isDay(day) ? withLaterDays(column, row, day) : column.with(row, day));
+    days = before.with(group, movesLater && isDay(day) ? rescheduleFrom(column, row, day) : column.with(row, day));
     error = null;
   }
 

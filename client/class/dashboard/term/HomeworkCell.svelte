@@ -4,7 +4,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import { homeworkTitle } from '../../../ui/words/homework.ts';
-  import { progressOf, type HomeworkView } from '../../meetings/term.ts';
+  import { homeworkProgressOf, type HomeworkView } from '../../meetings/term.ts';
 
   /** A meeting's homework, each with its state in one line. */
   interface Props {
@@ -25,7 +25,7 @@
   function stateOf(one: HomeworkView): string {
     const due = one.until !== null && m.homework_due({ day: dayWords(one.until) });
     if ('id' in one) return [!(isDue && mayEdit) && m.draft_state(), due].filter(Boolean).join(' · ');
-    const progress = book && progressOf(book, one);
+    const progress = book && homeworkProgressOf(book, one);
     const state = isAssignmentOpen(one, now) ? [m.homework_open(), due] : [m.homework_closed()];
     return [...state, progress && progress.all > 0 && m.homework_done(progress)].filter(Boolean).join(' · ');
   }

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { periodForTerm } from '../../meetings/term.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import { retentionForTerm } from '../../meetings/term.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
 
   /** Offers to store games for longer, if the first meeting's would expire during the term. */
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
-  const days = $derived(periodForTerm(view.keeping, view.meetings));
+  const days = $derived(retentionForTerm(view.keeping, view.meetings));
   let kept = $state<number | null>(null);
 
   async function keep(): Promise<void> {

@@ -9,10 +9,16 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import { storedEdits } from '../../model/unsaved-plan.ts';
-  import { currentKey, followsSequel, isUnbegun, meetingTitle, plansAfter } from '../../meetings/meeting-list.ts';
+  import {
+    currentKey,
+    hasSequelStep,
+    isUnstarted,
+    meetingTitle,
+    preparedAgendas,
+  } from '../../meetings/meeting-list.ts';
   import { watchMeeting } from '../../meetings/watch-meeting.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
   import PlanChoice from '../plan/PlanChoice.svelte';
@@ -30,7 +36,7 @@
   import { byName } from '../../model/by-name.ts';
 
   /** One meeting: its plan, and either the means to prepare it or what happened in it. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     key: MeetingKey;
     onlead: (session: string, from?: DebriefPosition) => void;
     onback: () => void;
@@ -84,7 +90,7 @@
   <p class="muted" role="status">{refusal === null ? m.keep_coming() : refusalWords(refusal)}</p>
 {:else}
   {@const { number, steps } = meeting}
-  {@const { lecture, cast, outline } = meetingProtocol(protocols, meeting)}
+  {@const { lecture, cast, outline } = loadedProtocolOf(protocols, meeting)}
   {@const sequel = lecture?.sequel}
   {@const { votes = [], unlistedGames = 0 } = answer?.meeting ?? {}}
   <h2 class="heading-6 breaks no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
@@ -104,7 +110,7 @@
           <PlanChoice {model} view={watched.view} />
         </section>
       {:else}<p class="bold">
-          {sequel && followsSequel(steps, sequel.steps(), plansAfter(outline, [])) ? sequel.title() : cast.title()}
+          {sequel && hasSequelStep(steps, sequel.steps(), preparedAgendas(outline, [])) ? sequel.title() : cast.title()}
         </p>{/if}
       <p class="wrap-2">
         {#if mayEdit}<button class="button" class:primary={number === null} onclick={() => (dialog = 'editor')}>
@@ -120,11 +126,11 @@
           <button class="button" onclick={({ detail }) => detail > 1 || void copyToNew(meeting)}>
             {m.meetings_copy()}
           </button>
-          {#if number === null && isUnbegun(view) && view.meetings[view.meeting - 1]?.began === null}
+          {#if number === null && isUnstarted(view) && view.meetings[view.meeting - 1]?.began === null}
             <button class="button" onclick={({ detail }) => detail > 1 || void teachFirst()}>
               {m.meetings_swap({ meeting: view.meeting })}
             </button>
-          {:else if !isCurrent && isUnbegun(view)}
+          {:else if !isCurrent && isUnstarted(view)}
             <button class="button" aria-haspopup="dialog" onclick={() => (dialog = 'replace')}>
               {m.meetings_use({ meeting: view.meeting })}
             </button>

@@ -3,15 +3,15 @@
   import type { DashboardView } from '../../../../shared/wire/class-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Markdown from '../../../ui/parts/markdown/Markdown.svelte';
-  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
-  import { titleOf, viewsOf } from '../../steps/table.ts';
+  import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
+  import { titleOf, stepViewsOf } from '../../steps/table.ts';
   import StepLine from '../plan/StepLine.svelte';
 
   /** A plan to read. A step with slides or the instructor's own questions unfolds to show them. */
   let { view }: { view: DashboardView } = $props();
 
   const protocols = classProtocols();
-  const protocol = $derived(meetingProtocol(protocols, view.settings.room));
+  const protocol = $derived(loadedProtocolOf(protocols, view.settings.room));
   const { steps } = $derived(view.agenda);
   /** By step. A briefing's boards are drawn only while it is unfolded. */
   const unfolded = $state<Record<string, boolean>>({});
@@ -22,14 +22,14 @@
       {m.plan_edit_length({ minutes: step.minutes })}
     </span>{/if}
   <b><bdi>{titleOf(step)}</bdi></b>
-  <br /><span class="small muted"><StepLine {step} text={viewsOf(step).summary(step, view, protocol)} /></span>
+  <br /><span class="small muted"><StepLine {step} text={stepViewsOf(step).summary(step, view, protocol)} /></span>
 {/snippet}
 
 <div class="card pad-4 stack-2 breaks">
   <ol aria-label={m.plan_title()}>
     {#each steps as step (step.id)}
-      {@const { contents } = viewsOf(step)}
-      {@const material = viewsOf(step).material(step)}
+      {@const { contents } = stepViewsOf(step)}
+      {@const material = stepViewsOf(step).material(step)}
       <li class="ruled">
         {#if !contents && material.length === 0}{@render heading(step)}{:else}
           <details bind:open={unfolded[step.id]}>

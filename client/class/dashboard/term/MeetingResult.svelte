@@ -2,14 +2,14 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import Meter from '../../results/Meter.svelte';
-  import type { Understanding } from './results.ts';
+  import type { MeanUnderstanding } from './results.ts';
 
   /** How well a meeting was understood, and the concept that the most students missed. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     meeting: number;
-    understanding: Understanding | null;
+    understanding: MeanUnderstanding | null;
     /** Queues the request, because a term has many meetings and each fetches its own result. */
     inTurn: <Result>(task: () => Promise<Result>) => Promise<Result>;
   }

@@ -5,30 +5,30 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { sittingWords } from '../../../ui/words/gradebook.ts';
   import HomeworkOffer from '../../homework/HomeworkOffer.svelte';
-  import { isRecent } from '../../meetings/dates.ts';
+  import { isTodaysSitting } from '../../meetings/dates.ts';
   import { inSection, meetingDue } from '../../meetings/sections.ts';
-  import { groupsOf, sittingsSoFar } from '../../meetings/term.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import { meetingSections, sittingsSoFar } from '../../meetings/term.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
   import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
-  import { attendanceAt, understandingAt } from './results.ts';
+  import { sittingAttendance, understandingAt } from './results.ts';
 
   /** The Teach tab between two meetings: how the last one went, its homework, and the way to start the next. */
-  let { model, view, sitting, access }: DeskProps & { sitting: Sitting; access: Snippet } = $props();
+  let { model, view, sitting, access }: DashboardProps & { sitting: Sitting; access: Snippet } = $props();
 
   const gradebook = watchGradebook(() => ({ model, view }));
   const { meeting, section } = $derived(sitting);
   const book = $derived(gradebook.answer?.gradebook ?? null);
-  const came = $derived(book && attendanceAt(book, sitting));
+  const came = $derived(book && sittingAttendance(book, sitting));
   const understanding = $derived(book && understandingAt({ ...book, rows: inSection(book.rows, section) }, meeting));
   const games = $derived(view.played.filter((one) => one.meeting === meeting && (one.section ?? null) === section));
   const topic = $derived(view.meetings[meeting - 1]?.topic);
 
   const sittings = $derived(sittingsSoFar(view));
-  const hasJustEnded = $derived(isRecent(sittings.at(-2)?.began ?? null, Date.now()));
+  const hasJustEnded = $derived(isTodaysSitting(sittings.at(-2)?.began ?? null, Date.now()));
   /** The next meeting for each section, or for the whole class if it last met as a whole. */
   const next = $derived(
-    (section === null ? [null] : groupsOf(view))
+    (section === null ? [null] : meetingSections(view))
       .map((one) => ({ meeting: meetingDue(sittings, one), section: one }))
       .toSorted((a, b) => a.meeting - b.meeting),
   );

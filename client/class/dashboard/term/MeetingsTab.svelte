@@ -15,18 +15,18 @@
   import ClassLessons from '../../lessons/ClassLessons.svelte';
   import AddUnit from '../../material/AddUnit.svelte';
   import NextTerm from '../../material/NextTerm.svelte';
-  import { isUnbegun, nearestPlan } from '../../meetings/meeting-list.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
+  import { isUnstarted, nearestAgenda } from '../../meetings/meeting-list.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import SessionsBoard from '../games/SessionsBoard.svelte';
-  import { isUntouched } from '../plan/just-play.ts';
+  import { isAgendaUntouched } from '../plan/just-play.ts';
   import DatesDialog from './DatesDialog.svelte';
   import KeepGames from './KeepGames.svelte';
   import MeetingPage from './MeetingPage.svelte';
   import TermTable from './TermTable.svelte';
 
   /** The term on one screen, or the meeting that is open. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     opened: MeetingKey | null;
     onopen: (key: MeetingKey | null) => Promise<unknown>;
     /** Starts a debrief of a game with the whole class. */
@@ -45,15 +45,15 @@
   const isSpare = $derived(
     view.meeting === view.meetings.length &&
       view.meetings.at(-1)?.topic === null &&
-      isUnbegun(view) &&
-      isUntouched({ view, protocol: meetingProtocol(protocols, view.settings.room) }),
+      isUnstarted(view) &&
+      isAgendaUntouched({ view, protocol: loadedProtocolOf(protocols, view.settings.room) }),
   );
   let nextTerm = $state<NextTerm>();
   let editsDates = $state(false);
 
   function add(): void {
     const { outline } = protocolIn(protocols, view.meetings.at(-1) ?? {});
-    const steps = nearestPlan(outline, minutesOf(view.agenda.steps), view.meetings);
+    const steps = nearestAgenda(outline, minutesOf(view.agenda.steps), view.meetings);
     void model.teach({ type: 'add-meeting', id: newId(), topic: null, protocol: outline.id, steps });
   }
 

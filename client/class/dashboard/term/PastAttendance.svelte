@@ -4,7 +4,7 @@
   import Fold from '../../../ui/parts/Fold.svelte';
   import NameList from './NameList.svelte';
   import type { DashboardView } from '../../../../shared/wire/class-view.ts';
-  import { hasHeld } from '../../meetings/sections.ts';
+  import { hasHeldMeeting } from '../../meetings/sections.ts';
 
   /** Who came to a meeting, by section. Nobody is absent until their section has met. */
   let { view, meeting, students }: { view: DashboardView; meeting: number; students: readonly Attendee[] } = $props();
@@ -17,7 +17,7 @@
   {@const own = students.filter((one) => one.section === section)}
   {@const present = own.filter((one) => one.present)}
   {@const active = own.filter((one) => one.tookPart)}
-  {@const hasMet = section === null || sittings === undefined || hasHeld(sittings, { meeting, section })}
+  {@const hasMet = section === null || sittings === undefined || hasHeldMeeting(sittings, { meeting, section })}
   {#if (hasMet ? own : present).length > 0}
     <Fold
       heading={section ?? (sections.length > 0 ? m.section_none() : m.assign_to_all())}

@@ -8,7 +8,7 @@
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
   import { puzzleTitle } from '../../../ui/words/by-id.ts';
-  import { classProtocols, meetingProtocol } from '../../model/class-protocols.ts';
+  import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import AttemptPlayer from '../../steps/warm-up/AttemptPlayer.svelte';
   import AttemptTile from '../../steps/warm-up/AttemptTile.svelte';
 
@@ -17,7 +17,7 @@
 
   const protocols = classProtocols();
   const owner = $derived(protocols.find(({ outline }) => classPuzzlesOf(outline).includes(puzzle)));
-  const protocol = $derived(owner && meetingProtocol(protocols, { protocol: owner.outline.id }));
+  const protocol = $derived(owner && loadedProtocolOf(protocols, { protocol: owner.outline.id }));
   const rows = $derived(
     students.flatMap(({ record, name, present, puzzles }) =>
       present ? { record, name: name ?? m.room_nameless(), ...puzzles[puzzle] } : [],

@@ -3,10 +3,10 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dateWords } from '../../../ui/words/dates.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
 
   /** Each occasion on which a meeting was held, with a way to correct the section that it was for. */
-  let { model, view, meeting }: DeskProps & { meeting: number } = $props();
+  let { model, view, meeting }: DashboardProps & { meeting: number } = $props();
 
   const { sittings = [], sections = [] } = $derived(view);
   const own = $derived(

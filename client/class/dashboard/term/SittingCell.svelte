@@ -6,11 +6,11 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import { sittingWords } from '../../../ui/words/gradebook.ts';
-  import { heldTime, timeOf } from '../../meetings/dates.ts';
-  import { hasHeld } from '../../meetings/sections.ts';
-  import { sittingsSoFar, standingOf } from '../../meetings/term.ts';
-  import { presentAt } from '../gradebook/attendance.ts';
-  import { attendanceAt, sparesAbsentees } from './results.ts';
+  import { heldMeetingTime, meetingTimeOf } from '../../meetings/dates.ts';
+  import { hasHeldMeeting } from '../../meetings/sections.ts';
+  import { sittingsSoFar, sittingStatusOf } from '../../meetings/term.ts';
+  import { recordsPresentAt } from '../gradebook/attendance.ts';
+  import { sittingAttendance, sparesAbsentees } from './results.ts';
 
   /** One section at one meeting: who came, or else when it is planned and a way to start it. */
   interface Props {
@@ -23,15 +23,15 @@
   }
   let { view, book, meeting, sitting, onstart, onteach }: Props = $props();
 
-  const standing = $derived(standingOf(view, sitting));
-  const here = $derived(presentAt(view, sitting.meeting));
-  const came = $derived(standing === 'held' && book !== null ? attendanceAt(book, sitting, here) : null);
-  const heldOn = $derived(sittingsSoFar(view).find((one) => hasHeld([one], sitting))?.began ?? null);
+  const standing = $derived(sittingStatusOf(view, sitting));
+  const here = $derived(recordsPresentAt(view, sitting.meeting));
+  const came = $derived(standing === 'held' && book !== null ? sittingAttendance(book, sitting, here) : null);
+  const heldOn = $derived(sittingsSoFar(view).find((one) => hasHeldMeeting([one], sitting))?.began ?? null);
   /** The section's own date. Null for the whole class, whose date is in the row's heading. */
   const day = $derived.by(() => {
     if (sitting.section === null) return null;
     const own = meeting.dates?.find(({ section }) => section === sitting.section);
-    return heldOn === null ? (own ? timeOf(own) : null) : heldTime(heldOn, meeting.dates);
+    return heldOn === null ? (own ? meetingTimeOf(own) : null) : heldMeetingTime(heldOn, meeting.dates);
   });
 </script>
 

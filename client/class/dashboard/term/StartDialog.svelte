@@ -4,17 +4,17 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import { currentSittingWords, sittingWords } from '../../../ui/words/gradebook.ts';
-  import { isLive, isUnbegun, meetingTitle } from '../../meetings/meeting-list.ts';
+  import { isMeetingLive, isUnstarted, meetingTitle } from '../../meetings/meeting-list.ts';
   import { ownSections } from '../../meetings/sections.ts';
   import SectionSelect from '../../meetings/SectionSelect.svelte';
-  import { groupsOf, standingOf } from '../../meetings/term.ts';
+  import { meetingSections, sittingStatusOf } from '../../meetings/term.ts';
   import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import WhatCounts from '../../rooms/WhatCounts.svelte';
   import { positionIn } from '../../../../shared/class/state/meeting-list.ts';
 
   /** Confirms the start of a meeting: says what it would end, and asks which section is meeting if `section` is undefined. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     meeting: MeetingSummary;
     section: Section | null | undefined;
     onstart: (section: Section | null) => void;
@@ -22,7 +22,7 @@
   }
   let { model, view, meeting, section, onstart, onclose }: Props = $props();
 
-  const hasSections = $derived(groupsOf(view)[0] !== null);
+  const hasSections = $derived(meetingSections(view)[0] !== null);
   let chosen = $state(untrack(() => (hasSections ? section : null)));
 
   const position = $derived(positionIn(view.meetings, meeting.key));
@@ -46,14 +46,14 @@
         {chosen === null ? m.sitting_whole_words() : m.sitting_section_words()}
       </p>{/if}
   {/if}
-  {#if !isUnbegun(view)}
+  {#if !isUnstarted(view)}
     <p class="breaks">
-      {(isLive(view) ? m.meetings_ends_live : m.meetings_ends)({ sitting: currentSittingWords(view) })}
+      {(isMeetingLive(view) ? m.meetings_ends_live : m.meetings_ends)({ sitting: currentSittingWords(view) })}
     </p>
     <WhatCounts {model} {view} />
   {/if}
   {#if sitting.meeting !== position}<p>{m.meetings_moves_up({ meeting: sitting.meeting })}</p>
-  {:else if chosen !== undefined && ['held', 'live'].includes(standingOf(view, sitting))}
+  {:else if chosen !== undefined && ['held', 'live'].includes(sittingStatusOf(view, sitting))}
     <p class="breaks">{m.meetings_again({ sitting: sittingWords(sitting) })}</p>
   {/if}
   <p>

@@ -8,10 +8,10 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { dayWords } from '../../../ui/words/dates.ts';
   import HomeworkForms from '../../homework/HomeworkForms.svelte';
-  import { isUnbegun, meetingTitle } from '../../meetings/meeting-list.ts';
-  import { heldTime } from '../../meetings/dates.ts';
-  import { groupsOf, homeworkAfter, plannedDay, sittingsSoFar, type HomeworkView } from '../../meetings/term.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import { isUnstarted, meetingTitle } from '../../meetings/meeting-list.ts';
+  import { heldMeetingTime } from '../../meetings/dates.ts';
+  import { meetingSections, homeworkAfter, plannedDay, sittingsSoFar, type HomeworkView } from '../../meetings/term.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
   import { storedEdits } from '../../model/unsaved-plan.ts';
   import MoreMenu from '../../rooms/MoreMenu.svelte';
@@ -24,7 +24,7 @@
   import StartDialog from './StartDialog.svelte';
 
   /** A row for each meeting, with its dates, attendance, result, games and homework. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     /** The id of its heading. The button that opens a meeting has this id, a hyphen and the meeting's key. */
     id: string;
     onopen: (key: MeetingKey) => unknown;
@@ -43,7 +43,7 @@
   const book = $derived(gradebook.answer?.gradebook ?? null);
   const wholeBook = $derived(view.you?.sections ? null : book);
   const mayEdit = $derived(model.may('co-instructor'));
-  const groups = $derived(groupsOf(view));
+  const groups = $derived(meetingSections(view));
   const columns = $derived(groups.length > MOST_COLUMNS ? [groups] : groups.map((one) => [one]));
   const sittings = $derived(sittingsSoFar(view));
   const upcoming = $derived(view.meetings.filter(({ number }) => number === null));
@@ -70,7 +70,7 @@
 
   /** Nothing needs confirming unless a sitting would end. */
   function offer(meeting: MeetingSummary, section: Section | null): void {
-    if (isUnbegun(view)) void start(meeting, section, sittings.length);
+    if (isUnstarted(view)) void start(meeting, section, sittings.length);
     else starting = { meeting, section, from: sittings.length };
   }
 
@@ -102,7 +102,7 @@
   {@const subject = protocolIn(protocols, one).cast.title()}
   {@const games = view.played.filter((game) => game.meeting === number && !game.gone).length}
   {@const hasBegun = sittings.some((sitting) => sitting.held && sitting.meeting === number)}
-  {@const day = one.began === null ? plannedDay(one, null) : heldTime(one.began, one.dates)}
+  {@const day = one.began === null ? plannedDay(one, null) : heldMeetingTime(one.began, one.dates)}
   {@const homework = homeworkAfter(view, key)}
   <tr>
     <td class="number">

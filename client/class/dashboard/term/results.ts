@@ -2,9 +2,9 @@
 import { cellOf, type Cell, type Gradebook } from '../../../../shared/class/marks/gradebook.ts';
 import type { Sitting } from '../../../../shared/class/model/sections.ts';
 import { inSection } from '../../meetings/sections.ts';
-import { cameTo, columnOf } from '../gradebook/attendance.ts';
+import { attendedMeeting, columnOf } from '../gradebook/attendance.ts';
 
-export interface Share {
+export interface AttendanceCount {
   readonly count: number;
   readonly all: number;
 }
@@ -12,9 +12,13 @@ export interface Share {
 const enrolled = ({ rows }: Gradebook): Gradebook['rows'] => rows.filter(({ dropped }) => !dropped);
 
 /** A student who sat in with another section counts for their own. `here`: the records of those in its current sitting. */
-export function attendanceAt(book: Gradebook, { meeting, section }: Sitting, here: readonly string[] = []): Share {
+export function sittingAttendance(
+  book: Gradebook,
+  { meeting, section }: Sitting,
+  here: readonly string[] = [],
+): AttendanceCount {
   const rows = inSection(enrolled(book), section);
-  return { count: rows.filter(cameTo(book, meeting, here)).length, all: rows.length };
+  return { count: rows.filter(attendedMeeting(book, meeting, here)).length, all: rows.length };
 }
 
 /** Whether this section's absentees are spared the 0 that another section's get, as when its exit ticket was cut short. */
@@ -27,14 +31,14 @@ export function sparesAbsentees(book: Gradebook, { meeting, section }: Sitting):
   return own.some((state) => state === 'ungraded' || state === 'pending') && states(absent).includes('missing');
 }
 
-export interface Understanding {
+export interface MeanUnderstanding {
   readonly mean: number;
   /** How many students it covers. After a ticket that was cut short, they are only the fastest. */
   readonly count: number;
 }
 
 /** The mean of those who have an understanding mark, so absences don't lower it. */
-export function understandingAt(book: Gradebook, meeting: number): Understanding | null {
+export function understandingAt(book: Gradebook, meeting: number): MeanUnderstanding | null {
   const index = columnOf(book, meeting);
   if (index === -1) return null;
   const marks = enrolled(book)

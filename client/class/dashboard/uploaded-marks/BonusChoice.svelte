@@ -1,10 +1,10 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import type { Answers, UploadPlan } from './upload-plan.ts';
+  import type { UploadChoices, MarksUploadPreview } from './upload-plan.ts';
 
   /** Asks what becomes of the marks above the maximum, if there are any. */
-  let { plan, bonus = $bindable() }: { plan: UploadPlan; bonus: Answers['bonus'] } = $props();
+  let { plan, bonus = $bindable() }: { plan: MarksUploadPreview; bonus: UploadChoices['bonus'] } = $props();
 </script>
 
 {#if plan.tooHigh > 0}
@@ -17,6 +17,6 @@
       ['cap', m.upload_bonus_cap()],
     ]}
     value={bonus}
-    onchange={(one: Answers['bonus']) => (bonus = one)}
+    onchange={(one: UploadChoices['bonus']) => (bonus = one)}
   />
 {/if}

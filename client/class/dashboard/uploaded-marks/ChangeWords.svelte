@@ -1,9 +1,9 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Change } from './upload-plan.ts';
+  import type { UploadChange } from './upload-plan.ts';
 
   /** One student's mark after an upload, as in "45 of 60 → 75%", and what it replaces. */
-  let { change }: { change: Change } = $props();
+  let { change }: { change: UploadChange } = $props();
 
   const { cell, score, after, isGiven } = $derived(change);
   const before = $derived(cell?.computed ?? null);

@@ -1,23 +1,23 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import type { Gap, GapAnswer } from './gaps.ts';
+  import type { MissingMarks, MissingMarkChoice } from './gaps.ts';
 
   /** Asks what each kind of gap in a sheet counts as, and names its students. */
   interface Props {
-    gaps: readonly Gap[];
+    gaps: readonly MissingMarks[];
     /** The column's settings count a student without a mark as 0. */
     missingIsZero: boolean;
     /** How many rows have no student yet. */
     unmatched: number;
-    onanswer: (key: string, answer: GapAnswer) => void;
+    onanswer: (key: string, answer: MissingMarkChoice) => void;
   }
   let { gaps, missingIsZero, unmatched, onanswer }: Props = $props();
 
   /** The preview lists them all. */
   const NAMED = 5;
 
-  function question({ kind, written, students }: Gap): string {
+  function question({ kind, written, students }: MissingMarks): string {
     const names = students.slice(0, NAMED).map(({ name }) => name ?? m.room_nameless());
     const who = {
       count: students.length,
@@ -38,7 +38,7 @@
         ['none', missingIsZero ? m.upload_gap_none_is_zero() : m.upload_gap_none()],
       ]}
       value={gap.answer}
-      onchange={(answer: GapAnswer | undefined) => answer && onanswer(gap.key, answer)}
+      onchange={(answer: MissingMarkChoice | undefined) => answer && onanswer(gap.key, answer)}
     />
     {#if gap.kind === 'unlisted' && unmatched > 0}
       <p class="small fault-text">{m.upload_gap_unmatched({ count: unmatched })}</p>{/if}

@@ -14,11 +14,11 @@
   import SheetInput from '../roster/SheetInput.svelte';
   import BonusChoice from './BonusChoice.svelte';
   import GapChoices from './GapChoices.svelte';
-  import { isInGap } from './gaps.ts';
+  import { isAmongMissing } from './gaps.ts';
   import { readMarks } from './marks-sheet.ts';
   import { matchMarks } from './match-marks.ts';
-  import { maximumIn } from './stated-scale.ts';
-  import { planUpload, type Answers } from './upload-plan.ts';
+  import { parseMaximum } from './stated-scale.ts';
+  import { previewUpload, type UploadChoices } from './upload-plan.ts';
   import UploadPreview from './UploadPreview.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
@@ -42,12 +42,12 @@
   let text = $state('');
   let chosen = $state<{ markColumn?: number; studentColumn?: number | undefined; outOf?: string | undefined }>({});
   let picked = $state.raw<ReadonlyMap<number, RecordId>>(new Map());
-  let answers = $state<Answers>({});
+  let answers = $state<UploadChoices>({});
   let isBusy = $state(false);
   let error = $state.raw<(() => string) | null>(null);
 
   const target = $derived(columns.find(({ id }) => id === column));
-  const typed = $derived(maximumIn(chosen.outOf) ?? undefined);
+  const typed = $derived(parseMaximum(chosen.outOf) ?? undefined);
   const isMistyped = $derived(chosen.outOf !== undefined && typed === undefined);
   const sheet = $derived(readMarks(text, { ...chosen, outOf: typed }));
   const isRead = $derived(sheet.markColumn !== -1);
@@ -55,9 +55,9 @@
   const lacksScale = $derived(matches.some(({ mark }) => mark === 'no-scale'));
   const lastOutOf = $derived(target?.outOf ?? 100);
   const outOf = $derived(typed ?? sheet.stated ?? lastOutOf);
-  const plan = $derived(planUpload(book, target, matches, outOf, answers));
+  const plan = $derived(previewUpload(book, target, matches, outOf, answers));
   const given = $derived(plan.changes.filter(({ isGiven }) => isGiven).length);
-  const skipped = $derived(matches.filter((one) => one.problem !== null && !isInGap(one, plan.gaps)).length);
+  const skipped = $derived(matches.filter((one) => one.problem !== null && !isAmongMissing(one, plan.gaps)).length);
   const hasTitle = $derived(target !== undefined || tidyText(title, LONGEST_COLUMN_TITLE) !== null);
   const canSave = $derived(given > 0 && hasTitle && !isMistyped && !lacksScale && plan.sheet !== null && !isBusy);
 
@@ -178,7 +178,7 @@
             ['remove', m.upload_remove()],
           ]}
           value={answers.earlier ?? (plan.hasTwoScales ? undefined : 'percent')}
-          onchange={(one: Answers['earlier']) => (answers.earlier = one)}
+          onchange={(one: UploadChoices['earlier']) => (answers.earlier = one)}
         />
       {/if}
       <BonusChoice {plan} bind:bonus={answers.bonus} />

@@ -6,21 +6,21 @@
   import { withIdentifier } from '../../../ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
   import ChangeWords from './ChangeWords.svelte';
-  import { isInGap } from './gaps.ts';
-  import { gapKind, isUsable } from './marks-sheet.ts';
-  import type { Match, Problem } from './match-marks.ts';
-  import type { Change, UploadPlan } from './upload-plan.ts';
+  import { isAmongMissing } from './gaps.ts';
+  import { missingMarkKind, isUsableMark } from './marks-sheet.ts';
+  import type { MarkMatch, MatchProblem } from './match-marks.ts';
+  import type { UploadChange, MarksUploadPreview } from './upload-plan.ts';
 
   /** What becomes of each row of a sheet of marks, and of each student whom it lacks. The rows that need a look come first. */
   interface Props {
-    matches: readonly Match[];
-    plan: UploadPlan;
+    matches: readonly MarkMatch[];
+    plan: MarksUploadPreview;
     picked: ReadonlyMap<number, RecordId>;
     onpick: (line: number, record: RecordId) => void;
   }
   let { matches, plan, picked, onpick }: Props = $props();
 
-  const PROBLEMS: Readonly<Record<Problem, () => string>> = {
+  const PROBLEMS: Readonly<Record<MatchProblem, () => string>> = {
     stranger: m.upload_stranger,
     ambiguous: m.upload_ambiguous,
     mismatch: m.upload_mismatch,
@@ -39,23 +39,25 @@
 
   const { changes, gaps } = $derived(plan);
   const undecided = $derived(new Set(gaps.flatMap(({ answer, students: its }) => (answer === undefined ? its : []))));
-  const needsLook = ({ problem, line }: Match): boolean =>
+  const needsLook = ({ problem, line }: MarkMatch): boolean =>
     (problem !== null && problem !== 'no-scale') || picked.has(line);
-  const rankOf = (match: Match): number =>
+  const rankOf = (match: MarkMatch): number =>
     needsLook(match) ? 0 : typeof match.mark === 'object' && match.mark.percent > 100 ? 1 : 2;
   const sorted = $derived(matches.toSorted((a, b) => rankOf(a) - rankOf(b)));
   const nameOf = (student: RecordView): string => withIdentifier(student.name ?? m.room_nameless(), student);
   const byRecord = $derived(new Map(changes.map((one) => [one.student.record, one])));
   const students = $derived(changes.map(({ student }) => student));
   const shown = $derived(
-    new Set(matches.filter((one) => one.problem === null || isInGap(one, gaps)).map(({ student }) => student?.record)),
+    new Set(
+      matches.filter((one) => one.problem === null || isAmongMissing(one, gaps)).map(({ student }) => student?.record),
+    ),
   );
   const others = $derived(
     matches.some(({ mark }) => mark === 'no-scale') ? [] : changes.filter(({ student }) => !shown.has(student.record)),
   );
 </script>
 
-{#snippet outcome(change: Change)}
+{#snippet outcome(change: UploadChange)}
   {#if undecided.has(change.student)}<b class="fault-text">{m.upload_gap_open()}</b>{:else}<ChangeWords {change} />{/if}
 {/snippet}
 
@@ -77,7 +79,7 @@
           </td>
           <td>
             {#if student !== null}<bdi>{nameOf(student)}</bdi>{/if}
-            {#if problem === null || isInGap(match, gaps)}
+            {#if problem === null || isAmongMissing(match, gaps)}
               {#if change}{@render outcome(change)}{/if}
             {:else}
               <p
@@ -99,7 +101,7 @@
                     {nameOf(one)}
                   </option>{/each}
               </select>
-            {:else if isUsable(mark) ? needsLook(match) : gapKind(match) !== null && (student === null || picked.has(line))}
+            {:else if isUsableMark(mark) ? needsLook(match) : missingMarkKind(match) !== null && (student === null || picked.has(line))}
               {@const isRival = student !== null && (problem === 'conflict' || problem === 'repeated')}
               <button class="button" onclick={() => (isRival ? onpick(line, student.record) : (choosing = line))}>
                 {isRival ? m.upload_use_row() : m.upload_choose_student()}<span class="hidden">

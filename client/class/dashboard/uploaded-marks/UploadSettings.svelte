@@ -13,8 +13,8 @@
   import { withIdentifier } from '../../../ui/words/identities.ts';
   import BonusChoice from './BonusChoice.svelte';
   import ChangeWords from './ChangeWords.svelte';
-  import { maximumIn } from './stated-scale.ts';
-  import { planUpload, type Answers } from './upload-plan.ts';
+  import { parseMaximum } from './stated-scale.ts';
+  import { previewUpload, type UploadChoices } from './upload-plan.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
@@ -31,16 +31,16 @@
   /** Only the edited fields are sent, so a colleague's changes to the others stay. */
   const typed = $state<{ title?: string; weight?: string; missingIsZero?: boolean }>({});
   let scale = $state<string>();
-  let bonus = $state<Answers['bonus']>();
+  let bonus = $state<UploadChoices['bonus']>();
   let refusal = $state.raw<Refusal | null>(null);
 
   const hasTitle = $derived(tidyText(typed.title ?? column.title, LONGEST_COLUMN_TITLE) !== null);
   const weight = $derived(typed.weight === undefined ? column.weight : decimalIn(typed.weight));
   const hasWeight = $derived(weight > 0 && weight <= HIGHEST_WEIGHT);
   const stored = $derived(column.outOf ?? 100);
-  const outOf = $derived(scale === undefined ? stored : maximumIn(scale));
+  const outOf = $derived(scale === undefined ? stored : parseMaximum(scale));
   const plan = $derived(
-    outOf === null || outOf === stored ? null : planUpload(book, column, [], outOf, { bonus, earlier: 'points' }),
+    outOf === null || outOf === stored ? null : previewUpload(book, column, [], outOf, { bonus, earlier: 'points' }),
   );
   const canSave = $derived(hasTitle && hasWeight && outOf !== null && plan?.sheet !== null);
 

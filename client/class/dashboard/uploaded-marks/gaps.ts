@@ -2,18 +2,18 @@
 import { grouped } from '../../../../shared/class/collections.ts';
 import type { Cell, GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
 import { plainText } from '../../../../shared/engine/room/typed-text.ts';
-import { gapKind } from './marks-sheet.ts';
-import type { Match } from './match-marks.ts';
+import { missingMarkKind } from './marks-sheet.ts';
+import type { MarkMatch } from './match-marks.ts';
 
-export type GapAnswer = 'zero' | 'excused' | 'none';
+export type MissingMarkChoice = 'zero' | 'excused' | 'none';
 
 /** The students who have the same text in place of a mark, or who have no row. */
-export interface Gap {
+export interface MissingMarks {
   readonly key: string;
   readonly kind: 'blank' | 'word' | 'unlisted';
   readonly written: string;
   readonly students: readonly GradebookRow[];
-  readonly answer: GapAnswer | undefined;
+  readonly answer: MissingMarkChoice | undefined;
 }
 
 interface Entry {
@@ -26,11 +26,11 @@ interface Entry {
 
 const UNLISTED = { key: 'unlisted', kind: 'unlisted', written: '' } as const;
 
-export function gapsIn(
+export function missingMarksIn(
   entries: readonly Entry[],
-  matches: readonly Match[],
-  answers: Readonly<Record<string, GapAnswer>>,
-): readonly Gap[] {
+  matches: readonly MarkMatch[],
+  answers: Readonly<Record<string, MissingMarkChoice>>,
+): readonly MissingMarks[] {
   const rowsOf = grouped(matches, ({ student }) => (student ? [student.record] : []));
   const found = entries.flatMap(({ student, cell, keepsMark }) => {
     const gap = gapOf(rowsOf.get(student.record) ?? []);
@@ -40,7 +40,7 @@ export function gapsIn(
   });
   const isUpdate = entries.some(({ cell }) => cell !== null);
   return [...grouped(found, ({ key }) => [key])]
-    .map(([key, all]): Gap => {
+    .map(([key, all]): MissingMarks => {
       const { kind, written } = all[0] ?? UNLISTED;
       // When a column is updated, students who aren't in the sheet are left unchanged by default.
       const answer = answers[key] ?? (isUpdate && kind === 'unlisted' ? 'none' : undefined);
@@ -50,14 +50,18 @@ export function gapsIn(
 }
 
 /** Null if one of a student's rows has a mark, or something that may be a mistyped one. */
-function gapOf(rows: readonly Match[]): Pick<Gap, 'key' | 'kind' | 'written'> | null {
-  if (rows.some((row) => gapKind(row) === null)) return null;
-  const row = rows.find((one) => gapKind(one) === 'word') ?? rows[0];
+function gapOf(rows: readonly MarkMatch[]): Pick<MissingMarks, 'key' | 'kind' | 'written'> | null {
+  if (rows.some((row) => missingMarkKind(row) === null)) return null;
+  const row = rows.find((one) => missingMarkKind(one) === 'word') ?? rows[0];
   if (row === undefined) return UNLISTED;
-  return { key: `"${plainText(row.written).toLowerCase()}"`, kind: gapKind(row) ?? 'blank', written: row.written };
+  return {
+    key: `"${plainText(row.written).toLowerCase()}"`,
+    kind: missingMarkKind(row) ?? 'blank',
+    written: row.written,
+  };
 }
 
 /** Whether the answer for one of these gaps decides what becomes of the row. */
-export function isInGap({ student }: Match, gaps: readonly Gap[]): boolean {
+export function isAmongMissing({ student }: MarkMatch, gaps: readonly MissingMarks[]): boolean {
   return gaps.some(({ students }) => students.some(({ record }) => record === student?.record));
 }

@@ -3,22 +3,22 @@ import { HIGHEST_BONUS } from '../../../../shared/class/model/marks.ts';
 import { percentOf } from '../../../../shared/class/students/uploaded-marks.ts';
 import { decimalIn, plainText } from '../../../../shared/engine/room/typed-text.ts';
 import {
-  findHeadings,
+  findHeadingRow,
   guessRoles,
-  headingsIn,
+  countHeadings,
   layoutOf,
   mostly,
   type Cells,
-  type Role,
+  type ColumnRole,
 } from '../roster/roster-columns.ts';
-import { splitText } from '../roster/roster-table.ts';
-import { isSummary, lineOf, type Line } from '../roster/roster.ts';
-import { isMaximumHeading, isMaximumRow, maximaInHeading, maximumColumn, maximumIn } from './stated-scale.ts';
+import { splitIntoRows } from '../roster/roster-table.ts';
+import { isSummary, rosterLineOf, type Line } from '../roster/roster.ts';
+import { isMaximumHeading, isMaximumRow, maximaInHeading, maximumColumn, parseMaximum } from './stated-scale.ts';
 
 /** Why a row gives no mark. `shifted`: it has more cells than there are headings, as after an unquoted decimal comma. */
 export type MarkFault = 'blank' | 'unreadable' | 'out-of-range' | 'date' | 'no-scale' | 'shifted';
 
-export interface Score {
+export interface ParsedScore {
   readonly points: number;
   readonly outOf: number;
   readonly percent: number;
@@ -29,15 +29,15 @@ export interface Score {
 export interface MarkLine extends Line {
   /** The mark as it is written. */
   readonly written: string;
-  readonly mark: Score | 'excused' | MarkFault;
+  readonly mark: ParsedScore | 'excused' | MarkFault;
 }
 
-export function isUsable(mark: MarkLine['mark']): mark is Score | 'excused' {
+export function isUsableMark(mark: MarkLine['mark']): mark is ParsedScore | 'excused' {
   return typeof mark === 'object' || mark === 'excused';
 }
 
 /** What a row has in place of a number, as in "–" or "Missing". Null for a mark, even a mistyped one. */
-export function gapKind({ mark, written }: Pick<MarkLine, 'mark' | 'written'>): 'blank' | 'word' | null {
+export function missingMarkKind({ mark, written }: Pick<MarkLine, 'mark' | 'written'>): 'blank' | 'word' | null {
   if (mark === 'blank') return mark;
   return mark === 'unreadable' && !/\p{Nd}/u.test(written) ? 'word' : null;
 }
@@ -72,13 +72,13 @@ const DATE =
 const DAYS = { first: 36_526, last: 73_050 };
 
 /** Parses a mark. "85%" and "17/20" state their own maximum. "EX" is how Canvas writes an excuse. */
-export function markIn(written: string, scale: number | null): MarkLine['mark'] {
+export function parseMark(written: string, scale: number | null): MarkLine['mark'] {
   const text = plainText(written).replace(/(\d) ?(pts?|points?|分)$/i, '$1');
   if (NO_MARK.test(text)) return 'blank';
   if (/^ex(cused)?$/i.test(text)) return 'excused';
   if (DATE.test(text)) return 'date';
   const [number = '', own, ...rest] = text.replace(/%$/, '/100').split('/');
-  const [points, outOf] = [decimalIn(number), own === undefined ? scale : maximumIn(own)];
+  const [points, outOf] = [decimalIn(number), own === undefined ? scale : parseMaximum(own)];
   if (!Number.isFinite(points) || rest.length > 0) return 'unreadable';
   if (outOf === null) return own === undefined ? 'no-scale' : 'unreadable';
   if (outOf >= 1000 && /[.,]\d{3}\b/.test(number)) return 'unreadable';
@@ -93,16 +93,16 @@ const labelOf = (cells: Cells): string => cells.find((cell) => cell !== '') ?? '
 const LMS_ROW =
   /^((manual|automatic) posting|read[ -]only|range|controls|standard deviation|(手动|自动)发布|(手動|自動)(發佈|公佈)|[范範][围圍])( ?[(（].*)?$/i;
 
-export const isAboutColumns = (cells: Cells): boolean => isSummary(labelOf(cells)) || LMS_ROW.test(labelOf(cells));
+export const isColumnInfoRow = (cells: Cells): boolean => isSummary(labelOf(cells)) || LMS_ROW.test(labelOf(cells));
 
 export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
-  const rows = splitText(text);
+  const rows = splitIntoRows(text);
   const at = headingRow(rows.map(({ cells }) => cells));
   const head = rows[at]?.cells.map((cell) => plainText(cell).toLowerCase()) ?? null;
   const below = rows.slice(at + 1);
   const maxima = below.filter(({ cells }) => isMaximumRow(labelOf(cells)));
   const body = below.filter((row) => !maxima.includes(row) && row.cells.join() !== rows[at]?.cells.join());
-  const grid = body.map(({ cells }) => cells).filter((cells) => !isAboutColumns(cells));
+  const grid = body.map(({ cells }) => cells).filter((cells) => !isColumnInfoRow(cells));
   const width = head?.length ?? Math.max(0, ...grid.map(({ length }) => length));
   const labels = Array.from({ length: width }, (_, i) => (rows[at]?.cells ?? grid[0])?.[i] ?? '');
 
@@ -110,8 +110,8 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
   const markColumn = chosen.markColumn ?? mainColumn;
   const maxColumn = maximumColumn(head ?? [], markColumn, markColumn === mainColumn);
   const inCells = [
-    ...maxima.flatMap(({ cells }) => maximumIn(cells[markColumn]) ?? []),
-    ...grid.flatMap((cells) => maximumIn(cells[maxColumn]) ?? []),
+    ...maxima.flatMap(({ cells }) => parseMaximum(cells[markColumn]) ?? []),
+    ...grid.flatMap((cells) => parseMaximum(cells[maxColumn]) ?? []),
   ];
   const numbers = grid.map((cells) => decimalIn(cells[markColumn] ?? ''));
   const [first = null, second] = new Set(
@@ -119,8 +119,8 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
   );
   const stated = second === undefined ? first : null;
   const markOf = (cells: Cells): MarkLine['mark'] => {
-    const own = stated === null ? maximumIn(cells[maxColumn]) : null;
-    const mark = markIn(cells[markColumn] ?? '', own ?? chosen.outOf ?? stated);
+    const own = stated === null ? parseMaximum(cells[maxColumn]) : null;
+    const mark = parseMark(cells[markColumn] ?? '', own ?? chosen.outOf ?? stated);
     return own !== null && typeof mark === 'object' ? { ...mark, isAbsolute: true } : mark;
   };
 
@@ -133,20 +133,20 @@ export function readMarks(text: string, chosen: SheetChoices = {}): MarksSheet {
     const written = cells[markColumn] ?? '';
     const mayBeSplit = markColumn + 1 !== maxColumn && /^\d+$/.test(cells[markColumn + 1] ?? '');
     const isShifted = cells.slice(width).some((extra) => extra !== '' || mayBeSplit);
-    const line = withLmsId(lineOf(row, layout), cells[submission] ?? '');
+    const line = withLmsId(rosterLineOf(row, layout), cells[submission] ?? '');
     return { ...line, written, mark: isShifted ? 'shifted' : markOf(cells) };
   });
   return { labels, markColumn, stated, lines };
 }
 
 function headingRow(grid: readonly Cells[]): number {
-  const known = findHeadings(grid);
+  const known = findHeadingRow(grid);
   const isMarkHeading = (cell: string): boolean => MARK_HEADINGS.some((pattern) => pattern.test(cell));
   return known === -1 ? grid.findIndex((cells) => cells.slice(1).some(isMarkHeading) && !cells.some(isMark)) : known;
 }
 
 /** A larger number is likelier to be an id. */
-const isMark = (cell: string): boolean => isUsable(markIn(cell, 500));
+const isMark = (cell: string): boolean => isUsableMark(parseMark(cell, 500));
 
 /** -1 unless one column stands out, because a wrong guess would look just like a right one. */
 function guessMarkColumn(head: Cells, grid: readonly Cells[]): number {
@@ -157,14 +157,14 @@ function guessMarkColumn(head: Cells, grid: readonly Cells[]): number {
   const numeric = columns.filter(({ heading, i }) => {
     // Blanks and words such as "Missing" are common among marks.
     const cells = grid.map((row) => row[i] ?? '').filter((cell) => /\p{Nd}/u.test(cell) || isMark(cell));
-    return headingsIn([heading]) === 0 && !isMaximumHeading(heading) && mostly(cells, isMark);
+    return countHeadings([heading]) === 0 && !isMaximumHeading(heading) && mostly(cells, isMark);
   });
   const [only, ...others] = [...named, numeric].find(({ length }) => length > 0) ?? [];
   return only === undefined || others.length > 0 ? -1 : only.i;
 }
 
 /** Column roles for the output of the `grade` command. They go by heading alone, because a name there is any folder name. */
-function gradeRoles(head: Cells): readonly Role[] {
+function gradeRoles(head: Cells): readonly ColumnRole[] {
   const name = head.includes('name') ? 'name' : 'submission';
   return head.map((heading) =>
     heading === name ? 'name' : heading === 'id' || heading === 'email' ? heading : 'none',
@@ -182,9 +182,9 @@ function withLmsId(line: Line, submission: string): Line {
 }
 
 /** Identifies students by this column alone, or by both parts of their name if it has one of them. */
-function limitedTo(roles: readonly Role[], column: number | undefined): readonly Role[] {
+function limitedTo(roles: readonly ColumnRole[], column: number | undefined): readonly ColumnRole[] {
   if (column === undefined) return roles;
-  const isPart = (role?: Role): boolean => role === 'first' || role === 'last';
+  const isPart = (role?: ColumnRole): boolean => role === 'first' || role === 'last';
   if (isPart(roles[column])) return roles.map((role) => (isPart(role) ? role : 'none'));
   return roles.map((role, i) => (i !== column ? 'none' : role === 'none' ? 'name' : role));
 }

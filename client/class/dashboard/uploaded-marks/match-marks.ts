@@ -6,17 +6,17 @@ import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { identifierKey, IDENTIFIERS, identifiersOf } from '../../../../shared/class/students/roster.ts';
 import { nameKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
 import { TEST_STUDENT, type Line } from '../roster/roster.ts';
-import { isAboutColumns, isUsable, type MarkFault, type MarkLine } from './marks-sheet.ts';
+import { isColumnInfoRow, isUsableMark, type MarkFault, type MarkLine } from './marks-sheet.ts';
 
 /** `mismatch`: the row's name and identifiers don't belong to one student. */
 type Unmatched = 'stranger' | 'ambiguous' | 'mismatch';
 /** `conflict`: the student has rows with different marks. `repeated`: another of their rows is used. */
-export type Problem = Unmatched | MarkFault | 'conflict' | 'repeated';
+export type MatchProblem = Unmatched | MarkFault | 'conflict' | 'repeated';
 
-export interface Match extends MarkLine {
+export interface MarkMatch extends MarkLine {
   readonly student: RecordView | null;
   /** Null if the student gets this mark. */
-  readonly problem: Problem | null;
+  readonly problem: MatchProblem | null;
 }
 
 /** `picked`: the students whom the instructor chose, by line. Such a line outweighs the student's other lines. */
@@ -24,14 +24,14 @@ export function matchMarks(
   lines: readonly MarkLine[],
   students: readonly RecordView[],
   picked: ReadonlyMap<number, RecordId> = new Map(),
-): readonly Match[] {
+): readonly MarkMatch[] {
   const find = finderOf(students);
-  const matches = lines.flatMap((line): Match | [] => {
+  const matches = lines.flatMap((line): MarkMatch | [] => {
     const found = students.find(({ record }) => record === picked.get(line.line)) ?? find(line);
     // A username such as `sum2` looks like the label of a total, so only rows that match no student are checked.
     if (found === 'stranger' && isNoStudent(line)) return [];
     if (typeof found === 'string') return { ...line, student: null, problem: found };
-    return { ...line, student: found, problem: isUsable(line.mark) ? null : line.mark };
+    return { ...line, student: found, problem: isUsableMark(line.mark) ? null : line.mark };
   });
   const byStudent = grouped(matches, ({ student, problem }) => (problem === 'blank' ? [] : [student]));
   return matches.map((match) => {
@@ -50,7 +50,7 @@ function isNoStudent(line: MarkLine): boolean {
   const { name, username, cells, canvasId, written } = line;
   const isNameless = [name, canvasId, ...identifiersOf(line)].every((one) => one === '');
   return (
-    isAboutColumns(cells) ||
+    isColumnInfoRow(cells) ||
     [name, username].some((one) => TEST_STUDENT.test(one)) ||
     (isNameless && !/\p{Nd}/u.test(written))
   );

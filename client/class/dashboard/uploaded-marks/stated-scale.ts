@@ -40,7 +40,7 @@ export function maximumColumn(head: Cells, column: number, isMain: boolean): num
 }
 
 /** Parses a maximum. "1,000" may be 1 or 1000, so it gives null. */
-export function maximumIn(cell = ''): number | null {
+export function parseMaximum(cell = ''): number | null {
   const maximum = decimalIn(cell);
   return maximum > 0 && Number.isFinite(maximum) && !/^[1-9]\d{0,2}[.,]\d{3}$/.test(cell.trim()) ? maximum : null;
 }
@@ -48,5 +48,5 @@ export function maximumIn(cell = ''): number | null {
 /** The maxima that a heading states. Under "%", small `marks` leave the scale unknown, because a spreadsheet stores 85% as 0.85. */
 export function maximaInHeading(heading: string, marks: readonly number[]): readonly number[] {
   if (PERCENTAGE.test(heading)) return marks.some((mark) => mark > 2) ? [100] : [];
-  return IN_HEADING.flatMap((pattern) => maximumIn(pattern.exec(heading)?.[1]) ?? []);
+  return IN_HEADING.flatMap((pattern) => parseMaximum(pattern.exec(heading)?.[1]) ?? []);
 }

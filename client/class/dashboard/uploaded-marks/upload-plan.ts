@@ -14,35 +14,35 @@ import {
   type Bonus,
   type UploadedMark,
 } from '../../../../shared/class/students/uploaded-marks.ts';
-import { gapsIn, type Gap, type GapAnswer } from './gaps.ts';
-import { isUsable, type Score } from './marks-sheet.ts';
-import type { Match } from './match-marks.ts';
+import { missingMarksIn, type MissingMarks, type MissingMarkChoice } from './gaps.ts';
+import { isUsableMark, type ParsedScore } from './marks-sheet.ts';
+import type { MarkMatch } from './match-marks.ts';
 
 /** What becomes of the marks that a sheet lacks: they keep their points or their percentages, or they are removed. */
-export type Earlier = 'points' | 'percent' | 'remove';
+export type EarlierMarksChoice = 'points' | 'percent' | 'remove';
 
-export interface Answers {
+export interface UploadChoices {
   bonus?: Bonus | undefined;
-  earlier?: Earlier | undefined;
+  earlier?: EarlierMarksChoice | undefined;
   /** The instructor's answers, by gap key. */
-  gaps?: Readonly<Record<string, GapAnswer>>;
+  gaps?: Readonly<Record<string, MissingMarkChoice>>;
 }
 
-export interface Change {
+export interface UploadChange {
   readonly student: GradebookRow;
   /** The student's cell as it is now. Null in a new column. */
   readonly cell: Cell | null;
   /** True if the student gets a mark or an excuse, from their row or from the answer for their gap. */
   readonly isGiven: boolean;
   /** Null if the mark isn't recomputed. */
-  readonly score: Score | null;
+  readonly score: ParsedScore | null;
   readonly after: number | 'excused' | null;
 }
 
-export interface UploadPlan {
+export interface MarksUploadPreview {
   /** One for each student. */
-  readonly changes: readonly Change[];
-  readonly gaps: readonly Gap[];
+  readonly changes: readonly UploadChange[];
+  readonly gaps: readonly MissingMarks[];
   /** The counts of marks above the maximum, of those that are too high for a bonus, and of earlier marks that the sheet lacks. */
   readonly bonuses: number;
   readonly tooHigh: number;
@@ -53,16 +53,16 @@ export interface UploadPlan {
   readonly sheet: { readonly marks: readonly UploadedMark[]; readonly outOf: number; readonly bonus?: Bonus } | null;
 }
 
-export function planUpload(
+export function previewUpload(
   book: Gradebook,
   column: UploadedColumn | undefined,
-  matches: readonly Match[],
+  matches: readonly MarkMatch[],
   outOf: number,
-  { bonus, earlier, gaps: filled = {} }: Answers,
-): UploadPlan {
+  { bonus, earlier, gaps: filled = {} }: UploadChoices,
+): MarksUploadPreview {
   const given = new Map(
     matches.flatMap(({ student, problem, mark }) =>
-      student && !problem && isUsable(mark) ? [[student.record, mark]] : [],
+      student && !problem && isUsableMark(mark) ? [[student.record, mark]] : [],
     ),
   );
   const isNewScale = column !== undefined && outOf !== (column.outOf ?? 100);
@@ -72,7 +72,7 @@ export function planUpload(
     const points = before === null || stored === null ? null : (stored ?? inferPoints(before, column?.outOf));
     return { student, cell, before, points, keepsMark: before !== null && earlier !== 'remove' };
   });
-  const gaps = gapsIn(entries, matches, filled);
+  const gaps = missingMarksIn(entries, matches, filled);
   const fillings = new Map(gaps.flatMap(({ students, answer }) => students.map((one) => [one, answer] as const)));
   const rows = entries.map((entry) => {
     const filling = fillings.get(entry.student);
@@ -116,6 +116,6 @@ export function planUpload(
   return { changes, gaps, bonuses, tooHigh, earlier: kept.length, hasTwoScales, sheet };
 }
 
-interface Outcome extends Pick<Change, 'score' | 'after'> {
+interface Outcome extends Pick<UploadChange, 'score' | 'after'> {
   readonly sent?: Pick<UploadedMark, 'mark' | 'points'>;
 }

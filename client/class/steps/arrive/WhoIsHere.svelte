@@ -6,12 +6,12 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { allStudents, attendanceOf, rollOf } from '../../../ui/words/identities.ts';
   import { byName } from '../../model/by-name.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
 
-  let { model, view }: DeskProps = $props();
+  let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();
   const { here, all } = $derived(attendanceOf(view));

@@ -13,7 +13,7 @@
   import { pageProtocol, playableProtocols } from '../../../protocol.ts';
   import { openRecord, type FullSession } from '../../../replay/viewer/open-session.ts';
   import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
-  import { firstShot, partOfStory } from './shots.ts';
+  import { firstShot, storyExcerpt } from './shots.ts';
 
   /** The dawn of the night under discussion. It has seats and no names. A different game creates a new component. */
   interface Props {
@@ -59,7 +59,7 @@
         <DawnFilm
           setting={index.header}
           {index}
-          story={partOfStory(whole, index, film, origin, cast, protocol.words, dawn !== undefined)}
+          story={storyExcerpt(whole, index, film, origin, cast, protocol.words, dawn !== undefined)}
           board={dawn && board}
           {held}
           secret={origin === null ? film.seat : null}

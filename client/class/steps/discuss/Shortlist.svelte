@@ -6,11 +6,11 @@
   } from '../../../../shared/class/questions/discussion-views.ts';
   import { isPlayable } from '../../../../shared/full-protocol.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
   import { namedCast } from '../../../ui/words/named-cast.ts';
-  import { playedProtocols, type ClassProtocol } from '../../model/class-protocols.ts';
+  import { dashboardProtocols, type ClassProtocol } from '../../model/class-protocols.ts';
   import { offeredProtocols } from '../../../protocol.ts';
   import OptionStamps from '../../../learning/questions/OptionStamps.svelte';
   import PositionView from '../../../learning/questions/PositionView.svelte';
@@ -27,13 +27,13 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** The moments that the class could discuss, with a preview of the one that Next opens. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     protocol: ClassProtocol;
     onroom: (code: string) => void;
   }
   let { model, view, protocol, onroom }: Props = $props();
 
-  const played = playedProtocols();
+  const played = dashboardProtocols();
   const protocols = offeredProtocols();
   let showsAnswers = $state(false);
 

@@ -5,7 +5,7 @@
   import { offeredProtocols } from '../../../protocol.ts';
   import { optionLabel } from '../../../learning/questions/words.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
-  import { rowsOf, type Cell } from '../../results/answer-rows.ts';
+  import { answerRowsOf, type AnswerCell } from '../../results/answer-rows.ts';
   import AnswerDialog from '../../results/AnswerDialog.svelte';
   import AnswerGrid from '../../results/AnswerGrid.svelte';
 
@@ -35,7 +35,7 @@
     ),
   );
 
-  function cellsOf(student: Student): readonly Cell[] {
+  function cellsOf(student: Student): readonly AnswerCell[] {
     return columns.map(({ question, picks, isOpen }) => {
       const option = picks.get(student) ?? null;
       if (option === null) return { state: isOpen ? 'working' : 'blank' };
@@ -43,7 +43,7 @@
     });
   }
 
-  const rows = $derived(rowsOf(students, cellsOf, { showsAnswers, shuffle: hidden.names ? shuffle : null }));
+  const rows = $derived(answerRowsOf(students, cellsOf, { showsAnswers, shuffle: hidden.names ? shuffle : null }));
   let cell = $state.raw<{ readonly student: Student; readonly column: number } | null>(null);
   const row = $derived(rows.find(({ student }) => student === cell?.student));
   const column = $derived(columns[cell?.column ?? -1]);

@@ -4,7 +4,7 @@
   import { votingRoundOf, tallyVotes } from '../../../../shared/class/state/discussion.ts';
   import type { DashboardDiscussion } from '../../../../shared/class/questions/discussion-views.ts';
   import { currentTraits } from '../../../../shared/class/steps/traits.ts';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { hidden } from '../../model/hidden.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../../protocol.ts';
@@ -27,7 +27,7 @@
    * The open question on the dashboard: how the class voted, who voted for what, and then the explanation. A different
    * question creates a new component, so that its answers start hidden.
    */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     discussion: DashboardDiscussion;
     onroom: (code: string) => void;
   }

@@ -18,7 +18,7 @@ export const firstShot = ({ shots }: FilmView): number => Number(shots[0] === 'o
  * name broken rules and say what was chosen or known, so until then a caption says only which letters were sent.
  * With `isFogged`, the pictures before the move follow the deciding seat's own letters instead of the story.
  */
-export function partOfStory(
+export function storyExcerpt(
   story: Story,
   index: SessionIndex,
   { seq, seat, shots }: FilmView,

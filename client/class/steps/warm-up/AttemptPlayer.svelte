@@ -6,7 +6,7 @@
   import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Fitted from '../../../ui/parts/Fitted.svelte';
-  import { frameOf } from './attempt-frame.ts';
+  import { attemptFrameOf } from './attempt-frame.ts';
 
   /** An attempt on the dashboard, with the controls that step through it. */
   interface Props {
@@ -19,7 +19,7 @@
   }
   let { kit, puzzle, attempt, onstep, children }: Props = $props();
 
-  const { scene, at, count, words } = $derived(frameOf(kit, puzzle, attempt));
+  const { scene, at, count, words } = $derived(attemptFrameOf(kit, puzzle, attempt));
   const steps = $derived([
     { icon: 'first', label: m.attempts_first(), to: 0 },
     { icon: 'back', label: m.puzzle_film_back(), to: Math.max(0, at - 1) },

@@ -4,7 +4,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Fitted from '../../../ui/parts/Fitted.svelte';
   import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
-  import { frameOf } from './attempt-frame.ts';
+  import { attemptFrameOf } from './attempt-frame.ts';
 
   /** One student's board in miniature. It is drawn only near the viewport, because a class may have hundreds. */
   interface Props {
@@ -44,7 +44,7 @@
   </div>
   <div class="miniature" aria-hidden="true" inert data-cuts>
     {#if isNear && moves !== undefined}
-      <Fitted reflows={false}><SceneBoard scene={frameOf(kit, puzzle, { moves }).scene} tripMs={0} /></Fitted>
+      <Fitted reflows={false}><SceneBoard scene={attemptFrameOf(kit, puzzle, { moves }).scene} tripMs={0} /></Fitted>
     {/if}
   </div>
   <p class="spread muted small">

@@ -8,18 +8,18 @@
   import { puzzleTitle } from '../../../ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
-  import type { DeskProps } from '../../model/class-model.svelte.ts';
-  import { peopleOf, type Person } from '../../rooms/people.ts';
+  import type { DashboardProps } from '../../model/class-model.svelte.ts';
+  import { studentStatuses, type Person } from '../../rooms/people.ts';
   import { shownName } from '../../rooms/people-words.ts';
   import StepLayout from '../../rooms/StepLayout.svelte';
-  import { atMove, shownTitle } from './attempt-frame.ts';
+  import { atMove, shownAttemptTitle } from './attempt-frame.ts';
   import AttemptPlayer from './AttemptPlayer.svelte';
   import ClassAttempts from './ClassAttempts.svelte';
   import LiveAttempt from './LiveAttempt.svelte';
   import { watchAttempts } from './watch-attempts.svelte.ts';
 
   /** The dashboard during a puzzle. A different puzzle creates a new component. */
-  interface Props extends DeskProps {
+  interface Props extends DashboardProps {
     kit: Kit;
     onroom: (code: string) => void;
   }
@@ -45,7 +45,7 @@
   const clock = new PolledValue(() => performance.now());
   const isLate = $derived((view.agenda.elapsed ?? 0) + clock.now - model.seenAt >= BEGIN_MS);
   const people = $derived(
-    peopleOf({ students, claims: view.claims }, []).map((one): Person => {
+    studentStatuses({ students, claims: view.claims }, []).map((one): Person => {
       const { status, why = status === 'not-begun' && isLate ? status : undefined } = attempts.get(one.student) ?? {};
       return {
         ...one,
@@ -104,7 +104,7 @@
   {#if search.failed}<p class="fault-text" role="alert">{m.puzzle_search_failed()}</p>{/if}
   {#if shown !== null}
     <div class="card stack-2 pad-4">
-      <h3 class="eyebrow">{m.attempts_projected({ what: shownTitle(shown) })}</h3>
+      <h3 class="eyebrow">{m.attempts_projected({ what: shownAttemptTitle(shown) })}</h3>
       <AttemptPlayer {kit} {puzzle} attempt={shown} onstep={(at: number) => void show(atMove(shown, at))}>
         <button class="button" onclick={stop}>{m.attempts_stop()}</button>
       </AttemptPlayer>

@@ -5,18 +5,18 @@
   import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
   import PlanCard from '../../../ui/parts/PlanCard.svelte';
   import Fitted from '../../../ui/parts/Fitted.svelte';
-  import { frameOf, shownTitle } from './attempt-frame.ts';
+  import { attemptFrameOf, shownAttemptTitle } from './attempt-frame.ts';
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
 
   /** An attempt on the projector, beside the plan that it attacks. It never says whose it is. */
   let { kit, id, attempt }: { kit: Kit; id: string; attempt: ShownAttempt } = $props();
 
-  const { puzzle, positions, scene, at, count, words, isWon } = $derived(frameOf(kit, id, attempt));
+  const { puzzle, positions, scene, at, count, words, isWon } = $derived(attemptFrameOf(kit, id, attempt));
 </script>
 
 <div class="attempt">
   <header>
-    <h1>{shownTitle(attempt)}</h1>
+    <h1>{shownAttemptTitle(attempt)}</h1>
     <p>{sentences([m.puzzle_goal(), kit.taskWords(id)])}</p>
   </header>
   <Fitted reflows>

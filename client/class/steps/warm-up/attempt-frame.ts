@@ -4,7 +4,7 @@ import type { Kit } from '../../../learning/puzzles/kit.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 
 /** An attempt after `at` of its moves: the board, and the last move in words. */
-export function frameOf(kit: Kit, id: string, { moves, at = moves.length }: ShownAttempt) {
+export function attemptFrameOf(kit: Kit, id: string, { moves, at = moves.length }: ShownAttempt) {
   const { model } = kit;
   const puzzle = model.puzzle(id);
   const start = startIn(model, puzzle);
@@ -20,7 +20,7 @@ export function frameOf(kit: Kit, id: string, { moves, at = moves.length }: Show
   };
 }
 
-export const shownTitle = ({ model = false }: ShownAttempt): string =>
+export const shownAttemptTitle = ({ model = false }: ShownAttempt): string =>
   model ? m.attempts_model() : m.attempts_anonymous();
 
 export const atMove = ({ moves, model = false }: ShownAttempt, at: number): ShownAttempt => ({ moves, at, model });

@@ -1,7 +1,7 @@
 /** The slides, teaching notes and projector texts of a meeting on Paxos. */
 import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
-import type { Lecture, Theme } from '../../../class/model/protocol-parts.ts';
+import type { Lecture, MeetingTheme } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import {
   beginsAtLongLetter,
@@ -16,7 +16,7 @@ const PREPARE = ['s10', 'd11', 'd12'];
 const ACCEPT = ['d11', 'd12'];
 const ADOPT = ['s20', 'd23', 'd22'];
 
-const MARCH: Theme = {
+const MARCH: MeetingTheme = {
   opening: m.notes_march_opening,
   notes: {
     'warm-up': { goal: m.notes_warm_up_goal, say: m.notes_march_warm_up_say, tip: m.notes_warm_up_tip },
@@ -25,7 +25,7 @@ const MARCH: Theme = {
   takeaways: [m.wall_remember_silence, m.wall_remember_notebook, m.wall_remember_rivals],
 };
 
-function themeOf(steps: readonly MeetingStep[], earlier: number): Theme | undefined {
+function themeOf(steps: readonly MeetingStep[], earlier: number): MeetingTheme | undefined {
   if (steps.some(beginsAtLongLetter)) return MULTI_PAXOS;
   return earlier === 1 && steps.some(({ kind }) => kind === 'missions') ? MARCH : undefined;
 }

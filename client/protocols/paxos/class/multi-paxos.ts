@@ -2,11 +2,11 @@
 import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
 import type { OwnQuestion } from '../../../../shared/class/model/questions.ts';
 import type { Concept } from '../../../../shared/protocols/paxos/questions/concepts.ts';
-import type { Notes, Theme } from '../../../class/model/protocol-parts.ts';
+import type { TeachingNotes, MeetingTheme } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { LONG_LETTER } from '../march/cast.ts';
 
-export const MULTI_PAXOS: Theme = {
+export const MULTI_PAXOS: MeetingTheme = {
   opening: m.multi_opening,
   notes: { end: { goal: m.multi_end_goal, say: m.multi_end_say, tip: m.notes_end_tip } },
   takeaways: [m.multi_remember_log, m.multi_remember_prepare, m.multi_remember_leader],
@@ -15,7 +15,7 @@ export const MULTI_PAXOS: Theme = {
 export const beginsAtLongLetter = (step: MeetingStep): boolean =>
   'firstNight' in step && step.firstNight === LONG_LETTER;
 
-export function longLetterNotes(step: MeetingStep): Notes | undefined {
+export function longLetterNotes(step: MeetingStep): TeachingNotes | undefined {
   if (!beginsAtLongLetter(step)) return undefined;
   return { goal: m.notes_long_goal, say: m.notes_long_say, tip: m.notes_long_tip };
 }

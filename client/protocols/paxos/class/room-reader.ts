@@ -13,11 +13,11 @@ import { holdingOf } from './seat-words.ts';
 import { taskOf } from './seat-task.ts';
 import { followSeats, newSeatViews, type SeatViews } from './seat-views.ts';
 import {
-  STILL_MS,
+  ROOM_IDLE_MS,
   type GameReader,
-  type Moment,
-  type Outbidding,
-  type Reading as AnyReading,
+  type GameSnapshot,
+  type ProposerDuel,
+  type GameStatus,
 } from '../../../class/model/protocol-parts.ts';
 import type { JudgedEvent } from '../../../../shared/protocols/paxos/judged-event.ts';
 
@@ -31,7 +31,7 @@ export type Outcome =
   /** Either nothing has moved since game time `since`, or `numbers` ballot numbers were tried since the last vote. */
   | { readonly kind: 'stuck'; readonly since: number; readonly numbers: number | null };
 
-export interface Reading extends AnyReading {
+export interface Reading extends GameStatus {
   readonly outcome: Outcome;
   readonly held: number;
   /** How many ballot numbers were used. */
@@ -91,7 +91,7 @@ function followBids(trace: Trace, event: GameEvent, find: (id: string) => Letter
   if (event.reply?.kind === 'accepted' || samePair(event.notebook.accepted, asked)) trace.bids = [];
 }
 
-function read(referee: Referee, trace: Trace, moment: Moment): Reading {
+function read(referee: Referee, trace: Trace, moment: GameSnapshot): Reading {
   const { view, on, held } = moment;
   const seats = seatsOf(view.armies);
   // In a battle, the red army brings duels about, and they are nobody's fault.
@@ -114,7 +114,7 @@ function read(referee: Referee, trace: Trace, moment: Moment): Reading {
 function outcomeOf(
   { chosenValues, settings }: Referee,
   trace: Trace,
-  { view, on, moving, now, lastAct: since }: Moment,
+  { view, on, moving, now, lastAct: since }: GameSnapshot,
 ): Outcome {
   const [value, ...others] = chosenValues;
   if (value !== undefined) {
@@ -122,7 +122,7 @@ function outcomeOf(
   }
   const numbers = trace.bids.length;
   if (on && !view.battle && isDuel(trace, settings.armies)) return { kind: 'stuck', since, numbers };
-  if (on && !moving && now - since >= STILL_MS) return { kind: 'stuck', since, numbers: null };
+  if (on && !moving && now - since >= ROOM_IDLE_MS) return { kind: 'stuck', since, numbers: null };
   return { kind: 'undecided' };
 }
 
@@ -138,7 +138,7 @@ function isDuel({ bids }: Trace, armies: number): boolean {
 }
 
 /** Null if the lesson tells the officers to outbid each other, or wants no time to be chosen. */
-function outbiddingIn({ armies, lesson }: RoomView, trace: Trace): Outbidding | null {
+function outbiddingIn({ armies, lesson }: RoomView, trace: Trace): ProposerDuel | null {
   const { bids, seats } = trace;
   const [first, last] = [bids[0], bids.at(-1)];
   const before = bids.findLast(({ seat }) => seat !== last?.seat);

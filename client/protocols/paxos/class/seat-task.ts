@@ -8,7 +8,7 @@ import { moveForCue } from '../../../../shared/protocols/paxos/play/scene/moves.
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { SeatViews } from './seat-views.ts';
-import type { Task } from '../../../class/model/protocol-parts.ts';
+import type { SeatTask } from '../../../class/model/protocol-parts.ts';
 
 /**
  * letter: answer a letter. first: ask for promises. again: retry with a higher ballot number. accept: write the time.
@@ -25,7 +25,7 @@ export function taskOf(
   lastAct: number,
   now: number,
   walkers: readonly Letter[],
-): Task | null {
+): SeatTask | null {
   const view = seats.views.get(seat);
   if (view === undefined || view.ended || rests(seats, seat)) return null;
   const from = Math.max(lastAct, seats.due.get(seat) ?? 0);
@@ -57,7 +57,7 @@ function mayYetHear({ views }: SeatViews, view: PlayerView, walkers: readonly Le
 }
 
 /** In a battle, a general who has been told the time gives the order if their officer doesn't. */
-function orderFor({ learnt }: SeatViews, view: PlayerView): Task | null {
+function orderFor({ learnt }: SeatViews, view: PlayerView): SeatTask | null {
   if (!view.header.battle || orderForToldTime(view) === null) return null;
   return { seat: view.seat, todo: 'order', since: (learnt.get(view.seat) ?? 0) + WAIT_FOR_ORDER_MS, begins: false };
 }
@@ -71,7 +71,7 @@ function rests({ views, scripts, scene }: SeatViews, seat: Seat): boolean {
   return view.down || (!isAcceptor(seat) && !scene.officers.includes(seat));
 }
 
-function cuedTask(view: PlayerView, since: number): Task | null {
+function cuedTask(view: PlayerView, since: number): SeatTask | null {
   const { seat, cue } = view;
   if (cue?.task === 'ask') return { seat, todo: 'question', since, begins: false };
   const move = cue === null ? null : moveForCue(view, cue, ANY_TIME);
@@ -79,7 +79,7 @@ function cuedTask(view: PlayerView, since: number): Task | null {
 }
 
 /** The first letter that this general is to answer now. */
-function letterFor({ scripts }: SeatViews, view: PlayerView): Task | null {
+function letterFor({ scripts }: SeatViews, view: PlayerView): SeatTask | null {
   const letter = unansweredRequests(view).find((one) => !scripts.delays(one));
   const since = letter === undefined ? undefined : view.received.get(letter.id)?.firstAt;
   return since === undefined ? null : { seat: view.seat, todo: 'letter', since, begins: false };

@@ -4,20 +4,20 @@ import type { Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { isRefused } from '../../../../shared/protocols/paxos/play/patience.ts';
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { valueSent } from '../../../../shared/protocols/paxos/proposer-state.ts';
-import type { Holding } from '../../../class/model/protocol-parts.ts';
+import type { SeatSummary } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { lookOf } from '../boards/standing.ts';
 import { pairSign } from '../words/letters.ts';
 
 /** `chosen`: every majority so far, in order. */
-export function holdingOf(view: PlayerView, chosen: readonly Pair[]): Holding {
+export function holdingOf(view: PlayerView, chosen: readonly Pair[]): SeatSummary {
   if (view.header.letters === 'announcements') return { lines: orderLines(view) };
   return isAcceptor(view.seat) ? generalHolding(view, chosen) : officerHolding(view);
 }
 
 const orderLines = ({ order }: PlayerView): readonly string[] => (order ? [m.holding_ordered({ value: order })] : []);
 
-function generalHolding({ notebook: { promised, accepted } }: PlayerView, chosen: readonly Pair[]): Holding {
+function generalHolding({ notebook: { promised, accepted } }: PlayerView, chosen: readonly Pair[]): SeatSummary {
   const promise = promised === 0 ? m.holding_nothing() : m.face_promised({ n: promised });
   if (accepted === null) return { lines: [promise] };
   const lines =
@@ -26,7 +26,7 @@ function generalHolding({ notebook: { promised, accepted } }: PlayerView, chosen
   return { lines, look: lookOf(accepted, chosen) && 'chosen' };
 }
 
-function officerHolding(view: PlayerView): Holding {
+function officerHolding(view: PlayerView): SeatSummary {
   const { proposer, knowledge, header } = view;
   const n = proposer.highest;
   const value = valueSent(proposer, n);

@@ -16,11 +16,11 @@ import {
   type Referee,
 } from '../../../../shared/protocols/two-phase-commit/referee.ts';
 import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
-import type { GameReader, Reading as AnyReading, Task } from '../../../class/model/protocol-parts.ts';
+import type { GameReader, GameStatus, SeatTask } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { stateWords } from '../words.ts';
 
-export interface Reading extends AnyReading {
+export interface Reading extends GameStatus {
   readonly result: Outcome;
   readonly inDoubt: readonly Seat[];
   readonly down: readonly Seat[];
@@ -90,8 +90,8 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
 }
 
 /** `isDirected`: a scene says whose turn it is. */
-function taskOf(view: PlayerView, isDirected: boolean, lastAct: number, now: number): Task | null {
-  const task = (todo: Todo, since: number): Task => ({ seat: view.seat, todo, since, begins: false });
+function taskOf(view: PlayerView, isDirected: boolean, lastAct: number, now: number): SeatTask | null {
+  const task = (todo: Todo, since: number): SeatTask => ({ seat: view.seat, todo, since, begins: false });
   const [letter] = unansweredLetters(view);
   if (letter !== undefined) return task('letter', view.received.get(letter.id)?.firstAt ?? view.at);
   if (view.cue?.task === 'ask') return task('question', view.at);

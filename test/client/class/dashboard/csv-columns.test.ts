@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { fetchDetails } from '../../../../client/class/dashboard/gradebook/column-details.ts';
+import { fetchDetailColumns } from '../../../../client/class/dashboard/gradebook/column-details.ts';
 import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { attemptsCsv } from '../../../../client/class/dashboard/gradebook/attempts-csv.ts';
-import { csvOf } from '../../../../client/class/dashboard/games/acts-csv.ts';
+import { actRowsCsv } from '../../../../client/class/dashboard/games/acts-csv.ts';
 import type { LessonAssignmentView } from '../../../../shared/wire/class-view.ts';
 import { BYTE_ORDER_MARK } from '../../../../shared/files/csv.ts';
 import { deskView } from '../../support/dashboard.ts';
@@ -28,12 +28,12 @@ const sheet = (column: string, details?: object) =>
 const request = () => Promise.resolve({ ok: true, marks: {}, counted: {}, sessions: [], attempts: [] });
 const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 1 } }] });
 const detailed = await Promise.all(
-  book.columns.map(async (one) => sheet(one.id, await fetchDetails(PROTOCOLS, request, desk, one))),
+  book.columns.map(async (one) => sheet(one.id, await fetchDetailColumns(PROTOCOLS, request, desk, one))),
 );
 
 test.each([
   ['attempts', attemptsCsv({} as LessonAssignmentView, [], true)],
-  ['acts', csvOf(PROTOCOLS, [], new Map())],
+  ['acts', actRowsCsv(PROTOCOLS, [], new Map())],
   ['term', sheet('meeting_1')],
   ['meeting or homework', detailed.join(',')],
 ])('every column of the exported %s is explained, and no other', (_, csv) => {

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import ClassLessons from '../../../../client/class/lessons/ClassLessons.svelte';
-import { titleWith } from '../../../../client/class/lessons/lesson-choices.ts';
+import { lessonTitleById } from '../../../../client/class/lessons/lesson-choices.ts';
 import { writeJson } from '../../../../client/learning/lessons/json-text.ts';
 import { ownLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
@@ -49,7 +49,7 @@ describe('the lessons of a class', () => {
 });
 
 test('a game’s title comes from the class’s lesson or a built-in one, and falls back to the lesson’s id', () => {
-  expect(titleWith([paxos], OWN.id, [OWN])).toBe('Our own');
-  expect(titleWith([paxos], crossingLesson.id, [])).toBe('Two officers at the same time');
-  expect(titleWith([paxos], 'gone', [])).toBe('gone');
+  expect(lessonTitleById([paxos], OWN.id, [OWN])).toBe('Our own');
+  expect(lessonTitleById([paxos], crossingLesson.id, [])).toBe('Two officers at the same time');
+  expect(lessonTitleById([paxos], 'gone', [])).toBe('gone');
 });

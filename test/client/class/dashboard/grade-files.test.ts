@@ -4,9 +4,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { fetchDetails } from '../../../../client/class/dashboard/gradebook/column-details.ts';
-import { gradeFile, type FileOptions } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
-import type { Role } from '../../../../client/class/dashboard/roster/roster-columns.ts';
+import { fetchDetailColumns } from '../../../../client/class/dashboard/gradebook/column-details.ts';
+import { gradeFile, type GradeFileOptions } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
+import type { ColumnRole } from '../../../../client/class/dashboard/roster/roster-columns.ts';
 import { parseRoster } from '../../../../client/class/dashboard/roster/roster.ts';
 import type { Gradebook, GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
 import { marksOf } from '../../../../shared/class/marks/marks.ts';
@@ -17,7 +17,7 @@ import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { deskView } from '../../support/dashboard.ts';
 import { bookOf, homework, meeting, row, TERM } from '../../support/gradebook.ts';
 
-const fileOf = (format: FileOptions['format'], book: Gradebook, rest: Partial<FileOptions> = {}) =>
+const fileOf = (format: GradeFileOptions['format'], book: Gradebook, rest: Partial<GradeFileOptions> = {}) =>
   gradeFile(book, { format, code: 'C', columns: book.columns.map(({ id }) => id), ...rest });
 const cells = (csv: string) => Papa.parse<string[]>(csv.replace(/^\uFEFF/, '')).data;
 const records = (csv: string) => Papa.parse<Record<string, string>>(csv.slice(1), { header: true }).data;
@@ -148,7 +148,7 @@ describe('for Canvas', () => {
 describe('after the role of a roster’s column is changed', () => {
   const CANVAS = 'Student,ID,SIS User ID,SIS Login ID,Section\n"Lee, Bo",4410,20240041,blee,Lab A';
   const MOODLE = 'First name,Last name,ID number,Email address\nBo,Lee,20240041,bo@x.edu';
-  const rowsOf = (text: string, column: number, role: Role) =>
+  const rowsOf = (text: string, column: number, role: ColumnRole) =>
     parseRoster(text, { chosen: new Map([[column, role]]) }).students.map((entry) => row(entry.name, entry));
 
   test.each([
@@ -203,7 +203,7 @@ describe('as a spreadsheet', () => {
 
   async function detailed(book: Gradebook, answers: Record<string, object>, desk = deskView()) {
     const request = (name: string) => Promise.resolve({ ok: true, ...answers[name] });
-    const details = await fetchDetails(PROTOCOLS, request, desk, book.columns[0]);
+    const details = await fetchDetailColumns(PROTOCOLS, request, desk, book.columns[0]);
     return records(fileOf('spreadsheet', book, { columns: [book.columns[0]?.id], details }).text);
   }
 

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import DashboardNotices from '../../../../client/class/dashboard/students/DashboardNotices.svelte';
 import DamagedRecords from '../../../../client/class/dashboard/students/DamagedRecords.svelte';
 import AssignDialog from '../../../../client/class/homework/AssignDialog.svelte';
-import { hide } from '../../../../client/class/model/hidden.svelte.ts';
+import { setHiddenOnScreen } from '../../../../client/class/model/hidden.svelte.ts';
 import { roomWithNames } from '../../../../client/class/model/roster-names.ts';
 import WhoIsHere from '../../../../client/class/steps/arrive/WhoIsHere.svelte';
 import { redCommanderName, namesByPseudonym } from '../../../../client/replay/library/players-of.ts';
@@ -12,10 +12,10 @@ import { hostedRoom } from '../../support/board.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
 import { settled } from '../../support/fake-socket.ts';
 
-beforeEach(() => hide('names', true));
+beforeEach(() => setHiddenOnScreen('names', true));
 afterEach(() => {
   cleanup();
-  hide('names', false);
+  setHiddenOnScreen('names', false);
 });
 
 const claims = [{ claim: 4, student: 's1', since: 3 }];

@@ -5,7 +5,7 @@ import MeetingsTab from '../../../../client/class/dashboard/term/MeetingsTab.sve
 import AddUnit from '../../../../client/class/material/AddUnit.svelte';
 import {
   adoptEarlierDraft,
-  bringBack,
+  copyRehearsalEdits,
   rehearsedMeeting,
   rehearsedSteps,
   storedEdits,
@@ -238,7 +238,7 @@ test('an old release’s draft plan goes to the current meeting, and a rehearsal
   localStorage.setItem('plan-draft/REAL', JSON.stringify({ base: STEPS, steps: [SLIDE] }));
   adoptEarlierDraft('REAL', 2);
   [rehearsedSteps('TRIAL').value, rehearsedMeeting('TRIAL').value] = [STEPS, 'a'];
-  bringBack('TRIAL', 'REAL', STEPS.slice(1), 'paxos');
+  copyRehearsalEdits('TRIAL', 'REAL', STEPS.slice(1), 'paxos');
   expect([2, 'a'].map((key) => storedEdits('REAL', key).value.steps)).toEqual([[SLIDE], STEPS.slice(1)]);
 });
 

@@ -1,10 +1,14 @@
 /** Which class a projector shows while its instructor rehearses. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { leadProjector, projected, rehearsalOf } from '../../../../client/class/dashboard/rehearsal/rehearsal.ts';
+import {
+  projectRehearsal,
+  projectedClass,
+  rehearsalOf,
+} from '../../../../client/class/dashboard/rehearsal/rehearsal.ts';
 import { rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
 
 const place = (code: string) => ({ code, token: code.padEnd(32, '-') });
-const shown = () => ['REAL22', 'FIRST2'].map((code) => projected(place(code)).code);
+const shown = () => ['REAL22', 'FIRST2'].map((code) => projectedClass(place(code)).code);
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -15,7 +19,7 @@ beforeEach(() => {
 afterEach(() => vi.useRealTimers());
 
 test('projectors at both addresses show the rehearsal for as long as its dashboard is open', () => {
-  const stop = leadProjector('FIRST2', 'REAL22');
+  const stop = projectRehearsal('FIRST2', 'REAL22');
   vi.advanceTimersByTime(600_000);
   expect(shown()).toEqual(['FIRST2', 'FIRST2']);
   stop();
@@ -26,7 +30,7 @@ test.each([
   ['is closed', () => dispatchEvent(new Event('pagehide')), 5000],
   ['crashes', () => undefined, 100_000],
 ])('projectors return to the real class soon after the rehearsal’s tab %s', (_, end, ms) => {
-  const stop = leadProjector('FIRST2', 'REAL22');
+  const stop = projectRehearsal('FIRST2', 'REAL22');
   end();
   vi.clearAllTimers();
   expect(shown()).toEqual(['FIRST2', 'FIRST2']);
@@ -36,9 +40,9 @@ test.each([
 });
 
 test('with two rehearsals open, projectors show the later one, and the earlier one once that closes', () => {
-  const stops = [leadProjector('FIRST2', 'REAL22')];
+  const stops = [projectRehearsal('FIRST2', 'REAL22')];
   vi.advanceTimersByTime(500);
-  stops.push(leadProjector('SECOND', 'REAL22'));
+  stops.push(projectRehearsal('SECOND', 'REAL22'));
   vi.advanceTimersByTime(1800);
   expect(shown()).toEqual(['SECOND', 'SECOND']);
   stops.pop()?.();

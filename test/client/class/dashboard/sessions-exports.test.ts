@@ -2,9 +2,14 @@ import { unzipSync } from 'fflate';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { csvOf } from '../../../../client/class/dashboard/games/acts-csv.ts';
-import { actsCsv, nameFor, zipOf, type JudgedGame } from '../../../../client/class/dashboard/games/exports.ts';
-import type { Students } from '../../../../client/class/dashboard/gradebook/students.ts';
+import { actRowsCsv } from '../../../../client/class/dashboard/games/acts-csv.ts';
+import {
+  actsCsv,
+  gameFileName,
+  gamesZip,
+  type ExportedGame,
+} from '../../../../client/class/dashboard/games/exports.ts';
+import type { StudentsByAlias } from '../../../../client/class/dashboard/gradebook/students.ts';
 import { actRows, type ActRow } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
@@ -21,14 +26,14 @@ const WROTE: ActRow = {
 const cells = (csv: string) =>
   Papa.parse<Record<string, string>>(csv.replace(/^\uFEFF/, ''), { header: true, skipEmptyLines: true }).data;
 
-const csvOfRows = (rows: readonly ActRow[], students: Students | null = null) =>
-  csvOf(PROTOCOLS, [[SETTING, rows]], students);
-const named = (names: Record<string, string | null>): Students =>
+const csvOfRows = (rows: readonly ActRow[], students: StudentsByAlias | null = null) =>
+  actRowsCsv(PROTOCOLS, [[SETTING, rows]], students);
+const named = (names: Record<string, string | null>): StudentsByAlias =>
   new Map(
     Object.entries(names).map(([who, name]) => [who, { record: who, name, id: null, email: null, username: null }]),
   );
 
-function game(session = 'abc', seed = 'keep'): JudgedGame {
+function game(session = 'abc', seed = 'keep'): ExportedGame {
   const { header, events } = playWithBots(newPlay(headerFor(seed)), { until: 60_000 });
   const record = { header, events };
   return { game: { ...GAME, session }, text: writeRecord(record), verdict: judgeRecord(record), players: {} };
@@ -107,7 +112,7 @@ describe('the CSV of moves', () => {
           notebook: { promised: 1, accepted: { n: 1, value: evil } },
         },
       };
-      const csv = csvOf(
+      const csv = actRowsCsv(
         PROTOCOLS,
         [[{ round: 1, room: evil, session: evil, lesson: evil, players: { [evil]: evil } }, [row]]],
         named({ [evil]: evil }),
@@ -156,7 +161,7 @@ describe('the CSV of moves', () => {
 describe('the archive', () => {
   test('has a folder for each game with record and verdict, and the acts of all', () => {
     const games = [game('abc'), game('def', 'other')];
-    const files = unzipSync(zipOf(PROTOCOLS, games, null));
+    const files = unzipSync(gamesZip(PROTOCOLS, games, null));
     expect(Object.keys(files).sort()).toEqual([
       'acts.csv',
       ...['abc', 'def'].flatMap((session) => [
@@ -174,9 +179,9 @@ describe('the archive', () => {
   test.each(['../../etc/passwd', 'a/b', 'C:\\x', 'con:', '"<|>', `..\u0000`])(
     'a game whose id is %j gets a safe folder name, without path traversal',
     (session) => {
-      const name = nameFor({ ...GAME, session });
+      const name = gameFileName({ ...GAME, session });
       expect(name).toMatch(/^round-2-K7Q4MX-[\w.-]*$/);
-      const names = Object.keys(unzipSync(zipOf(PROTOCOLS, [{ ...game(), game: { ...GAME, session } }], null)));
+      const names = Object.keys(unzipSync(gamesZip(PROTOCOLS, [{ ...game(), game: { ...GAME, session } }], null)));
       expect(names.every((one) => one === 'acts.csv' || one.split('/').length === 2)).toBe(true);
     },
   );
@@ -191,7 +196,7 @@ describe('who acted', () => {
     const first = { round: 1, room: 'OLD', session: 'a', lesson: null, players: { m2: 's1', m3: 's2', m4: 's9' } };
     const second = { round: 2, room: 'NEW', session: 'b', lesson: null, players: { m2: 's2', m3: 's1' } };
     const row = (seat: ActRow['seat'], player: string | null, bot = false): ActRow => ({ ...WROTE, seat, player, bot });
-    const csv = csvOf(
+    const csv = actRowsCsv(
       PROTOCOLS,
       [
         [first, [row('A1', 'm2'), row('A1', 'm2', true), row('A2', 'm3'), row('A3', 'm4'), row('A3', 'm5')]],

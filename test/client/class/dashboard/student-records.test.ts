@@ -5,7 +5,7 @@ import DamagedRecords from '../../../../client/class/dashboard/students/DamagedR
 import PersonalLinks from '../../../../client/class/dashboard/students/PersonalLinks.svelte';
 import RecordNotices from '../../../../client/class/dashboard/students/RecordNotices.svelte';
 import { likelyMatches } from '../../../../client/class/dashboard/students/search.ts';
-import { suggestionsAmong } from '../../../../client/class/dashboard/students/suggested-merges.ts';
+import { mergeSuggester } from '../../../../client/class/dashboard/students/suggested-merges.ts';
 import { roomWithNames, rosterNames, withRosterNames } from '../../../../client/class/model/roster-names.ts';
 import StudentDialog from '../../../../client/class/dashboard/students/StudentDialog.svelte';
 import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
@@ -139,7 +139,7 @@ const CLASS = ['Eva García López', 'Eva Green', 'Robert Lee', 'Ann Lee', 'Ann 
   record(`r${i}`, name, { key: `id:${i}`, id: `202400${i}`, email: `user${i}@example.edu` }),
 );
 const suggested = (name: string, { students = [], records = CLASS, ...rest } = {}) =>
-  suggestionsAmong(records, { students, roster: records })(record('rs1', name, { unlisted: 's1', ...rest })).map(
+  mergeSuggester(records, { students, roster: records })(record('rs1', name, { unlisted: 's1', ...rest })).map(
     (one) => one.record,
   );
 

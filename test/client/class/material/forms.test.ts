@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, waitFor } from '../../support/rende
 import * as v from 'valibot';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import HomeworkOffer from '../../../../client/class/homework/HomeworkOffer.svelte';
-import { weekAfter } from '../../../../client/class/meetings/dates.ts';
+import { deadlineInAWeek } from '../../../../client/class/meetings/dates.ts';
 import AddUnit from '../../../../client/class/material/AddUnit.svelte';
 import LoadClass from '../../../../client/class/material/LoadClass.svelte';
 import { noteClass } from '../../../../client/platform/net/class-notes.ts';
@@ -53,7 +53,7 @@ test.each([
   );
 });
 
-const inAWeek = () => new Date(weekAfter(Date.now())).getTime();
+const inAWeek = () => new Date(deadlineInAWeek(Date.now())).getTime();
 
 test.each([null, 60_000])('a draft whose deadline is missing or past (%s) is due in a week', async (until) => {
   const { taught } = await openDraft({ ...terms, task, until });

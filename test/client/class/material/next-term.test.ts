@@ -2,12 +2,12 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { classLinksIn } from '../../../../client/class/material/class-links.ts';
 import {
   firstDay,
-  heldTime,
+  heldMeetingTime,
   inLocalTime,
-  startingOn,
+  shiftDatesTo,
   suggestedDay,
-  timeOf,
-  withLaterDays,
+  meetingTimeOf,
+  rescheduleFrom,
 } from '../../../../client/class/meetings/dates.ts';
 import { localTime } from '../../../../client/platform/browser/local-time.ts';
 
@@ -26,7 +26,7 @@ test.each([
     meetings: [],
     homework: [{ until: Date.parse(until) }, { until: null }],
   });
-  expect(startingOn(saved, day).homework).toEqual([{ until: Date.parse(expected) }, { until: null }]);
+  expect(shiftDatesTo(saved, day).homework).toEqual([{ until: Date.parse(expected) }, { until: null }]);
 });
 
 test('without meetings, a class’s first day is that of its earliest deadline', () => {
@@ -45,7 +45,7 @@ test('a copy moves every section’s dates by as much as the first planned meeti
   vi.stubEnv('TZ', 'Europe/London');
   const dates = (...days) => ({ dates: days.map((day, i) => ({ section: `Lab ${i}`, at: `${day}T12:00` })) });
   const meetings = [dates('2027-01-14', '2027-01-11'), {}, dates('2027-04-01')];
-  const moved = inLocalTime(startingOn({ start: '2027-01-02T09:00', meetings, homework: [] }, '2027-09-27'));
+  const moved = inLocalTime(shiftDatesTo({ start: '2027-01-02T09:00', meetings, homework: [] }, '2027-09-27'));
   expect(moved.meetings).toEqual([dates('2027-09-30', '2027-09-27'), {}, dates('2027-12-16')]);
   expect(moved.start).toBe('2027-09-27T12:00');
 });
@@ -60,13 +60,13 @@ const shown = (at: number): string => localTime(at).slice(0, 10);
 
 test.each(ZONES)('in %s, a meeting is shown, saved and copied on the day that was chosen for it', (zone) => {
   vi.stubEnv('TZ', zone);
-  expect(MONDAYS.map(timeOf).map(shown)).toEqual(['2027-03-08', '2027-03-15']);
-  expect(shown(heldTime(Date.parse('2027-03-08T18:30-08:00'), MONDAYS))).toBe('2027-03-08');
+  expect(MONDAYS.map(meetingTimeOf).map(shown)).toEqual(['2027-03-08', '2027-03-15']);
+  expect(shown(heldMeetingTime(Date.parse('2027-03-08T18:30-08:00'), MONDAYS))).toBe('2027-03-08');
 
   const saved = inLocalTime({ meetings: MONDAYS.map((date) => ({ dates: [date] })), homework: [] });
   expect(saved.meetings[1].dates).toEqual([{ section: null, at: expect.stringMatching(/^2027-03-15T/) }]);
   expect(suggestedDay(firstDay(saved), Date.parse('2027-08-26T12:00Z'))).toBe('2027-08-30');
-  const copied = startingOn(saved, '2027-08-30').meetings.flatMap(({ dates }) => dates);
+  const copied = shiftDatesTo(saved, '2027-08-30').meetings.flatMap(({ dates }) => dates);
   expect(copied.map(({ at, day }) => [shown(at), day])).toEqual([
     ['2027-08-30', '2027-08-30'],
     ['2027-09-06', '2027-09-06'],
@@ -82,7 +82,7 @@ test.each(['Asia/Shanghai', 'America/Los_Angeles'])(
       meetings: [{}, ...MONDAYS.map((date) => ({ dates: [date] }))],
       homework: ['2027-03-07T23:59-08:00', '2027-03-14T23:59-07:00'].map((time) => ({ until: Date.parse(time) })),
     });
-    const { meetings, homework } = startingOn(saved, '2027-08-30');
+    const { meetings, homework } = shiftDatesTo(saved, '2027-08-30');
     expect(meetings.slice(1).map(({ dates }) => dates[0].day)).toEqual(['2027-09-06', '2027-09-13']);
     expect(homework.map(({ until }) => localTime(until))).toEqual(['2027-09-05T23:59', '2027-09-12T23:59']);
   },
@@ -91,14 +91,14 @@ test.each(['Asia/Shanghai', 'America/Los_Angeles'])(
 test('a date without a day, and a meeting that was held on another day, are read in the reader’s zone', () => {
   vi.stubEnv('TZ', 'Asia/Shanghai');
   const [{ at }] = MONDAYS;
-  expect(timeOf({ section: null, at })).toBe(at);
-  expect(shown(heldTime(Date.parse('2027-03-09T09:00-08:00'), MONDAYS))).toBe('2027-03-10');
+  expect(meetingTimeOf({ section: null, at })).toBe(at);
+  expect(shown(heldMeetingTime(Date.parse('2027-03-09T09:00-08:00'), MONDAYS))).toBe('2027-03-10');
 });
 
 test('a date’s `day` field in a file takes precedence over its timestamp', () => {
   const file = { meetings: [{ dates: [{ section: null, at: '2027-03-09T04:00', day: '2027-03-08' }] }], homework: [] };
   expect(firstDay(file)).toBe('2027-03-08');
-  expect(startingOn(file, null).meetings[0].dates[0].day).toBe('2027-03-08');
+  expect(shiftDatesTo(file, null).meetings[0].dates[0].day).toBe('2027-03-08');
 });
 
 test.each([
@@ -118,7 +118,7 @@ test.each([
     ['2027-01-04', '2027-02-01', '2027-02-08'],
   ],
 ])('when one meeting’s date is set, the later dates %s', (_, days, index, day, expected) => {
-  expect(withLaterDays(days, index, day)).toEqual(expected);
+  expect(rescheduleFrom(days, index, day)).toEqual(expected);
 });
 
 test.each([

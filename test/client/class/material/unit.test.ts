@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import StepFields from '../../../../client/class/dashboard/plan/StepFields.svelte';
 import { unitMaterial } from '../../../../client/class/material/unit.ts';
-import { lectureFor, nearestPlan } from '../../../../client/class/meetings/meeting-list.ts';
-import { notesOf } from '../../../../client/class/steps/table.ts';
+import { lectureFor, nearestAgenda } from '../../../../client/class/meetings/meeting-list.ts';
+import { stepNotesOf } from '../../../../client/class/steps/table.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { materialSchema } from '../../../../shared/class/material/schema.ts';
 import { minutesOf } from '../../../../shared/class/model/plan.ts';
@@ -31,7 +31,7 @@ function scriptsOf(meetings) {
     const { outline, lecture } = protocolIn(PROTOCOLS, { protocol });
     const settings = { room: defaultSettings(outline), leftovers: 'bots' };
     const view = deskView({ meetings, meeting: i + 1, settings, agenda: agenda({}, steps) });
-    const [arrival, wrapUp] = [steps[0], steps.at(-1)].map((step) => notesOf(step, lecture, view)[0].builtIn.say());
+    const [arrival, wrapUp] = [steps[0], steps.at(-1)].map((step) => stepNotesOf(step, lecture, view)[0].builtIn.say());
     const { opening, takeaways } = lectureFor(lecture, view);
     return { arrival, wrapUp, opening: opening(), points: takeaways.map((words) => words()) };
   });
@@ -83,7 +83,7 @@ test.each(['paxos', 'raft', 'two-phase-commit'])(
   (protocol) => {
     const { outline } = protocolIn(PROTOCOLS, { protocol });
     const meetings = [];
-    for (let i = 0; i < 3; i += 1) meetings.push({ protocol, steps: nearestPlan(outline, 50, meetings) });
+    for (let i = 0; i < 3; i += 1) meetings.push({ protocol, steps: nearestAgenda(outline, 50, meetings) });
     expect(meetings.map(({ steps }) => steps.some(({ kind, campaign }) => kind === 'brief' && !campaign))).toEqual([
       true,
       false,

@@ -1,6 +1,6 @@
 /** Sixty names on the wall are read from the last row. */
 import { describe, expect, test } from 'vitest';
-import { cellsFor, nameSize, PARTED, piecesOf } from '../../../../client/class/projector/name-size.ts';
+import { nameGridFor, nameFontSize, SOFT_HYPHEN, splitAtBreaks } from '../../../../client/class/projector/name-size.ts';
 
 const NAMES = ['Christophorus Maximilian', 'MaximilianTheFirstOfMany', '阿依古丽', 'Ada', 'Jonas', 'Student 45'];
 const sixtyOf = (names: readonly string[]) => Array.from({ length: 60 }, (_, i) => names[i % names.length] ?? '');
@@ -24,23 +24,23 @@ describe.each(
 )('at $width × $height, $what', ({ width, height, sixty, readable }) => {
   test('sixty names in the list of arrivals are all large enough to read', () => {
     const area = { width: width * 0.53, height: height * 0.82 };
-    const cell = cellsFor(sixty, area.width, area.height);
+    const cell = nameGridFor(sixty, area.width, area.height);
     const least = Math.min(
-      ...sixty.map((name) => nameSize(name, cell.width * 0.92, cell.height * 0.9, area.height / 12)),
+      ...sixty.map((name) => nameFontSize(name, cell.width * 0.92, cell.height * 0.9, area.height / 12)),
     );
     expect(least / height).toBeGreaterThan(readable);
   });
 });
 
 test('a long name gets a larger font in a taller cell', () => {
-  const sizes = [30, 60, 120].map((height) => nameSize('Maria del Carmen de la Fuente Ortega', 180, height, 60));
+  const sizes = [30, 60, 120].map((height) => nameFontSize('Maria del Carmen de la Fuente Ortega', 180, height, 60));
   expect(sizes).toEqual(sizes.toSorted((a, b) => a - b));
   expect(Math.min(...sizes.map((size, i) => size / (sizes[i - 1] ?? 1)))).toBeGreaterThan(1.1);
 });
 
 test('a name is broken where it can be: after a hyphen or a space, before a capital, in the middle of a long word', () => {
-  expect(piecesOf('Bernadette-Charlotte')).toEqual(['Bernadette-', 'Charlotte']);
-  expect(piecesOf('MaximilianTheFirst')).toEqual(['Maximilian', 'The', 'First']);
-  expect(piecesOf('Wolfeschlegelsteinhausen')).toEqual([`Wolfeschlegels${PARTED}`, 'teinhausen']);
-  expect(piecesOf('Konstantina Papadopoulou')).toEqual(['Konstantina ', 'Papadopoulou']);
+  expect(splitAtBreaks('Bernadette-Charlotte')).toEqual(['Bernadette-', 'Charlotte']);
+  expect(splitAtBreaks('MaximilianTheFirst')).toEqual(['Maximilian', 'The', 'First']);
+  expect(splitAtBreaks('Wolfeschlegelsteinhausen')).toEqual([`Wolfeschlegels${SOFT_HYPHEN}`, 'teinhausen']);
+  expect(splitAtBreaks('Konstantina Papadopoulou')).toEqual(['Konstantina ', 'Papadopoulou']);
 });

@@ -2,7 +2,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { battleOnWall } from '../../../../client/class/projector/wall-battle.ts';
 import WallBattles from '../../../../client/class/steps/WallBattles.svelte';
-import { reviewOf } from '../../../../client/class/rooms/review.ts';
+import { instructorReviewOf } from '../../../../client/class/rooms/review.ts';
 import { judgeRecord } from '../../../../shared/protocols/paxos/judge/judge.ts';
 import { scene } from '../../../shared/protocols/paxos/table/games.ts';
 import { deskRoom, fakeClass } from '../../support/board.ts';
@@ -24,7 +24,7 @@ function shown(last, { phase = 'over', session = 'now', result = {} } = {}) {
   return battleOnWall({
     model: { view: { phase, set, seats: [], series: { number: 2 }, game: { session: 'now', running: true } } },
     summary: { session },
-    review: reviewOf(paxos, record, judgeRecord(record), []),
+    review: instructorReviewOf(paxos, record, judgeRecord(record), []),
   });
 }
 

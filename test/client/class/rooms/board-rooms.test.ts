@@ -8,7 +8,7 @@ import type { DashboardView, StudentOfClass } from '../../../../shared/wire/clas
 import { refused } from '../../../../shared/wire/refusal.ts';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
 import RoomFull from '../../../../client/class/rooms/RoomFull.svelte';
-import { hide } from '../../../../client/class/model/hidden.svelte.ts';
+import { setHiddenOnScreen } from '../../../../client/class/model/hidden.svelte.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from '../../support/board.ts';
@@ -20,8 +20,8 @@ let rooms: readonly DeskRoom[] = [];
 beforeEach(() => {
   vi.useFakeTimers();
   localStorage.clear();
-  hide('names', false);
-  hide('outcomes', false);
+  setHiddenOnScreen('names', false);
+  setHiddenOnScreen('outcomes', false);
 });
 
 afterEach(() => {
@@ -279,7 +279,7 @@ describe('a room’s detail view', () => {
     const place = { room: 'ROOM01', seat: 'P1', role: 'player' };
     await inFull([one], 'ROOM01', { students: [{ student: 's1', name: 'NP1', place, is: 'here' }] });
     expect(document.body.innerHTML).toContain('NP1');
-    hide('names', true);
+    setHiddenOnScreen('names', true);
     await vi.advanceTimersByTimeAsync(1000);
     expect(document.body.innerHTML).not.toMatch(/N[PA]\d|name deleted/);
     if (phase === 'lobby') return;

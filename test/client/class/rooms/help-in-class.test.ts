@@ -1,6 +1,6 @@
 /** Who the dashboard lists in simulated classes, held against what each student's own seat asks of them. */
 import { expect, test } from 'vitest';
-import { follow, newTrace, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
+import { updateSummary, newSummaryFold, roomSummaryOf } from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { isAcceptor, seatsOf } from '../../../../shared/engine/game/seats.ts';
@@ -36,14 +36,14 @@ async function battlesOf(seed) {
 
 /** Each second of a battle: the dashboard's summary, the people's own views, and the letters that may yet be answered. */
 function* secondsOf({ header, events }) {
-  const [watched, trace] = [newWatchedGame(paxos, paxos.playerHeader(header, null)), newTrace()];
+  const [watched, trace] = [newWatchedGame(paxos, paxos.playerHeader(header, null)), newSummaryFold()];
   const logs = seatsOf(3).map((seat) => perspectiveOf({ protocol: paxos, header, events }, seat));
   const views = logs.map((log) => paxos.newView(log.header, log.seat));
   for (let now = 0; now < events.at(-1).at; now += 1000) {
     while (events[watched.seen.length].at <= now) watchEvent(watched, events[watched.seen.length]);
     for (const [i, log] of logs.entries())
       while (log.seqs[views[i].count] <= watched.seen.length) paxos.viewEvent(views[i], log.events[views[i].count]);
-    follow(paxos.dashboard.rooms, trace, watched);
+    updateSummary(paxos.dashboard.rooms, trace, watched);
     const people = views.filter(({ seat }) => !trace.bots.has(seat));
     const room = hostedRoom('R', { people: Object.fromEntries(people.map(({ seat }) => [seat, {}])) });
     const walking = [...watched.walkers.values()].flatMap(({ letter, messenger }) =>
@@ -52,7 +52,7 @@ function* secondsOf({ header, events }) {
     yield {
       now,
       people,
-      summary: summaryOf(room, watched, trace, now),
+      summary: roomSummaryOf(room, watched, trace, now),
       alive: [...walking, ...views.flatMap(unansweredRequests)],
     };
   }

@@ -1,8 +1,8 @@
 /** Who is listed as idle in each kind of game, when one player never moves and the others play correctly. */
 import { expect, test } from 'vitest';
 import { fakeClock } from '../../../../bench/support/fake-clock.ts';
-import { peopleOf } from '../../../../client/class/rooms/people.ts';
-import { follow, newTrace, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
+import { studentStatuses } from '../../../../client/class/rooms/people.ts';
+import { updateSummary, newSummaryFold, roomSummaryOf } from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
@@ -32,13 +32,13 @@ test.each(GAMES.flatMap((game) => ['P1', 'A2'].map((seat) => [...game, seat])))(
       .split('\n')
       .map((line) => JSON.parse(line));
 
-    const [watched, trace] = [newWatchedGame(protocol, header), newTrace(settings)];
+    const [watched, trace] = [newWatchedGame(protocol, header), newSummaryFold(settings)];
     const all = outline.seats(header.armies);
     const students = all.map((seat) => ({ student: seat, is: 'here', place: { room: 'R', seat, role: 'player' } }));
     const listed = new Set();
     for (let now = 0; events.length > 0; now += 1000) {
       while (events[0]?.at <= now) watchEvent(watched, events.shift());
-      follow(dashboard.rooms, trace, watched);
+      updateSummary(dashboard.rooms, trace, watched);
       // The other bots stand for people who play correctly, unless they are officers who never begin.
       const isPerson = (seat) => seat === idle || isAcceptor(seat) || trace.acts.has(seat);
       const seats = all.map((seat) => ({
@@ -54,9 +54,9 @@ test.each(GAMES.flatMap((game) => ['P1', 'A2'].map((seat) => [...game, seat])))(
         now,
         away: [],
         model: { view },
-        summary: summaryOf(view, watched, trace, now),
+        summary: roomSummaryOf(view, watched, trace, now),
       };
-      for (const { seat, trouble } of peopleOf({ students, claims: [] }, [room]))
+      for (const { seat, trouble } of studentStatuses({ students, claims: [] }, [room]))
         if (trouble?.kind === 'task' || trouble?.kind === 'covered') listed.add(seat);
     }
     expect([...listed]).toEqual([idle]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ranksOf, missionAdvice, missionProgress } from '../../../../client/class/rooms/mission-progress.ts';
+import { roomRanksOf, missionAdvice, missionProgress } from '../../../../client/class/rooms/mission-progress.ts';
 import { outline } from '../../../../shared/protocols/paxos/outline.ts';
 
 describe('missionProgress', () => {
@@ -37,5 +37,5 @@ it('rooms rank by forts, then stars, then time, and one that has finished no nig
     [3, 3, 100],
   ];
   const rooms = totals.map(([taken, stars, seconds], i) => ({ room: i + 1, total: { taken, stars, seconds } }));
-  expect([...ranksOf([...rooms, { room: 6 }]).values()]).toEqual([4, 3, 2, 1, 4]);
+  expect([...roomRanksOf([...rooms, { room: 6 }]).values()]).toEqual([4, 3, 2, 1, 4]);
 });

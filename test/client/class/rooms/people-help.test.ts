@@ -6,7 +6,7 @@ import { settled } from '../../support/fake-socket.ts';
 import { render, cleanup, fireEvent, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
-import { hide } from '../../../../client/class/model/hidden.svelte.ts';
+import { setHiddenOnScreen } from '../../../../client/class/model/hidden.svelte.ts';
 import StudentsTab from '../../../../client/class/dashboard/students/StudentsTab.svelte';
 import { PATIENCE_MS } from '../../../support/patience.ts';
 import { headerFor } from '../../../support/play.ts';
@@ -17,8 +17,8 @@ let rooms: readonly DeskRoom[] = [];
 beforeEach(() => {
   vi.useFakeTimers();
   localStorage.clear();
-  hide('names', false);
-  hide('outcomes', false);
+  setHiddenOnScreen('names', false);
+  setHiddenOnScreen('outcomes', false);
 });
 afterEach(() => {
   cleanup();

@@ -1,6 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { needingHelp, peopleOf, type Person, type SeenRoom } from '../../../../client/class/rooms/people.ts';
-import { follow, newTrace, OVERDUE_MS, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
+import {
+  sortedHelpQueue,
+  studentStatuses,
+  type Person,
+  type RoomSnapshot,
+} from '../../../../client/class/rooms/people.ts';
+import {
+  updateSummary,
+  newSummaryFold,
+  MOVE_OVERDUE_MS,
+  roomSummaryOf,
+} from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.ts';
 import type { LessonScript } from '../../../../shared/compat/lessons/script.ts';
@@ -8,10 +18,10 @@ import { seatsOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
 import type { SeatView } from '../../../../shared/wire/room-view.ts';
 import { hostedRoom } from '../../support/board.ts';
-import { STILL_MS } from '../../../../client/class/model/protocol-parts.ts';
+import { ROOM_IDLE_MS } from '../../../../client/class/model/protocol-parts.ts';
 import { paxos } from '../../support/class-protocols.ts';
 
-const LATE = STILL_MS + 5000;
+const LATE = ROOM_IDLE_MS + 5000;
 
 /** On each seat a student who is called like it. */
 const STUDENTS = seatsOf(3).map((seat): StudentOfClass => ({
@@ -33,7 +43,7 @@ const promises = (at: number, by: 'A1' | 'A2', re: string, to: 'P1' | 'P2', n: n
 
 const walks = (letter: string): GameEvent => ({
   ...{ ...numbered(0), type: 'departed', letter, copy: 1 },
-  ...{ due: 100 * STILL_MS, fate: 'arrive', until: null },
+  ...{ due: 100 * ROOM_IDLE_MS, fate: 'arrive', until: null },
 });
 
 interface Game {
@@ -45,14 +55,17 @@ interface Game {
   readonly away?: number;
 }
 
-function roomWith(events: readonly GameEvent[], { now = LATE, stage, phase, seats, away = 0 }: Game = {}): SeenRoom {
+function roomWith(
+  events: readonly GameEvent[],
+  { now = LATE, stage, phase, seats, away = 0 }: Game = {},
+): RoomSnapshot {
   const watched = newWatchedGame(paxos, { armies: 3, acceptRule: 'textbook', tent: 'separate' });
   for (const event of events) watchEvent(watched, event);
-  const trace = newTrace(stage === undefined ? {} : { stage });
-  follow(paxos.dashboard.rooms, trace, watched);
+  const trace = newSummaryFold(stage === undefined ? {} : { stage });
+  updateSummary(paxos.dashboard.rooms, trace, watched);
   const people = Object.fromEntries(seatsOf(3).map((seat) => [seat, seats?.[seat] ?? {}]));
   const view = hostedRoom('ROOM01', { people, ...(phase === undefined ? {} : { phase }) });
-  const summary = summaryOf(view, watched, trace, now);
+  const summary = roomSummaryOf(view, watched, trace, now);
   return {
     ...{ number: 4, code: 'ROOM01', summary, now, model: { view } },
     away: view.seats.filter(({ here }) => !here).map(({ seat }) => ({ student: seat, seconds: away })),
@@ -60,10 +73,10 @@ function roomWith(events: readonly GameEvent[], { now = LATE, stage, phase, seat
 }
 
 const people = (events: readonly GameEvent[], game?: Game) =>
-  peopleOf({ students: STUDENTS, claims: [] }, [roomWith(events, game)]);
+  studentStatuses({ students: STUDENTS, claims: [] }, [roomWith(events, game)]);
 const at = (seat: Seat, all: readonly Person[]) => all.find((one) => one.seat === seat);
 const troubles = (all: readonly Person[]) =>
-  needingHelp(all).map(({ seat, trouble }) => [
+  sortedHelpQueue(all).map(({ seat, trouble }) => [
     seat,
     trouble.kind === 'task' ? trouble.todo : trouble.kind,
     trouble.ms,
@@ -84,23 +97,23 @@ describe('a student needs help', () => {
   });
 
   test('as an officer who has sent nothing, even while another officer’s letters are under way', () => {
-    const all = people([sent(0, 'a', 'P1', 'A1', 1), walks('a')], { now: 4 * STILL_MS });
+    const all = people([sent(0, 'a', 'P1', 'A1', 1), walks('a')], { now: 4 * ROOM_IDLE_MS });
     expect(troubles(all)).toEqual([
-      ['P2', 'first', 4 * STILL_MS],
-      ['P3', 'first', 4 * STILL_MS],
+      ['P2', 'first', 4 * ROOM_IDLE_MS],
+      ['P3', 'first', 4 * ROOM_IDLE_MS],
     ]);
     expect(at('P2', all)?.doing).toBe('writes');
   });
 
   test('as an officer with a majority of promises and no proposal, timed from the last promise', () => {
     expect(troubles(people(PROMISED, { stage: RESTING }))).toEqual([['P1', 'accept', LATE - 4000]]);
-    expect(troubles(people(PROMISED, { stage: RESTING, now: 4000 + OVERDUE_MS - 1 }))).toEqual([]);
+    expect(troubles(people(PROMISED, { stage: RESTING, now: 4000 + MOVE_OVERDUE_MS - 1 }))).toEqual([]);
   });
 
   test('who has been offline for longer than a reload takes, whether or not others wait for the seat', () => {
     const gone = { stage: RESTING, seats: { P1: { here: false }, A3: { here: false } } };
     expect(troubles(people(PROMISED, { ...gone, away: 14 }))).toEqual([]);
-    expect(needingHelp(people(PROMISED, { ...gone, away: 15 })).map(({ trouble }) => trouble)).toMatchObject([
+    expect(sortedHelpQueue(people(PROMISED, { ...gone, away: 15 })).map(({ trouble }) => trouble)).toMatchObject([
       { kind: 'away', seat: 'awaited', ms: 15_000 },
       { kind: 'away', seat: 'empty' },
     ]);
@@ -118,7 +131,7 @@ describe('a student needs help', () => {
     const seated: GameEvent = { ...numbered(LATE), type: 'seated', seat: 'A1', player: 'm9', bot: false };
     const events = [sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a'), seated];
     const after = (ms: number) => troubles(people(events, { stage: RESTING, now: LATE + ms }));
-    expect([after(OVERDUE_MS - 1), after(OVERDUE_MS)]).toEqual([[], [['A1', 'letter', OVERDUE_MS]]]);
+    expect([after(MOVE_OVERDUE_MS - 1), after(MOVE_OVERDUE_MS)]).toEqual([[], [['A1', 'letter', MOVE_OVERDUE_MS]]]);
   });
 
   test('but not while they are offline and have asked to rejoin', () => {
@@ -126,14 +139,15 @@ describe('a student needs help', () => {
     const room = roomWith(events, game);
     const [student] = STUDENTS;
     const claims = [{ claim: 1, student: student?.student ?? '', since: 5 }];
-    expect(peopleOf({ students: STUDENTS, claims }, [room])[0]?.trouble).toBeNull();
+    expect(studentStatuses({ students: STUDENTS, claims }, [room])[0]?.trouble).toBeNull();
   });
 
   test('when the same rule keeps stopping their moves, but only in the current game', () => {
     const on = (session: string) => ({ session, rule: 'O4', since: 5000 }) as const;
     const room = roomWith(PROMISED, { stage: RESTING, now: 20_000 });
     const trouble = (session: string) =>
-      peopleOf({ students: STUDENTS.map((one) => ({ ...one, stuck: on(session) })), claims: [] }, [room])[0]?.trouble;
+      studentStatuses({ students: STUDENTS.map((one) => ({ ...one, stuck: on(session) })), claims: [] }, [room])[0]
+        ?.trouble;
     expect(trouble(room.summary?.session ?? '')).toMatchObject({ kind: 'errs', rule: 'O4', ms: 15_000 });
     expect(trouble('another game')).toBeNull();
   });
@@ -141,7 +155,7 @@ describe('a student needs help', () => {
   test('who outbids another officer again and again', () => {
     const duel = [1, 2, 4, 5].map((n, i) => sent(50_000 + i, `n${n}`, i % 2 === 0 ? 'P1' : 'P2', 'A1', n));
     const all = people(duel, { now: 60_000, stage: { P3: { then: 'rest' } } });
-    expect(needingHelp(all).map(({ seat, trouble }) => [seat, trouble])).toMatchObject([
+    expect(sortedHelpQueue(all).map(({ seat, trouble }) => [seat, trouble])).toMatchObject([
       ['P2', { kind: 'outbids', over: 'P1', ms: 10_000 }],
     ]);
   });
@@ -153,7 +167,7 @@ describe('a student needs help', () => {
       return { ...one, student, trouble: { kind: 'task', todo: 'letter', key: student, ms } } as const;
     };
     const names = (all: readonly Person[], before?: readonly string[]) =>
-      needingHelp(all, before).map(({ student }) => student);
+      sortedHelpQueue(all, before).map(({ student }) => student);
     expect(names([stuck('a', 70_000), stuck('b', 70_001)])).toEqual(['b', 'a']);
     expect(names([stuck('a', 71_000), stuck('b', 70_999), stuck('c', 90_000), stuck('d', 60_000)], ['b', 'a'])).toEqual(
       [...['c', 'b', 'a', 'd']],
@@ -162,7 +176,7 @@ describe('a student needs help', () => {
 
   test('and is listed before those who have been stuck for less time', () => {
     const events = [sent(0, 'a', 'P1', 'A2', 1), arrives(1000, 'a'), sent(0, 'b', 'P1', 'A1', 1), arrives(3000, 'b')];
-    expect(needingHelp(people(events, { stage: RESTING })).map((one) => one.seat)).toEqual(['A2', 'A1']);
+    expect(sortedHelpQueue(people(events, { stage: RESTING })).map((one) => one.seat)).toEqual(['A2', 'A1']);
   });
 });
 
@@ -172,7 +186,7 @@ describe('a student doesn’t need help', () => {
       at('P1', people([sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a')], { stage: RESTING, now }));
     expect(after(50_000)).toMatchObject({ doing: 'waits', trouble: null });
     // By now it may try again, and need not.
-    expect(after(5 * STILL_MS)).toMatchObject({ doing: 'waits', trouble: null });
+    expect(after(5 * ROOM_IDLE_MS)).toMatchObject({ doing: 'waits', trouble: null });
   });
 
   test('before their part in the lesson begins, or after it ends', () => {
@@ -201,7 +215,7 @@ test('a student without a seat has no room or activity, and one replaced by a bo
   const gone = { ...first, place: null, is: 'gone' } as const;
   const students = [{ ...first, place: null }, second, gone];
   const room = roomWith([], { seats: { P2: { bot: true } } });
-  expect(peopleOf({ students, claims: [] }, [room]).map(({ doing, room: at }) => [doing, at?.number])).toEqual([
+  expect(studentStatuses({ students, claims: [] }, [room]).map(({ doing, room: at }) => [doing, at?.number])).toEqual([
     [null, undefined],
     ['bot', 4],
     [null, undefined],

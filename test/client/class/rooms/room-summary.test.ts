@@ -3,10 +3,10 @@ import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.t
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';
 import { seatsOf } from '../../../../shared/engine/game/seats.ts';
 import {
-  summaryOf,
-  follow,
-  newTrace,
-  OVERDUE_MS,
+  roomSummaryOf,
+  updateSummary,
+  newSummaryFold,
+  MOVE_OVERDUE_MS,
   type RoomSummary,
   type SummaryFold,
 } from '../../../../client/class/rooms/room-summary.ts';
@@ -14,7 +14,7 @@ import { newWatchedGame, watchEvent, type WatchedGame } from '../../../../shared
 import { exampleText } from '../../../support/example-text.ts';
 import { headerFor, newPlay, playWithBots } from '../../../support/play.ts';
 import { hostedRoom } from '../../support/board.ts';
-import { STILL_MS } from '../../../../client/class/model/protocol-parts.ts';
+import { ROOM_IDLE_MS } from '../../../../client/class/model/protocol-parts.ts';
 import { paxos } from '../../support/class-protocols.ts';
 
 const SETTINGS = { armies: 3, acceptRule: 'textbook', tent: 'separate' } as const;
@@ -25,14 +25,14 @@ type Shape = Parameters<typeof hostedRoom>[1];
 function watched(events: readonly GameEvent[]): { readonly witnessed: WatchedGame; readonly trace: SummaryFold } {
   const witnessed = newWatchedGame(paxos, SETTINGS);
   for (const event of events) watchEvent(witnessed, event);
-  const trace = newTrace();
-  follow(paxos.dashboard.rooms, trace, witnessed);
+  const trace = newSummaryFold();
+  updateSummary(paxos.dashboard.rooms, trace, witnessed);
   return { witnessed, trace };
 }
 
 function summary(events: readonly GameEvent[], now: number, shape: Shape = {}): RoomSummary {
   const { witnessed, trace } = watched(events);
-  return summaryOf(hostedRoom('ROOM01', { people: EVERYONE, ...shape }), witnessed, trace, now);
+  return roomSummaryOf(hostedRoom('ROOM01', { people: EVERYONE, ...shape }), witnessed, trace, now);
 }
 
 function example(name: string): readonly GameEvent[] {
@@ -92,26 +92,29 @@ describe('a game’s outcome', () => {
 
   test('following the log again doesn’t count earlier events twice', () => {
     const { witnessed, trace } = watched([prepare(0, 1)]);
-    follow(paxos.dashboard.rooms, trace, witnessed);
+    updateSummary(paxos.dashboard.rooms, trace, witnessed);
     watchEvent(witnessed, prepare(0, 2));
-    follow(paxos.dashboard.rooms, trace, witnessed);
-    expect([trace.read, summaryOf(hostedRoom('ROOM01', {}), witnessed, trace, 0).numbers]).toEqual([2, 2]);
+    updateSummary(paxos.dashboard.rooms, trace, witnessed);
+    expect([trace.read, roomSummaryOf(hostedRoom('ROOM01', {}), witnessed, trace, 0).numbers]).toEqual([2, 2]);
   });
 
   test('a playing room has no outcome until its game has loaded', () => {
-    expect(summaryOf(hostedRoom('ROOM01', {}), null, newTrace(), 0)).toMatchObject({ phase: 'playing', outcome: null });
+    expect(roomSummaryOf(hostedRoom('ROOM01', {}), null, newSummaryFold(), 0)).toMatchObject({
+      phase: 'playing',
+      outcome: null,
+    });
   });
 });
 
 describe('a room is stuck', () => {
   test('when nothing moves and nobody has acted for a minute of game time', () => {
     const events = [prepare(1000, 1), departs(1000, 1, 5000), arrives(5000, 1), silent(6000, 1)];
-    expect(summary(events, 6000 + STILL_MS - 1).outcome).toEqual({ kind: 'undecided' });
-    expect(summary(events, 6000 + STILL_MS).outcome).toEqual({ kind: 'stuck', since: 6000, numbers: null });
+    expect(summary(events, 6000 + ROOM_IDLE_MS - 1).outcome).toEqual({ kind: 'undecided' });
+    expect(summary(events, 6000 + ROOM_IDLE_MS).outcome).toEqual({ kind: 'stuck', since: 6000, numbers: null });
   });
 
   test('not while a messenger walks; one that is held up does not count as walking', () => {
-    const late = 10 * STILL_MS;
+    const late = 10 * ROOM_IDLE_MS;
     const walking = summary([prepare(0, 1), departs(0, 1, late + 1)], late);
     expect([walking.outcome?.kind, walking.held]).toEqual(['undecided', 0]);
     const held = summary([prepare(0, 1), departs(0, 1, null)], late);
@@ -136,7 +139,7 @@ describe('a room is stuck', () => {
   });
 
   test('but not once the game is over', () => {
-    expect(summary([prepare(0, 1)], 10 * STILL_MS, { phase: 'over' }).outcome).toEqual({ kind: 'undecided' });
+    expect(summary([prepare(0, 1)], 10 * ROOM_IDLE_MS, { phase: 'over' }).outcome).toEqual({ kind: 'undecided' });
   });
 
   test('in the example game “duel”', () => {
@@ -150,15 +153,15 @@ describe('players', () => {
     const events = [prepare(0, 1), arrives(0, 1)];
     const idle = (now: number, more: readonly GameEvent[] = []) =>
       summary([...events, ...more], now).idle.filter(({ seat }) => seat === 'A2');
-    expect(idle(OVERDUE_MS - 1)).toEqual([]);
-    expect(idle(OVERDUE_MS)).toEqual([{ seat: 'A2', todo: 'letter', since: 0, begins: false }]);
-    expect(idle(STILL_MS, [silent(1000, 1)])).toEqual([]);
+    expect(idle(MOVE_OVERDUE_MS - 1)).toEqual([]);
+    expect(idle(MOVE_OVERDUE_MS)).toEqual([{ seat: 'A2', todo: 'letter', since: 0, begins: false }]);
+    expect(idle(ROOM_IDLE_MS, [silent(1000, 1)])).toEqual([]);
     // A late copy of a letter that was answered asks for nothing.
-    expect(idle(STILL_MS, [silent(1000, 1), arrives(1500, 1)])).toEqual([]);
+    expect(idle(ROOM_IDLE_MS, [silent(1000, 1), arrives(1500, 1)])).toEqual([]);
   });
 
   test('an officer who has something to do and does nothing is idle, until they give the order', () => {
-    const officers = (events: readonly GameEvent[], now = STILL_MS + 5000) =>
+    const officers = (events: readonly GameEvent[], now = ROOM_IDLE_MS + 5000) =>
       summary(events, now).idle.map(({ seat, todo, since }) => [seat, todo, since]);
     // Who has sent a number leaves the others time to answer. Who has sent none is asked to begin.
     const both = [prepare(4000, 1), prepare(5000, 2, 'P2')];
@@ -170,16 +173,16 @@ describe('players', () => {
   });
 
   test('an officer who never wrote is idle, and one due to retry isn’t while their letter is under way', () => {
-    const idle = (events: readonly GameEvent[], now = STILL_MS + 5000) =>
+    const idle = (events: readonly GameEvent[], now = ROOM_IDLE_MS + 5000) =>
       summary(events, now).idle.map(({ seat, todo }) => [seat, todo]);
     const others = [
       ['P2', 'first'],
       ['P3', 'first'],
     ];
-    expect(idle([prepare(5000, 1), departs(5000, 1, 10 * STILL_MS)])).toEqual(others);
+    expect(idle([prepare(5000, 1), departs(5000, 1, 10 * ROOM_IDLE_MS)])).toEqual(others);
     expect(idle([prepare(5000, 1), arrives(5000, 1)])).toEqual([...others, ['A2', 'letter']]);
-    const walking = [prepare(0, 1), prepare(0, 2, 'P2'), departs(0, 1, 10 * STILL_MS), departs(0, 2, null)];
-    expect(idle(walking, 5 * STILL_MS)).toEqual([
+    const walking = [prepare(0, 1), prepare(0, 2, 'P2'), departs(0, 1, 10 * ROOM_IDLE_MS), departs(0, 2, null)];
+    expect(idle(walking, 5 * ROOM_IDLE_MS)).toEqual([
       ['P2', 'again'],
       ['P3', 'first'],
     ]);
@@ -187,18 +190,18 @@ describe('players', () => {
 
   test('bots, and whoever is away, are not idle; an idle player stays so through a pause', () => {
     const shape = { people: { P1: { bot: true }, P2: { here: false }, P3: {} } };
-    expect(summary([], STILL_MS, shape).idle.map(({ seat }) => seat)).toEqual(['P3']);
-    expect(summary([], STILL_MS, { ...shape, running: false }).idle).toMatchObject([{ seat: 'P3' }]);
+    expect(summary([], ROOM_IDLE_MS, shape).idle.map(({ seat }) => seat)).toEqual(['P3']);
+    expect(summary([], ROOM_IDLE_MS, { ...shape, running: false }).idle).toMatchObject([{ seat: 'P3' }]);
   });
 
   test('are away when they are offline and no bot has taken their seat', () => {
-    const told = summaryOf(
+    const told = roomSummaryOf(
       hostedRoom('ROOM01', {
         phase: 'lobby',
         people: { P1: { here: false }, P2: { here: false, bot: true }, P3: {}, A1: { member: null, here: false } },
       }),
       null,
-      newTrace(),
+      newSummaryFold(),
       0,
     );
     expect([told.phase, told.away]).toEqual(['lobby', ['P1']]);

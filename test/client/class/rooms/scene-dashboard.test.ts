@@ -1,6 +1,11 @@
 /** What the dashboard says about a room of students while a scene runs. */
 import { describe, expect, test } from 'vitest';
-import { follow, newTrace, OVERDUE_MS, summaryOf } from '../../../../client/class/rooms/room-summary.ts';
+import {
+  updateSummary,
+  newSummaryFold,
+  MOVE_OVERDUE_MS,
+  roomSummaryOf,
+} from '../../../../client/class/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../../../shared/engine/diagram/watched-game.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { nextArrival } from '../../../../shared/engine/game/delivery.ts';
@@ -14,7 +19,7 @@ import { act, newPlay, take, viewOf, direct, playPrologue } from '../../../suppo
 import { hostedRoom } from '../../support/board.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { builtIn } from '../../support/lessons.ts';
-import { STILL_MS } from '../../../../client/class/model/protocol-parts.ts';
+import { ROOM_IDLE_MS } from '../../../../client/class/model/protocol-parts.ts';
 
 /** Yields the dashboard's summary whenever the students have dawdled for a minute. Then one of them moves. */
 function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
@@ -23,7 +28,7 @@ function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
   const { state, events } = play;
   const apply = (event: GameEvent): void => take(play, event);
   const room = hostedRoom('ROOM01', { people: Object.fromEntries(people.map((seat) => [seat, {}])) });
-  const [watched, trace] = [newWatchedGame(paxos, settings), newTrace(settings)];
+  const [watched, trace] = [newWatchedGame(paxos, settings), newSummaryFold(settings)];
   playPrologue(state, apply);
   for (const seat of seatsOf(3)) {
     const bot = !people.includes(seat);
@@ -36,17 +41,17 @@ function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {
       continue;
     }
     for (const event of events.slice(watched.seen.length)) watchEvent(watched, event);
-    follow(paxos.dashboard.rooms, trace, watched);
+    updateSummary(paxos.dashboard.rooms, trace, watched);
     const asked = people.filter((seat) => promptedMove(viewOf(play, seat)) !== null);
-    const at = (ms: number) => summaryOf(room, watched, trace, state.at + ms);
-    yield { asked, summary: at(STILL_MS), sooner: at(OVERDUE_MS - 1) };
+    const at = (ms: number) => roomSummaryOf(room, watched, trace, state.at + ms);
+    yield { asked, summary: at(ROOM_IDLE_MS), sooner: at(MOVE_OVERDUE_MS - 1) };
     const [seat] = asked;
     if (seat === undefined) return;
     const view = viewOf(play, seat);
     const move = promptedMove(view) as PlayerCommand;
     const sabotages = move.type === 'accept' && settings.stage?.[seat]?.breaks !== undefined;
     const command = sabotages ? { ...move, value: view.header.wish ?? '' } : move;
-    expect(act(play, command, { role: 'player', seat }, state.at + STILL_MS)).toBeNull();
+    expect(act(play, command, { role: 'player', seat }, state.at + ROOM_IDLE_MS)).toBeNull();
   }
 }
 

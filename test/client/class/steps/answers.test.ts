@@ -1,8 +1,8 @@
 /** The results of the exit ticket and of votes, on the dashboard. */
 import { cleanup, fireEvent, paxos, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
-import { hide } from '../../../../client/class/model/hidden.svelte.ts';
-import { rowsOf } from '../../../../client/class/results/answer-rows.ts';
+import { setHiddenOnScreen } from '../../../../client/class/model/hidden.svelte.ts';
+import { answerRowsOf } from '../../../../client/class/results/answer-rows.ts';
 import Shortlist from '../../../../client/class/steps/discuss/Shortlist.svelte';
 import VoteResults from '../../../../client/class/steps/discuss/VoteResults.svelte';
 import Ticket from '../../../../client/class/steps/ticket.svelte';
@@ -14,7 +14,7 @@ import { deskView } from '../../support/classes.ts';
 
 afterEach(() => {
   cleanup();
-  hide('names', false);
+  setHiddenOnScreen('names', false);
 });
 
 const question = generateQuestion(PROTOCOLS, 'choosing', 'seed');
@@ -181,7 +181,7 @@ test('“Hide names” replaces the names in the grid with numbered students', a
 
 test('with names hidden, rows are shuffled regardless of name and order of arrival', () => {
   const order = (shuffle: string, all = students) =>
-    rowsOf(all, () => [], { showsAnswers: true, shuffle }).map(({ student }) => student);
+    answerRowsOf(all, () => [], { showsAnswers: true, shuffle }).map(({ student }) => student);
   const places = Array.from({ length: 40 }, (_, i) => order(`seed ${i}`).indexOf('s1'));
   expect(new Set(places).size).toBe(5);
   expect(order('seed', students.toReversed())).toEqual(order('seed'));

@@ -5,7 +5,7 @@ import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { OFFERED } from '../../../../client/protocols/registry.ts';
 import { openSession } from '../../../../client/replay/viewer/open-session.ts';
-import { partOfStory } from '../../../../client/class/steps/discuss/shots.ts';
+import { storyExcerpt } from '../../../../client/class/steps/discuss/shots.ts';
 import {
   filmAround,
   candidateMomentsIn,
@@ -46,7 +46,7 @@ test.each(EXAMPLES)(
     ).flatMap(({ origin }) => origin ?? []);
     for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
       const { before, after } = filmAround(origin, points);
-      const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words);
+      const lead = storyExcerpt(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words);
       const later = trailsOf(index).flatMap(({ sent, letter }) => (sent > origin.seq ? letter.id : []));
       expect(lead).toMatchObject({ charge: null, beats: { length: before.length - 1 } });
       expect(lead.beats.flatMap(({ letters }) => letters).filter(({ id }) => later.includes(id))).toEqual([]);
@@ -54,11 +54,19 @@ test.each(EXAMPLES)(
         /rule|chosen|know|proof|wait|warning/,
       );
 
-      const fogged = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast, protocol.words, true);
+      const fogged = storyExcerpt(
+        story,
+        index,
+        { ...origin, shots: before, shot: 0 },
+        null,
+        cast,
+        protocol.words,
+        true,
+      );
       const shown = fogged.beats.flatMap(({ letters }) => letters);
       expect(shown.filter(({ from, to }) => from !== origin.seat && to !== origin.seat)).toEqual([]);
 
-      const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, protocol.words);
+      const rest = storyExcerpt(story, index, { ...origin, shots: after, shot: 0 }, origin, cast, protocol.words);
       expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
       expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));
     }

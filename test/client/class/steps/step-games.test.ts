@@ -5,7 +5,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import Missions from '../../../../client/class/steps/missions.svelte';
 import PlayEditor from '../../../../client/class/steps/PlayEditor.svelte';
 import Play from '../../../../client/class/steps/play.svelte';
-import { viewsOf } from '../../../../client/class/steps/table.ts';
+import { stepViewsOf } from '../../../../client/class/steps/table.ts';
 import type { GamesStatus, PlayStep } from '../../../../shared/class/model/plan.ts';
 import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
 import { settled } from '../../support/fake-socket.ts';
@@ -59,7 +59,7 @@ describe('the dashboard', () => {
 });
 
 test.each([PLAY, MISSIONS])('leaving $kind warns only while its games are under way', async (step) => {
-  const { nextWarning, backWarning } = viewsOf(step);
+  const { nextWarning, backWarning } = stepViewsOf(step);
   const running = { ...(await classWith('on', 'playing')).at, step };
   expect(nextWarning(running)).toContain('for good');
   expect(backWarning(running)).toContain('pauses the games');

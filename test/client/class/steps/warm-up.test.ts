@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { info } from '../../../../client/class/steps/warm-up.svelte';
-import { frameOf } from '../../../../client/class/steps/warm-up/attempt-frame.ts';
+import { attemptFrameOf } from '../../../../client/class/steps/warm-up/attempt-frame.ts';
 import PuzzleDesk from '../../../../client/class/steps/warm-up/PuzzleDesk.svelte';
 import { reportProgress } from '../../../../client/class/student/report-progress.ts';
 import paxos from '../../../../client/protocols/paxos/puzzles/kit.ts';
@@ -20,7 +20,7 @@ const KITS = { paxos, raft, 'two-phase-commit': twoPhase };
 test.each(allClassPuzzles(ALL_PROTOCOLS))('%s has a model solution, with words for every move', (id) => {
   const kit = KITS[protocolOfPuzzle(ALL_PROTOCOLS, id).outline.id];
   const moves = shortestSolution(ALL_PROTOCOLS, id);
-  const frames = Array.from({ length: moves.length + 1 }, (_, at) => frameOf(kit, id, { moves, at }));
+  const frames = Array.from({ length: moves.length + 1 }, (_, at) => attemptFrameOf(kit, id, { moves, at }));
   expect(frames.findIndex(({ isWon }) => isWon)).toBe(moves.length);
   expect(frames.map(({ words }) => words)).not.toContain('');
 });

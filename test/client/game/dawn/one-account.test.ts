@@ -1,7 +1,7 @@
 /** Every page that tells how a game ended agrees with the others, and with the judge. */
 import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
-import { reviewOf } from '../../../../client/class/rooms/review.ts';
+import { instructorReviewOf } from '../../../../client/class/rooms/review.ts';
 import GameEnding from '../../../../client/game/dawn/GameEnding.svelte';
 import VerdictPanel from '../../../../client/replay/viewer/VerdictPanel.svelte';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
@@ -149,7 +149,7 @@ describe.each([
       }
       expect(owned, seed).toBe(count);
 
-      const review = reviewOf({ ...protocol, cast: castOf(record.header) }, record, verdict, []).story();
+      const review = instructorReviewOf({ ...protocol, cast: castOf(record.header) }, record, verdict, []).story();
       expect([review.headline, review.cause, countMistakes(review.charges)], seed).toEqual([
         told.headline,
         told.cause,

@@ -1,7 +1,7 @@
 /** While a device sleeps, `performance.now()` and the timers stand still, and the connection may survive. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ClassModel } from '../../../../client/class/model/class-model.svelte.ts';
-import { timeLeft } from '../../../../client/class/model/step-times.ts';
+import { stepTimeLeft } from '../../../../client/class/model/step-times.ts';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
 import NextMission from '../../../../client/game/room/campaign/NextMission.svelte';
@@ -95,5 +95,5 @@ test('the step’s time on the dashboard and the projector is right again after 
   await enter(0);
   await jump(59_000);
   await enter(60_000);
-  expect(Math.round(timeLeft(model.view.agenda, performance.now() - model.seenAt) / 1000)).toBe(240);
+  expect(Math.round(stepTimeLeft(model.view.agenda, performance.now() - model.seenAt) / 1000)).toBe(240);
 });

@@ -2,9 +2,9 @@
 import { isMistake } from '../../../../shared/engine/game/verdict.ts';
 import { cleanup, OFFERED, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { reviewOf } from '../../../../client/class/rooms/review.ts';
+import { instructorReviewOf } from '../../../../client/class/rooms/review.ts';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
-import { follow, newTrace } from '../../../../client/class/rooms/room-summary.ts';
+import { updateSummary, newSummaryFold } from '../../../../client/class/rooms/room-summary.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { hasMistakes } from '../../../../client/replay/library/games.ts';
 import { library } from '../../../../client/replay/library/library.ts';
@@ -139,9 +139,9 @@ describe('a mistake belongs to whoever made it', () => {
 
   test('in a running game', () => {
     const seatsIn = ({ protocol, record }) => {
-      const [watched, trace] = [newWatchedGame(protocol, record.header), newTrace()];
+      const [watched, trace] = [newWatchedGame(protocol, record.header), newSummaryFold()];
       for (const event of record.events) watchEvent(watched, event);
-      follow(protocol.dashboard.rooms, trace, watched);
+      updateSummary(protocol.dashboard.rooms, trace, watched);
       return trace.slips.map(({ seat }) => seat);
     };
     expect([own, covered].map(seatsIn)).toEqual([[by], [null]]);
@@ -201,7 +201,7 @@ describe('a safe move that differs from the textbook’s', () => {
 });
 
 describe('a debrief begins right before', () => {
-  const from = ({ protocol, record, verdict }) => reviewOf(protocol, record, verdict, []).from.seq;
+  const from = ({ protocol, record, verdict }) => instructorReviewOf(protocol, record, verdict, []).from.seq;
 
   test('the mistake, whether or not it did harm', () => {
     for (const game of ['break-o3', 'lucky-report', 'two-phase-commit/break-t3'].map((name) => finished(name)))

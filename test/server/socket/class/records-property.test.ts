@@ -1,7 +1,7 @@
 /** Whatever happens to a class, no mark is lost, doubled or given to someone else, and every export agrees with the gradebook. */
 import Papa from 'papaparse';
 import { expect, test, vi } from 'vitest';
-import { columnTitle, gradeFile, itemTitle } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
+import { columnTitle, gradeFile, gradeItemTitle } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
 import { matchMarks } from '../../../../client/class/dashboard/uploaded-marks/match-marks.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
@@ -316,7 +316,10 @@ class Model {
 
 function expectExportsToAgree(book: Gradebook): void {
   const columns = book.columns.map(({ id }) => id);
-  const titles = [itemTitle('K7Q4MX', 'average', null), ...book.columns.map((one) => columnTitle('K7Q4MX', one, null))];
+  const titles = [
+    gradeItemTitle('K7Q4MX', 'average', null),
+    ...book.columns.map((one) => columnTitle('K7Q4MX', one, null)),
+  ];
   const grades = (row: GradebookRow) => columns.map((_, i) => cellOf(book, row, i, book.gradeBy).grade ?? '');
   const file = (format: 'spreadsheet' | 'moodle' | 'canvas', fields: (mapBy?: string) => readonly string[]) => {
     const { text, mapBy } = gradeFile(book, { format, code: 'K7Q4MX', columns, withAverage: true });

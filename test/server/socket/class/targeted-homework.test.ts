@@ -1,7 +1,7 @@
 /** Homework for some of the students: who sees it, who can begin it, and what it means for everybody else's marks. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
-import { fetchDetails } from '../../../../client/class/dashboard/gradebook/column-details.ts';
+import { fetchDetailColumns } from '../../../../client/class/dashboard/gradebook/column-details.ts';
 import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
 import { averageOf } from '../../../../shared/class/marks/gradebook.ts';
@@ -94,7 +94,7 @@ test('the others are neither missing nor zero, in the gradebook or in any export
 
   vi.stubGlobal('navigator', { language: 'en' });
   const request = term.instructor.request.bind(term.instructor);
-  const details = accepted(await fetchDetails(PROTOCOLS, request, await term.desk(), book.columns[1]));
+  const details = accepted(await fetchDetailColumns(PROTOCOLS, request, await term.desk(), book.columns[1]));
   const lineOfBo = (options: object) =>
     gradeFile(book, { format: 'spreadsheet', code: term.code, columns: ['homework_2'], ...options })
       .text.split('\r\n')

@@ -1,9 +1,13 @@
 /** Meetings' dates, the homework that follows a meeting, and the Meetings tab's summary of both. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { attendanceAt, sparesAbsentees, understandingAt } from '../../../../client/class/dashboard/term/results.ts';
-import { progressOf } from '../../../../client/class/meetings/term.ts';
-import { weekAfter } from '../../../../client/class/meetings/dates.ts';
-import { endCommand, homeworkAfter, standingOf, usualDeadline } from '../../../../client/class/meetings/term.ts';
+import {
+  sittingAttendance,
+  sparesAbsentees,
+  understandingAt,
+} from '../../../../client/class/dashboard/term/results.ts';
+import { homeworkProgressOf } from '../../../../client/class/meetings/term.ts';
+import { deadlineInAWeek } from '../../../../client/class/meetings/dates.ts';
+import { endCommand, homeworkAfter, sittingStatusOf, usualDeadline } from '../../../../client/class/meetings/term.ts';
 import { isFallingBehind } from '../../../../shared/class/marks/gradebook.ts';
 import { splitMaterial } from '../../../../shared/class/material/parts.ts';
 import { loadClass, saveClass } from '../../../support/class-material.ts';
@@ -200,7 +204,7 @@ test('the term’s table follows two sections through a meeting and its homework
   await term.upload(Object.entries(sections).map(([name, section]) => ({ ...entry(name), section })));
   const standings = async () => {
     const view = await term.desk();
-    return [1, 2].map((meeting) => ['Mon', 'Thu'].map((section) => standingOf(view, { meeting, section })).join());
+    return [1, 2].map((meeting) => ['Mon', 'Thu'].map((section) => sittingStatusOf(view, { meeting, section })).join());
   };
   expect(await standings()).toEqual(['due,due', 'later,later']);
 
@@ -217,11 +221,15 @@ test('the term’s table follows two sections through a meeting and its homework
   await term.homework(1, { name: 'Ann' }, [true, true, true]);
   await term.homework(1, { name: 'Bo' }, [true]);
   const book = await term.book();
-  expect(attendanceAt(book, { meeting: 1, section: 'Mon' })).toEqual({ count: 2, all: 3 });
+  expect(sittingAttendance(book, { meeting: 1, section: 'Mon' })).toEqual({ count: 2, all: 3 });
   expect(understandingAt(book, 1)).toEqual({ mean: 50, count: 2 });
-  expect(progressOf(book, (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4, begun: 2 });
+  expect(homeworkProgressOf(book, (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4, begun: 2 });
   await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
-  expect(progressOf(await term.book(), (await term.desk()).assignments[0])).toEqual({ count: 1, all: 4, begun: 2 });
+  expect(homeworkProgressOf(await term.book(), (await term.desk()).assignments[0])).toEqual({
+    count: 1,
+    all: 4,
+    begun: 2,
+  });
 });
 
 test('ending a sitting without naming the next section uses up no prepared meeting, and makes nobody absent', async () => {
@@ -306,7 +314,7 @@ test('homework is due a week after the last section meets, even if that has no d
   const { term } = await twoSections();
   const now = day(0) - DAY;
   const due = async (key) => new Date(usualDeadline(await term.desk(), key, now)).getTime();
-  const weekAfterDay = (at) => new Date(weekAfter(at)).getTime();
+  const weekAfterDay = (at) => new Date(deadlineInAWeek(at)).getTime();
   const setDate = (section, at) => term.teach({ type: 'set-dates', dates: [{ meeting: 1, section, at }] });
   await setDate('Thu', day(0) + 3 * DAY);
   expect([await due(1), await due('three')]).toEqual([weekAfterDay(day(0) + 3 * DAY), weekAfterDay(day(2))]);
@@ -336,7 +344,7 @@ test('a student counts as present at a meeting that gave no marks', async () => 
   await term.step('end');
   await term.hold(2, null);
   await term.restart();
-  expect(attendanceAt(await term.book(), { meeting: 1, section: null })).toEqual({ count: 1, all: 2 });
+  expect(sittingAttendance(await term.book(), { meeting: 1, section: null })).toEqual({ count: 1, all: 2 });
   const { students } = accepted(await term.instructor.request('meeting', { meeting: 1 })).meeting;
   expect(students.map(({ present }) => present)).toEqual([true, false]);
 });
@@ -350,7 +358,7 @@ test('a student who is taken off the roster leaves the counts, unlike one who wa
   await term.upload([entry('Ann', '1')]);
   const book = await term.book();
   expect(book.rows.filter(({ dropped }) => dropped).map(({ name }) => name)).toEqual(['Bo']);
-  expect(attendanceAt(book, { meeting: 1, section: null })).toEqual({ count: 2, all: 2 });
+  expect(sittingAttendance(book, { meeting: 1, section: null })).toEqual({ count: 2, all: 2 });
 });
 
 test('flags a section whose absentees are ungraded while another section’s get 0', () => {

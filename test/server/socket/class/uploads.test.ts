@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { gradeFile } from '../../../../client/class/dashboard/gradebook/grade-files.ts';
 import { readMarks } from '../../../../client/class/dashboard/uploaded-marks/marks-sheet.ts';
 import { matchMarks } from '../../../../client/class/dashboard/uploaded-marks/match-marks.ts';
-import { planUpload } from '../../../../client/class/dashboard/uploaded-marks/upload-plan.ts';
+import { previewUpload } from '../../../../client/class/dashboard/uploaded-marks/upload-plan.ts';
 import { averageOf, cellOf } from '../../../../shared/class/marks/gradebook.ts';
 import { clashesBetween } from '../../../../shared/class/students/adjustments.ts';
 import { rosterStream } from '../../../../shared/host/base/stream-names.ts';
@@ -121,7 +121,7 @@ test('an upload can excuse students, and its column remembers the scale', async 
 async function preview(rows, outOf, answers = {}) {
   const book = await term.book();
   const { lines } = readMarks(['Name,Mark', ...rows].join('\n'), { outOf });
-  return planUpload(book, book.columns[0], matchMarks(lines, book.rows), outOf, answers);
+  return previewUpload(book, book.columns[0], matchMarks(lines, book.rows), outOf, answers);
 }
 const save = async (...sheet) => term.uploads({ type: 'update', column, ...(await preview(...sheet)).sheet });
 
@@ -139,7 +139,7 @@ test('a new column asks what each blank, word and missing row counts as, and sto
   await term.upload(['Ann', 'Bo', 'Cy', 'Di', 'Ed', 'Flo', 'Gus', 'Hal'].map((name, i) => entry(name, `70${i + 1}`)));
   const book = await term.book();
   const { lines } = readMarks('Name,Mark /10\nAnn,8\nBo,\nCy,Missing\nDi,MISSING\nEd,缺交\nFlo,—\nHal,8/10/2026');
-  const plan = (gaps) => planUpload(book, undefined, matchMarks(lines, book.rows), 10, { gaps });
+  const plan = (gaps) => previewUpload(book, undefined, matchMarks(lines, book.rows), 10, { gaps });
   const { gaps } = plan({});
   expect(
     gaps.map(({ kind, written, students }) => [kind, written, ...students.map(({ name }) => name)].join()),

@@ -25,10 +25,10 @@ import {
   type MarchReferee,
 } from '../../../../../shared/protocols/paxos/march/referee.ts';
 import { isTooLate, newView, viewEvent, type MarchView } from '../../../../../shared/protocols/paxos/march/view.ts';
-import type { GameReader, Reading as AnyReading, Task } from '../../../../class/model/protocol-parts.ts';
+import type { GameReader, GameStatus, SeatTask } from '../../../../class/model/protocol-parts.ts';
 import { attackersIn } from '../tiles.ts';
 
-export interface Reading extends AnyReading, MarchSetup {
+export interface Reading extends GameStatus, MarchSetup {
   readonly statuses: readonly FortStatus[];
   readonly attackers: readonly number[];
   /** The game time at which the army reached the fort where it waits. */
@@ -78,8 +78,8 @@ export function newReader(game: WatchedGame): GameReader {
   };
 }
 
-function taskOf(view: MarchView, lastAct: number, now: number): Task | null {
-  const task = (todo: string, from = 0): Task => ({
+function taskOf(view: MarchView, lastAct: number, now: number): SeatTask | null {
+  const task = (todo: string, from = 0): SeatTask => ({
     seat: view.seat,
     todo,
     since: Math.max(lastAct, from),
