@@ -22,7 +22,7 @@ import { fetchAhead } from './pages/ahead.ts';
 import { SVG_SYMBOLS } from './ui/parts/symbols.ts';
 import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
 import { rootContext } from './protocol.ts';
-import { OFFERED } from './protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from './protocols/registry.ts';
 
 /** The longest wait for the first paint, in milliseconds. A page in the background is never painted. */
 const PAINTED_WITHIN = 300;
@@ -62,10 +62,10 @@ async function begin(): Promise<void> {
   const target = document.getElementById('app');
   if (target) {
     allowFontsWhenReady(target);
-    mount(root, { target, context: rootContext(OFFERED) });
+    mount(root, { target, context: rootContext(OFFERED_PROTOCOLS) });
   }
   document.getElementById('not-started')?.remove();
-  if (notedDetour() !== null) (await import('./pages/resume-detour.ts')).resumeDetour(OFFERED);
+  if (notedDetour() !== null) (await import('./pages/resume-detour.ts')).resumeDetour(OFFERED_PROTOCOLS);
 }
 
 // A browser that is too old would fail later, in ways that look like a lost connection. index.html explains this to the user.

@@ -4,12 +4,12 @@ import { loadWithRetry } from '../platform/browser/late-page.svelte.ts';
 import type { Lazy } from '../platform/browser/lazy.svelte.ts';
 import type { Pages } from '../platform/browser/navigation.ts';
 import { hasTable } from '../protocol.ts';
-import { OFFERED } from '../protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../protocols/registry.ts';
 import { inClass, inRoom, prefetchAfterJoining } from './after-joining.ts';
 
 type Code = Pages['*'];
 
-const PLAYABLE = OFFERED.filter(hasTable);
+const PLAYABLE = OFFERED_PROTOCOLS.filter(hasTable);
 
 /** Loads a page, and the protocols that it can't be shown without. */
 function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code> {

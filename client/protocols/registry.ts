@@ -6,10 +6,10 @@ import { Lazy } from '../platform/browser/lazy.svelte.ts';
 import { cast as paxosCast } from './paxos/words/cast.ts';
 import type { Offered, Playable } from '../protocol.ts';
 import { cast as twoPhaseCommitCast } from './two-phase-commit/cast.ts';
-import { cast as marchCast } from './paxos/march/cast.ts';
+import { castOfMarch } from './paxos/march/cast.ts';
 import { defineCast } from '../ui/words/protocol-words.ts';
 
-export const OFFERED: readonly (Offered | Playable)[] = [
+export const OFFERED_PROTOCOLS: readonly (Offered | Playable)[] = [
   {
     outline: paxos,
     cast: paxosCast,
@@ -25,8 +25,8 @@ export const OFFERED: readonly (Offered | Playable)[] = [
     full: new Lazy(() => import('./two-phase-commit/index.ts')),
   },
   {
-    outline: marchCast.outline,
-    cast: marchCast,
+    outline: castOfMarch.outline,
+    cast: castOfMarch,
     table: new Lazy(() => import('./paxos/march/table.ts')),
     viewer: new Lazy(() => import('./paxos/march/viewer.ts')),
     full: new Lazy(() => import('./paxos/march/index.ts')),

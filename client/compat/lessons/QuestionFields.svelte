@@ -5,7 +5,7 @@
   import { askWords } from './script-words.ts';
   import type { EditedLesson } from '../../protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
   import ListOf from '../../learning/lessons/form/ListOf.svelte';
-  import { anyLetter, anySeat } from '../../protocols/paxos/lessons/edit/options.ts';
+  import { anyLetter, seatOptionsWithAny } from '../../protocols/paxos/lessons/edit/options.ts';
   import PickField from '../../learning/lessons/form/PickField.svelte';
   import PlainField from '../../learning/lessons/form/PlainField.svelte';
 
@@ -17,7 +17,7 @@
     ['delivered', m.own_moment_delivered()],
     ['answered', m.own_moment_answered()],
   ]);
-  const SEATS = $derived(anySeat(editing.settings.armies));
+  const SEATS = $derived(seatOptionsWithAny(editing.settings.armies));
   const QUESTIONS = $derived(FIXED_QUESTION_KINDS.map((ask) => [ask, askWords(ask)] as const));
 </script>
 

@@ -9,7 +9,7 @@ import { isAcceptor } from '../../../shared/engine/game/seats.ts';
 import { hintsOn } from '../../../shared/protocols/paxos/play/help.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { LessonContext } from '../../protocols/paxos/lessons/lesson-context.svelte.ts';
-import { ask, stepTo, waitFor, waitingWords, type NextStep } from '../../protocols/paxos/lessons/next-step.ts';
+import { ask, stepForMove, waitFor, waitingWords, type NextStep } from '../../protocols/paxos/lessons/next-step.ts';
 import { cueActionWords } from './script-words.ts';
 
 /** Null for a part that is only a secret order. */
@@ -36,7 +36,7 @@ export function scriptedStep(here: LessonContext, view: PlayerView, letter: Requ
     return waitFor(view.sent.length + view.received.size === 0 ? m.lesson_turn_later() : waitingWords(view));
   }
   if (asked.type === 'answer') return ask(m.desk_letter_aside());
-  const step = stepTo(here, view, asked, cueActionWords(cue.do));
+  const step = stepForMove(here, view, asked, cueActionWords(cue.do));
   return isAcceptor(view.seat) && asked.type !== 'order' ? { ...step, scripted: asked } : step;
 }
 

@@ -4,11 +4,11 @@
   import { atFort } from '../../../shared/protocols/paxos/march/header.ts';
   import Stamp from '../../ui/board/Stamp.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { AtDesk } from '../../protocols/paxos/march/seat/at-desk.svelte.ts';
+  import type { MarchDeskState } from '../../protocols/paxos/march/seat/at-desk.svelte.ts';
   import { fortName } from '../../protocols/paxos/words/forts.ts';
 
   /** The turncoat's desk in the march's first edition. */
-  let { at }: { at: AtDesk } = $props();
+  let { at }: { at: MarchDeskState } = $props();
 
   const { play, submission, fort, now } = $derived(at);
   const { march } = $derived(play.header);

@@ -2,7 +2,7 @@
   import { armyOf, proposersOf } from '../../../shared/engine/game/seats.ts';
   import { areDefaultWishes, SETTINGS } from '../../../shared/protocols/paxos/settings.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { timeIn } from './words/typed-time.ts';
+  import { parseTypedTime } from './words/typed-time.ts';
   import Emblem from '../../ui/parts/Emblem.svelte';
   import { seatLabel } from '../../ui/words/seats.ts';
   import type { EditableSettings } from '../../game/room/settings/settings-editor.svelte.ts';
@@ -19,7 +19,7 @@
   const isDealt = $derived(mayDeal && areDefaultWishes(draft.settings.wishes));
 
   function write(i: number, typed: string): void {
-    const time = timeIn(typed);
+    const time = parseTypedTime(typed);
     const isCleared = mayDeal && typed.trim() === '';
     wrong = time === null && !isCleared ? i : null;
     if (isCleared) draft.change({ wishes: SETTINGS.wishes.default });

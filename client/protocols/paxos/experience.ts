@@ -8,9 +8,9 @@ const [SLIPS, MET_BEFORE] = ['battles/slips', 'battles/met-before'];
 
 const wordsIn = (text: string | null): readonly string[] => text?.split(' ') ?? [];
 
-export const hasMet = (idea: string): boolean => wordsIn(recall(MET)).includes(idea);
+export const hasSeenIdea = (idea: string): boolean => wordsIn(recall(MET)).includes(idea);
 
-export function meet(idea: string): void {
+export function markIdeaSeen(idea: string): void {
   remember(MET, [...wordsIn(recall(MET)).filter((other) => other !== idea), idea].join(' '));
 }
 
@@ -20,7 +20,7 @@ function keptFor(game: string, key: string): readonly string[] | null {
 }
 
 /** Records that the referee has warned the player about this rule. */
-export function slip(game: string, rule: string): void {
+export function noteRuleWarning(game: string, rule: string): void {
   tabStorage.remember(SLIPS, [game, ...new Set([...(keptFor(game, SLIPS) ?? []), rule])].join(' '));
 }
 

@@ -5,7 +5,7 @@ import type { SessionIndex } from '../../../shared/protocols/paxos/replay/sessio
 import { perspectiveOf } from '../../../shared/engine/replay/perspective.ts';
 import type { FullSession } from '../../replay/viewer/open-session.ts';
 
-export const indexOf = ({ index }: FullSession): SessionIndex => index as SessionIndex;
+export const paxosIndexOf = ({ index }: FullSession): SessionIndex => index as SessionIndex;
 
-export const logOf = ({ index }: FullSession, seat: Seat): PlayerLog =>
+export const paxosLogOf = ({ index }: FullSession, seat: Seat): PlayerLog =>
   perspectiveOf(index, seat) as unknown as PlayerLog;

@@ -2,7 +2,7 @@
   import { outcomeOf, type Referee } from '../../../shared/protocols/two-phase-commit/referee.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { TrueStateProps } from '../../game/room/protocol-parts.ts';
-  import { outcomeWords } from './words.ts';
+  import { commitOutcomeWords } from './words.ts';
 
   let { referee }: TrueStateProps<Referee> = $props();
 
@@ -10,5 +10,5 @@
 </script>
 
 <p class="card pad-4 bold" class:fault-text={outcome === 'broken'}>
-  {m.tpc_so_far({ outcome: outcomeWords(outcome) })}
+  {m.tpc_so_far({ outcome: commitOutcomeWords(outcome) })}
 </p>

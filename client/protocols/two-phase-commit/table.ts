@@ -7,13 +7,13 @@ import { protocol } from '../../../shared/protocols/two-phase-commit/protocol.ts
 import { defineTable } from '../../protocol.ts';
 import classWords from './class/class-words.ts';
 import desk from './desk/Desk.svelte';
-import { isDue } from './desk/turn.ts';
+import { needsResponse } from './desk/turn.ts';
 import howToPlay from './HowToPlay.svelte';
 import words from './words.ts';
 
 function lettersWaiting(view: PlayerView): number {
   if (!isAcceptor(view.seat) && view.duty.decision === null) return countNewLetters(view);
-  return [...view.received.values()].filter(({ letter, answered }) => !answered && isDue(view, letter)).length;
+  return [...view.received.values()].filter(({ letter, answered }) => !answered && needsResponse(view, letter)).length;
 }
 
 export default defineTable(protocol, { lessons, classWords, desk, howToPlay, lettersWaiting, words });

@@ -12,16 +12,16 @@ export const kindWords = (kind: string): string => messageFor(`tpc_kind_${kind a
 export const meansWords = (kind: LetterKind): string => messageFor(`tpc_means_${kind}`);
 
 /** A kind of letter's meaning in two or three words, for a card or a stamp. */
-export const glossWords = (kind: LetterKind): string => messageFor(`tpc_hint_${kind}`);
+export const kindHintWords = (kind: LetterKind): string => messageFor(`tpc_hint_${kind}`);
 
 export const stateWords = (state: NotebookState): string => messageFor(`tpc_state_${state}`);
 
-export const outcomeWords = (outcome: Outcome): string => messageFor(`tpc_outcome_${outcome}`);
+export const commitOutcomeWords = (outcome: Outcome): string => messageFor(`tpc_outcome_${outcome}`);
 
 export default defineWords({
   cast,
   letter: ({ kind }) => kindWords(kind),
   kind: ({ kind }) => kindWords(kind),
-  face: ({ kind }) => ({ title: kindWords(kind), detail: glossWords(kind as LetterKind) }),
+  face: ({ kind }) => ({ title: kindWords(kind), detail: kindHintWords(kind as LetterKind) }),
   notebook: (notebook) => stateWords((notebook as Notebook).state),
 });

@@ -11,9 +11,9 @@ import { terms } from '../../../client/platform/i18n/terms.svelte.ts';
 import { isTiedHere, recallAccount } from '../../../client/platform/net/campus-account.ts';
 import { hasTable } from '../../../client/protocol.ts';
 import type { Links } from '../../compat/transcript.ts';
-import { cleanup, fireEvent, OFFERED, render, screen } from '../support/render.ts';
+import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen } from '../support/render.ts';
 
-const PROTOCOLS = OFFERED.filter(hasTable);
+const PROTOCOLS = OFFERED_PROTOCOLS.filter(hasTable);
 const RELEASES = readdirSync('test/compat/releases').flatMap((commit) => {
   const file = `test/compat/releases/${commit}/links.json`;
   return existsSync(file) ? [{ commit, ...(JSON.parse(readFileSync(file, 'utf8')) as Links) }] : [];

@@ -1,5 +1,5 @@
 /** The home page leads back to the rooms and classes that this browser was in lately. */
-import { cleanup, render, screen, waitFor, OFFERED } from '../support/render.ts';
+import { cleanup, render, screen, waitFor, OFFERED_PROTOCOLS } from '../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import BackLinks from '../../../client/pages/home/BackLinks.svelte';
@@ -30,7 +30,7 @@ async function visit(code: string, rest: Partial<RoomView> = {}, answer?: object
   const place = { code, token: TOKEN };
   if (rest.class === undefined) rememberPlace(place);
   const line = new FakeLine();
-  const model = new RoomModel(OFFERED, new Connection(line), place);
+  const model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), place);
   line.open();
   await settled();
   const room = roomView({ session: null, phase: 'lobby', rest: { code, ...rest } });

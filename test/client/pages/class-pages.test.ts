@@ -19,7 +19,7 @@ import kit from '../../../client/protocols/paxos/puzzles/kit.ts';
 import { analyse } from '../../../shared/learning/puzzles/search.ts';
 import InClass from '../../../client/pages/InClass.svelte';
 import { classCredentials, signOut } from '../../../client/platform/net/student-credentials.ts';
-import { OFFERED } from '../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../client/protocols/registry.ts';
 import { declineDeletion, leaveSideLines } from '../support/signing-out.ts';
 import { fakeLines, fakeWays } from '../support/stand-ins.ts';
 
@@ -143,7 +143,7 @@ test('a student skips questions of the exit ticket, and can go back to them afte
   await press(document.querySelector(`[data-option="${key}"]`));
   await pressAndExpect('Confirm my answer', { type: 'pick', question: 'ticket-1-s1-2', option: key });
   await show(ticket(asked(3), asked(1), asked(2, key), asked(3)));
-  expect(screen.getByText(explanationWords(OFFERED, keyed[1]))).toBeTruthy();
+  expect(screen.getByText(explanationWords(OFFERED_PROTOCOLS, keyed[1]))).toBeTruthy();
   await press(button('Next question'));
   await press(button('Skip question'));
   expect(screen.getByText('You’re done. You got 1 of 1 right.')).toBeTruthy();
@@ -168,7 +168,7 @@ test('the wrap-up shows the ticket’s mark and explains its last answer, instea
   line().take('evidence').answer({ ok: true, marks, evidence });
   await flush();
   expect(screen.getByText('73')).toBeTruthy();
-  expect(screen.getByText(explanationWords(OFFERED, question)).closest('details')?.open).toBe(true);
+  expect(screen.getByText(explanationWords(OFFERED_PROTOCOLS, question)).closest('details')?.open).toBe(true);
   expect(screen.queryByText(/Your instructor will start the next game/)).toBeNull();
 });
 
@@ -438,8 +438,8 @@ describe('during a discussion', () => {
     expect(screen.getByRole('heading', { level: 1 }).textContent).toContain('Room');
     await show(discussing());
     expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1, hidden: true }));
-    expect(document.activeElement?.textContent).toBe(questionWords(OFFERED, question));
-    expect(document.body.textContent).not.toContain(explanationWords(OFFERED, question));
+    expect(document.activeElement?.textContent).toBe(questionWords(OFFERED_PROTOCOLS, question));
+    expect(document.body.textContent).not.toContain(explanationWords(OFFERED_PROTOCOLS, question));
   });
 
   test('one press votes, and there is no vote while students talk', async () => {
@@ -466,7 +466,7 @@ describe('during a discussion', () => {
   test('the answer comes with its explanation and both tallies', async () => {
     const outcome = { question, first: { [question.key]: 7 }, second: { [question.key]: 19 }, origin: null };
     await come(discussing({ stage: 'revealed', outcome }));
-    expect(screen.getByText(explanationWords(OFFERED, question))).toBeTruthy();
+    expect(screen.getByText(explanationWords(OFFERED_PROTOCOLS, question))).toBeTruthy();
     expect(button(/\(right answer\)$/).closest('li')?.textContent).toMatch(/1st vote\s*7\s*2nd vote\s*19/);
   });
 });

@@ -1,5 +1,5 @@
 /** Past games: what it lists, how it groups it, and how little it judges. */
-import { cleanup, fireEvent, OFFERED, render, screen, waitFor, within } from '../support/render.ts';
+import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen, waitFor, within } from '../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import LibraryPage from '../../../client/pages/LibraryPage.svelte';
 import * as http from '../../../client/platform/net/http.ts';
@@ -55,7 +55,7 @@ afterEach(cleanup);
 test('of 200 games, only those that come into view are judged', async () => {
   for (let day = 0; day < 200; day += 1)
     await keep(recordOf(`g${day}`), { ...ROOM, savedAt: Date.now() - day * 864e5 });
-  const judge = vi.spyOn(await OFFERED[0].full.load(), 'judge');
+  const judge = vi.spyOn(await OFFERED_PROTOCOLS[0].full.load(), 'judge');
   inView(6);
   await open();
   await waitFor(() => expect(document.querySelectorAll('.rounds')).toHaveLength(6));
@@ -160,7 +160,10 @@ describe('a class’s games', () => {
     await waitFor(() => expect(document.querySelectorAll('.rounds')).toHaveLength(2));
     expect(headings(2).slice(0, -1).sort()).toEqual(['Today, Systems, Homework 1', 'Today, Systems, Meeting 3']);
     expect(headings(3)).toContain('Room 2, battle 1');
-    expect(await findFullestGame(OFFERED, 'g2')).toMatchObject({ body: { text: recordOf('g2') }, isFetched: true });
+    expect(await findFullestGame(OFFERED_PROTOCOLS, 'g2')).toMatchObject({
+      body: { text: recordOf('g2') },
+      isFetched: true,
+    });
     expect(await library.list()).toEqual([]);
   });
 

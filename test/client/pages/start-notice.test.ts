@@ -1,5 +1,5 @@
 /** Nobody's page turns to the next game without notice. */
-import { cleanup, render, screen, OFFERED } from '../support/render.ts';
+import { cleanup, render, screen, OFFERED_PROTOCOLS } from '../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
 import { beginDetour } from '../../../client/pages/detour.svelte.ts';
@@ -21,7 +21,7 @@ afterEach(() => {
 async function enter(rest): Promise<void> {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
   const line = new FakeLine();
-  model = new RoomModel(OFFERED, new Connection(line), PLACE);
+  model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), PLACE);
   line.open();
   await settled();
   line

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor, OFFERED } from '../support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor, OFFERED_PROTOCOLS } from '../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { readRecord } from '../../../shared/protocols/paxos/play/record.ts';
 import { judge } from '../../../shared/engine/judge/judge.ts';
@@ -34,7 +34,7 @@ async function over(shape: RoomView, seated: RoomView['seats'] = [], onresult = 
   const session = `g${(games += 1)}`;
   const room = JSON.parse(JSON.stringify(shape).replaceAll('"g1"', `"${session}"`));
   const line = new FakeLine();
-  model = new RoomModel(OFFERED, new Connection(line), { code: room.code, token: 't'.repeat(32) });
+  model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), { code: room.code, token: 't'.repeat(32) });
   line.open();
   await settled();
   const judged = judge(PROTOCOLS, readRecord(text));

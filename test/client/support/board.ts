@@ -10,7 +10,7 @@ import type { ClassModel } from '../../../client/class/model/class-model.svelte.
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
 import { RoomModel } from '../../../client/game/model/room-model.svelte.ts';
 import { FakeLine, settled } from './fake-socket.ts';
-import { OFFERED } from './render.ts';
+import { OFFERED_PROTOCOLS } from './render.ts';
 import { roomView } from './rooms.ts';
 import { KEEPING } from './retention.ts';
 
@@ -83,7 +83,7 @@ export function hostedRoom(
 
 export async function deskRoom(code: string, shape: Shape = {}): Promise<DeskRoom> {
   const line = new FakeLine();
-  const model = new RoomModel(OFFERED, new Connection(line), { code, token: 't'.repeat(32) });
+  const model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), { code, token: 't'.repeat(32) });
   line.open();
   await settled();
   const room = hostedRoom(code, shape);

@@ -10,7 +10,7 @@ import { Dice } from '../../../shared/engine/game/dice.ts';
 import { ClassPresence } from '../../../shared/host/class/class-presence.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { PoorLine } from './poor-line.ts';
-import { OFFERED } from './render.ts';
+import { OFFERED_PROTOCOLS } from './render.ts';
 
 export const TICK_MS = 250;
 export const FAKED = { toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'performance', 'Date'] };
@@ -34,7 +34,7 @@ export class LectureHall {
   open(kind, { code, token }) {
     const line = new PoorLine(this.server);
     const connection = new Connection(kind === 'desk' ? withPatches(line) : line);
-    const model = new (kind === 'room' ? RoomModel : ClassModel)(OFFERED, connection, { code, token });
+    const model = new (kind === 'room' ? RoomModel : ClassModel)(OFFERED_PROTOCOLS, connection, { code, token });
     const page = { kind, code, token, line, model };
     this.pages.push(page);
     return page;

@@ -7,7 +7,7 @@ import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 import { FakeLine, settled } from './fake-socket.ts';
-import { OFFERED } from './render.ts';
+import { OFFERED_PROTOCOLS } from './render.ts';
 import { roomView } from './rooms.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 
@@ -40,7 +40,7 @@ export async function lessonRoom(
   verdict: VerdictFrame | null = null,
 ): Promise<LessonRoom> {
   const line = new FakeLine();
-  const model = new RoomModel(OFFERED, new Connection(line), { code: room.code, token: 't'.repeat(32) });
+  const model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), { code: room.code, token: 't'.repeat(32) });
   line.open();
   await settled();
   const log = room.game === null ? null : { session: room.game.session, from: 0, events };

@@ -2,18 +2,18 @@
 import { render as renderBare } from '@testing-library/svelte';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { rootContext } from '../../../client/protocol.ts';
-import { OFFERED } from '../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../client/protocols/registry.ts';
 
 export * from '@testing-library/svelte';
-export { OFFERED };
+export { OFFERED_PROTOCOLS };
 
-await Promise.all(OFFERED.flatMap(({ table, full }) => [table?.load(), full.load()]));
+await Promise.all(OFFERED_PROTOCOLS.flatMap(({ table, full }) => [table?.load(), full.load()]));
 
-export const [paxos, twoPhaseCommit, march] = OFFERED.map(({ full }) => full.value);
+export const [paxos, twoPhaseCommit, march] = OFFERED_PROTOCOLS.map(({ full }) => full.value);
 
-export const castOf = (named) => protocolIn(OFFERED, named).cast;
+export const castOf = (named) => protocolIn(OFFERED_PROTOCOLS, named).cast;
 
 /** `protocol` stands for a `WithProtocol` above the component. */
 export function render(Component, props = {}, protocol = paxos) {
-  return renderBare(Component, { props, context: rootContext(OFFERED, protocol) });
+  return renderBare(Component, { props, context: rootContext(OFFERED_PROTOCOLS, protocol) });
 }

@@ -1,5 +1,5 @@
 /** A lesson played alone: the real pages, connected to the real host, which runs on a fake clock. */
-import { cleanup, render, OFFERED } from './render.ts';
+import { cleanup, render, OFFERED_PROTOCOLS } from './render.ts';
 import { tick } from 'svelte';
 import { onTestFinished, vi } from 'vitest';
 import { SoloSession, type SoloDeps } from '../../../client/platform/net/alone/alone-request-handlers.ts';
@@ -55,7 +55,10 @@ export async function soloLesson(
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });
   if (!opened.ok) throw new Error(opened.code);
   const enter = async (): Promise<RoomModel> => {
-    const entered = new RoomModel(OFFERED, new Connection(socketTo(deps)), { code: opened.code, token: opened.token });
+    const entered = new RoomModel(OFFERED_PROTOCOLS, new Connection(socketTo(deps)), {
+      code: opened.code,
+      token: opened.token,
+    });
     await quiet();
     return entered;
   };

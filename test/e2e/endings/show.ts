@@ -7,7 +7,7 @@ import '../../../client/platform/i18n/preloaded.ts';
 import { createRawSnippet } from 'svelte';
 import { language } from '../../../client/platform/i18n/language.svelte.ts';
 import BattleDawn from '../../../client/protocols/paxos/judge/BattleDawn.svelte';
-import { revealOf } from '../../../client/protocols/paxos/judge/reveal.ts';
+import { revealTimelineOf } from '../../../client/protocols/paxos/judge/reveal.ts';
 import { storyOf } from '../../../client/protocols/paxos/judge/story.ts';
 import { SVG_SYMBOLS } from '../../../client/ui/parts/symbols.ts';
 import { namedCast } from '../../../client/ui/words/named-cast.ts';
@@ -39,7 +39,7 @@ function showDawn({ record, people, red = null, predictions = [], locale }) {
   const rest = { startedAt: 0, isRed: false, retry: '/retry', onrest() {} };
   const props = { index, verdict, account, reader, story, predictions, children, ...rest };
   render(InCast, { named: record.header, names, Component: BattleDawn, props });
-  return revealOf(dawnSummaryOf(analyseGame(index, verdict), account).table, story.battle).scenes;
+  return revealTimelineOf(dawnSummaryOf(analyseGame(index, verdict), account).table, story.battle).scenes;
 }
 
 document.body.insertAdjacentHTML('beforeend', SVG_SYMBOLS);

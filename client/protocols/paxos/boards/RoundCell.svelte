@@ -1,6 +1,6 @@
 <script lang="ts" module>
   /** What pressing a cell does. */
-  export interface Press {
+  export interface CellAction {
     /** For screen readers. */
     readonly label: string;
     /** Replaces what the cell says. */
@@ -25,7 +25,7 @@
     live,
     showsPromise,
     press,
-  }: { cell: Cell; live: boolean; showsPromise: boolean; press: Press | undefined } = $props();
+  }: { cell: Cell; live: boolean; showsPromise: boolean; press: CellAction | undefined } = $props();
 
   const { state, request, arrivals = 0, broke, isLink } = $derived(cell);
   const { icon, title, label, detail, brief } = $derived(cellFace(cell, showsPromise));

@@ -9,8 +9,8 @@
   import { useCast } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { ballotLabel } from '../words/letters.ts';
-  import RoundCell, { type Press } from './RoundCell.svelte';
-  import { foldWords, officerFaultWords, verdictWords } from './table-words.ts';
+  import RoundCell, { type CellAction } from './RoundCell.svelte';
+  import { foldedRoundsWords, officerFaultWords, roundVerdictWords } from './table-words.ts';
 
   /** The table of rounds, drawn on the valley. A board shows the generals' names above it, unless it is `headed`. */
   interface Props {
@@ -35,7 +35,7 @@
     turned?: number;
     /** Letters are arriving, so an envelope lands in each cell that changes. */
     live?: boolean;
-    press?: (row: Row, cell: Cell) => Press | undefined;
+    press?: (row: Row, cell: Cell) => CellAction | undefined;
   }
   let {
     table,
@@ -142,7 +142,7 @@
         {#if 'row' in line}
           {@const row = table.indexOf(line.row) < turned ? line.row : withUnknownCells(line.row)}
           {@const { n, value, officer, verdict, broke } = row}
-          {@const tag = verdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
+          {@const tag = roundVerdictWords(row, table, (seat) => (seat === you ? m.valley_you() : cast.label(seat)))}
           <tr role="row" class={[verdict, { pointed: n === pointed }]} data-round={n} {@attach n === focus && inSight}>
             <th role="rowheader" scope="row" class:broke>
               <span class="whose one-line" class:hidden={mini} data-cuts>
@@ -176,7 +176,7 @@
           <tr role="row" class="folded">
             <td role="cell" colspan={generals.length + 2}>
               <button class="bare-button" type="button" onclick={unfold}>
-                {foldWords(line.folded)}<Icon name="down" />
+                {foldedRoundsWords(line.folded)}<Icon name="down" />
               </button>
             </td>
           </tr>

@@ -12,7 +12,7 @@ import { ballotLabel, pairSign } from '../words/letters.ts';
 const at = <T>(timeline: ValueTimeline<T> | undefined, seq: number, blank: T): T =>
   timeline === undefined ? blank : valueAt(timeline, seq);
 
-export function standingOf(index: SessionIndex, seat: Seat, seq: number): SeatCard | null {
+export function paxosStandingOf(index: SessionIndex, seat: Seat, seq: number): SeatCard | null {
   if (index.header.letters === 'announcements') return null;
   const { known, told } = at(index.minds.get(seat), seq, NO_KNOWLEDGE);
   const own = isAcceptor(seat) ? generalAt(index, seat, seq) : officerAt(index, seat, seq);
@@ -45,11 +45,11 @@ export function generalStanding({ promised, accepted }: Notebook, owed: Notebook
   const title = promised === 0 ? '' : m.face_promised({ n: promised });
   return accepted === null
     ? { title, note }
-    : { title, label: m.puzzle_vote(), detail: pairSign(accepted), look: lookOf(accepted, chosen), note };
+    : { title, label: m.puzzle_vote(), detail: pairSign(accepted), look: chosenLookOf(accepted, chosen), note };
 }
 
 /** Gold marks the latest majority for the time that was chosen first. A majority for another time is a conflict. */
-export function lookOf(pair: Pair, chosen: readonly Pair[]): 'chosen' | 'conflict' | undefined {
+export function chosenLookOf(pair: Pair, chosen: readonly Pair[]): 'chosen' | 'conflict' | undefined {
   const latest = chosen.findLast(({ value }) => value === pair.value);
   if (latest?.n !== pair.n) return undefined;
   return pair.value === chosen[0]?.value ? 'chosen' : 'conflict';

@@ -51,7 +51,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   const { state, promise, reply, broke, shutBy, isLink, blow } = cell;
   const report = promise?.report;
   if (broke !== undefined) return [(GENERALS_FAULTS[broke] ?? m.fault_other)()];
-  if (blow !== undefined) return [state === 'captured' && typeof blow !== 'string' ? '' : blowWords(blow)];
+  if (blow !== undefined) return [state === 'captured' && typeof blow !== 'string' ? '' : redMoveWords(blow)];
   if (reply !== undefined && !(isLink && showsPromise))
     return [reply === 'captured' ? m.cell_reply_captured() : m.cell_reply_delayed()];
   // Gives no number, because the promise that caused a refusal may have been lower than the latest.
@@ -64,7 +64,7 @@ function detailOf(cell: Cell, showsPromise: boolean): readonly [detail: string, 
   return [state === 'unknown' || showsPromise ? m.cell_had_promised() : ''];
 }
 
-export function blowWords(blow: RedArmyAction): string {
+export function redMoveWords(blow: RedArmyAction): string {
   if (typeof blow === 'string') return BLOWS[blow]();
   const { move, kind } = blow;
   const letter =
@@ -107,7 +107,7 @@ const OFFICERS_FAULTS: Partial<Record<RuleId, () => string>> = {
 export const officerFaultWords = (rule: RuleId): string => (OFFICERS_FAULTS[rule] ?? m.fault_other)();
 
 /** Empty for a row without a verdict. */
-export function verdictWords(
+export function roundVerdictWords(
   { n, verdict, value, provers }: Row,
   table: Table,
   nameOf: (seat: Seat) => string,
@@ -132,7 +132,7 @@ export function verdictWords(
   }
 }
 
-export function foldWords(rows: Table): string {
+export function foldedRoundsWords(rows: Table): string {
   const [first = 0, last = first] = [rows[0]?.n, rows.at(-1)?.n];
   const numbers = first === last ? ballotLabel(first) : `${ballotLabel(first)}–${ballotLabel(last)}`;
   return m.rounds_folded({ numbers });

@@ -4,9 +4,9 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { formatGameTime } from '../../../ui/words/events.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { capitalised, listed } from '../../../ui/words/text.ts';
-import { newReader, type Reading } from './room-reader.ts';
+import { newReader, type PaxosGameStatus } from './room-reader.ts';
 
-const dashboard: DashboardPart<Reading> = {
+const dashboard: DashboardPart<PaxosGameStatus> = {
   outcomes: { consensus: m.quadrant_sound, undecided: m.quadrant_stuck, broken: m.quadrant_fatal },
   rooms: {
     newReader,
@@ -39,7 +39,7 @@ const dashboard: DashboardPart<Reading> = {
 
 export default dashboard;
 
-function outcomeWords({ outcome }: Reading): string {
+function outcomeWords({ outcome }: PaxosGameStatus): string {
   switch (outcome.kind) {
     case 'chosen':
       return m.board_chosen(outcome);
@@ -52,7 +52,7 @@ function outcomeWords({ outcome }: Reading): string {
   }
 }
 
-function lineWords(summary: Reading, armies: number, now: number): string {
+function lineWords(summary: PaxosGameStatus, armies: number, now: number): string {
   const { outcome } = summary;
   switch (outcome.kind) {
     case 'broken':
@@ -76,7 +76,7 @@ function knowingWords(knowing: readonly Seat[], armies: number): string {
   return capitalised(knowing.length === 1 ? m.board_line_knows({ who }) : m.board_line_know({ who }));
 }
 
-function underWayWords({ votes, numbers }: Reading): string {
+function underWayWords({ votes, numbers }: PaxosGameStatus): string {
   if (votes !== null) {
     const { count, value } = votes;
     return m.board_line_votes({ count, value });

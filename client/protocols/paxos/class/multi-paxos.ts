@@ -4,7 +4,7 @@ import type { OwnQuestion } from '../../../../shared/class/model/questions.ts';
 import type { Concept } from '../../../../shared/protocols/paxos/questions/concepts.ts';
 import type { TeachingNotes, MeetingTheme } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { LONG_LETTER } from '../march/cast.ts';
+import { MULTI_PAXOS_NIGHT } from '../march/cast.ts';
 
 export const MULTI_PAXOS: MeetingTheme = {
   opening: m.multi_opening,
@@ -13,7 +13,7 @@ export const MULTI_PAXOS: MeetingTheme = {
 };
 
 export const beginsAtLongLetter = (step: MeetingStep): boolean =>
-  'firstNight' in step && step.firstNight === LONG_LETTER;
+  'firstNight' in step && step.firstNight === MULTI_PAXOS_NIGHT;
 
 export function longLetterNotes(step: MeetingStep): TeachingNotes | undefined {
   if (!beginsAtLongLetter(step)) return undefined;
@@ -30,7 +30,7 @@ export function multiPaxosSteps(): readonly MeetingStep[] {
       notes: m.multi_log_notes(),
       slides: [m.multi_log_recap(), m.multi_log_slide()],
     },
-    { kind: 'missions', minutes: 11, firstNight: LONG_LETTER, clock: 'relaxed' },
+    { kind: 'missions', minutes: 11, firstNight: MULTI_PAXOS_NIGHT, clock: 'relaxed' },
     {
       kind: 'vote',
       minutes: 8,

@@ -9,9 +9,9 @@ import { bitCount } from '../../../../shared/protocols/paxos/tally.ts';
 import type { RoomView } from '../../../../shared/wire/room-view.ts';
 import { lessonFromView } from '../../../game/model/room-view.ts';
 import type { WatchedGame } from '../../../../shared/engine/diagram/watched-game.ts';
-import { holdingOf } from './seat-words.ts';
-import { taskOf } from './seat-task.ts';
-import { followSeats, newSeatViews, type SeatViews } from './seat-views.ts';
+import { seatSummaryOf } from './seat-words.ts';
+import { seatTaskOf } from './seat-task.ts';
+import { updateSeatViews, newSeatViews, type SeatViews } from './seat-views.ts';
 import {
   ROOM_IDLE_MS,
   type GameReader,
@@ -24,15 +24,15 @@ import type { JudgedEvent } from '../../../../shared/protocols/paxos/judged-even
 /** This many ballot numbers without a vote count as a duel. The limit is at least the number of officers plus one. */
 const NUMBERS = 4;
 
-export type Outcome =
+export type PaxosCardOutcome =
   | { readonly kind: 'undecided' }
   | { readonly kind: 'chosen'; readonly value: string }
   | { readonly kind: 'broken'; readonly values: readonly string[] }
   /** Either nothing has moved since game time `since`, or `numbers` ballot numbers were tried since the last vote. */
   | { readonly kind: 'stuck'; readonly since: number; readonly numbers: number | null };
 
-export interface Reading extends GameStatus {
-  readonly outcome: Outcome;
+export interface PaxosGameStatus extends GameStatus {
+  readonly outcome: PaxosCardOutcome;
   readonly held: number;
   /** How many ballot numbers were used. */
   readonly numbers: number;
@@ -60,11 +60,11 @@ export function newReader(game: WatchedGame, plot: object): GameReader {
     follow(seen) {
       const { event } = seen as JudgedEvent;
       followBids(trace, event, find);
-      followSeats(trace.seats, event, find);
+      updateSeatViews(trace.seats, event, find);
     },
     taskOf(seat, lastAct, now) {
       const walkers = [...game.walkers.values()].filter(({ messenger }) => messenger.due !== null);
-      return taskOf(
+      return seatTaskOf(
         trace.seats,
         seat,
         lastAct,
@@ -75,7 +75,7 @@ export function newReader(game: WatchedGame, plot: object): GameReader {
     read: (moment) => read(referee, trace, moment),
     holding(seat) {
       const view = trace.seats.views.get(seat);
-      return view === undefined ? { lines: [] } : holdingOf(view, referee.chosen);
+      return view === undefined ? { lines: [] } : seatSummaryOf(view, referee.chosen);
     },
   };
 }
@@ -91,7 +91,7 @@ function followBids(trace: Trace, event: GameEvent, find: (id: string) => Letter
   if (event.reply?.kind === 'accepted' || samePair(event.notebook.accepted, asked)) trace.bids = [];
 }
 
-function read(referee: Referee, trace: Trace, moment: GameSnapshot): Reading {
+function read(referee: Referee, trace: Trace, moment: GameSnapshot): PaxosGameStatus {
   const { view, on, held } = moment;
   const seats = seatsOf(view.armies);
   // In a battle, the red army brings duels about, and they are nobody's fault.
@@ -115,7 +115,7 @@ function outcomeOf(
   { chosenValues, settings }: Referee,
   trace: Trace,
   { view, on, moving, now, lastAct: since }: GameSnapshot,
-): Outcome {
+): PaxosCardOutcome {
   const [value, ...others] = chosenValues;
   if (value !== undefined) {
     return others.length > 0 ? { kind: 'broken', values: [value, ...others] } : { kind: 'chosen', value };
@@ -126,11 +126,14 @@ function outcomeOf(
   return { kind: 'undecided' };
 }
 
-function mostVotes({ votes }: Referee): Reading['votes'] {
+function mostVotes({ votes }: Referee): PaxosGameStatus['votes'] {
   const all = [...votes.values()].flatMap((values) =>
     [...values].map(([value, mask]) => ({ value, count: bitCount(mask) })),
   );
-  return all.reduce<Reading['votes']>((most, one) => (most === null || one.count >= most.count ? one : most), null);
+  return all.reduce<PaxosGameStatus['votes']>(
+    (most, one) => (most === null || one.count >= most.count ? one : most),
+    null,
+  );
 }
 
 function isDuel({ bids }: Trace, armies: number): boolean {

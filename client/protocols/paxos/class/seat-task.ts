@@ -19,7 +19,7 @@ type TaskKind = 'letter' | 'first' | 'again' | 'accept' | 'claim' | 'announce' |
 const ANY_TIME = '06:00';
 
 /** `lastAct`: game time of this seat's last act. `walkers` are the letters that are crossing the valley. */
-export function taskOf(
+export function seatTaskOf(
   seats: SeatViews,
   seat: Seat,
   lastAct: number,

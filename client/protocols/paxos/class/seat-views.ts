@@ -51,7 +51,7 @@ export function newSeatViews(settings: RuleSettings, { scene, stage }: Plot): Se
 }
 
 /** `find` must know every letter of the game up to and including this event's. */
-export function followSeats(seats: SeatViews, event: GameEvent, find: (id: string) => Letter | null): void {
+export function updateSeatViews(seats: SeatViews, event: GameEvent, find: (id: string) => Letter | null): void {
   const { views, scripts, scene, due, learnt, notebooks, settings } = seats;
   const around: RedactionContext = { settings, find, notebook: (seat) => notebooks.get(seat) ?? EMPTY_NOTEBOOK };
   for (const [seat, view] of views) {

@@ -6,11 +6,11 @@ import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts
 import { valueSent } from '../../../../shared/protocols/paxos/proposer-state.ts';
 import type { SeatSummary } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { lookOf } from '../boards/standing.ts';
+import { chosenLookOf } from '../boards/standing.ts';
 import { pairSign } from '../words/letters.ts';
 
 /** `chosen`: every majority so far, in order. */
-export function holdingOf(view: PlayerView, chosen: readonly Pair[]): SeatSummary {
+export function seatSummaryOf(view: PlayerView, chosen: readonly Pair[]): SeatSummary {
   if (view.header.letters === 'announcements') return { lines: orderLines(view) };
   return isAcceptor(view.seat) ? generalHolding(view, chosen) : officerHolding(view);
 }
@@ -23,7 +23,7 @@ function generalHolding({ notebook: { promised, accepted } }: PlayerView, chosen
   const lines =
     promised > accepted.n ? [promise, m.holding_accepted_value(accepted)] : [m.holding_accepted(), pairSign(accepted)];
   // A general who accepts a second time may have kept every rule, so that isn't shown as a fault.
-  return { lines, look: lookOf(accepted, chosen) && 'chosen' };
+  return { lines, look: chosenLookOf(accepted, chosen) && 'chosen' };
 }
 
 function officerHolding(view: PlayerView): SeatSummary {

@@ -3,14 +3,14 @@
   import type { Cell, Row as TableRow, Table } from '../../../../shared/protocols/paxos/table/table.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { seatLabel } from '../../../ui/words/seats.ts';
-  import type { Press } from '../boards/RoundCell.svelte';
+  import type { CellAction } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { pairLabel } from '../words/letters.ts';
-  import { CHOSEN, GENERALS, reportsOf, type Row } from './induction.ts';
+  import { CHOSEN, GENERALS, reportsFrom, type BallotRow } from './induction.ts';
 
   /** A history of ballots as a table of rounds, with a last row for the ballot that comes next. */
   interface Props {
-    rows: readonly Row[];
+    rows: readonly BallotRow[];
     generals?: readonly number[];
     /** The number of the chosen row. */
     chosenAt?: number;
@@ -25,13 +25,13 @@
   }
   let { rows, generals = GENERALS, chosenAt = CHOSEN.n, marked, asked, rival, onask }: Props = $props();
 
-  const reports = $derived(reportsOf(rows, asked ?? []));
+  const reports = $derived(reportsFrom(rows, asked ?? []));
   const next = $derived(rows.length + 1);
 
   const cellsOf = (cell: (general: number) => Omit<Cell, 'general'>): readonly Cell[] =>
     generals.map((general) => ({ general: acceptorOf(general), ...cell(general) }));
 
-  const past = ({ n, value, accepted }: Row): TableRow => ({
+  const past = ({ n, value, accepted }: BallotRow): TableRow => ({
     ...{ n, value, officer: null },
     verdict: marked && n === chosenAt ? 'chosen' : undefined,
     cells: cellsOf((general) => ({
@@ -52,7 +52,7 @@
 
   const table = $derived<Table>([...rows.map(past), ...(asked === null ? [] : [coming()])]);
 
-  function press({ n }: TableRow, { general, promise }: Cell): Press | undefined {
+  function press({ n }: TableRow, { general, promise }: Cell): CellAction | undefined {
     if (onask === undefined || n !== next) return undefined;
     const who = seatLabel(general);
     return {

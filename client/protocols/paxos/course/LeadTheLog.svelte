@@ -6,7 +6,7 @@
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import NightCard from '../../../ui/parts/NightCard.svelte';
-  import { cast, LONG_LETTER } from '../march/cast.ts';
+  import { castOfMarch, MULTI_PAXOS_NIGHT } from '../march/cast.ts';
 
   /** Leads from the course to the march's night of Multi-Paxos, which the student plays as an officer among bots. */
   let { onleave }: { onleave: () => void } = $props();
@@ -16,14 +16,14 @@
   function settings() {
     onleave();
     // Uses the relaxed clock, because the student has skipped three nights of practice.
-    return campaignSettings(outline, undefined, LONG_LETTER, { clock: 'relaxed' });
+    return campaignSettings(outline, undefined, MULTI_PAXOS_NIGHT, { clock: 'relaxed' });
   }
 </script>
 
 <button class="button" onclick={() => (isBriefing = true)}><Icon name="play" />{m.log_play()}</button>
 {#if isBriefing}
   <Dialog title={m.log_play()} onclose={() => (isBriefing = false)}>
-    <NightCard {cast} mission={LONG_LETTER} words={m.log_play_words()} />
+    <NightCard cast={castOfMarch} mission={MULTI_PAXOS_NIGHT} words={m.log_play_words()} />
     <PlayButton seat="P1" {settings}>{m.mission_start()}</PlayButton>
   </Dialog>
 {/if}

@@ -5,11 +5,11 @@
   import { seatLabel } from '../../../ui/words/seats.ts';
   import { capitalised } from '../../../ui/words/text.ts';
   import { ballotLabel, kindWords } from '../words/letters.ts';
-  import { chosenIn, REPLICAS, type Log, type Slot } from './log.ts';
+  import { chosenIn, LOG_REPLICAS, type SlotLog, type LogSlot } from './log.ts';
 
   /** Each general's notebook as a row of pages, above the round trips that each page has cost. */
   interface Props {
-    log: Log;
+    log: SlotLog;
     nameOf: (order: string) => string;
     /** A general who hasn't answered the student, and whose open pages are therefore hidden. */
     unseen?: number | undefined;
@@ -36,7 +36,7 @@
     [2, 'accept'],
   ] as const;
 
-  function cellOf(slot: Slot, general: number): { state: keyof typeof STATES; text?: string; n?: number } {
+  function cellOf(slot: LogSlot, general: number): { state: keyof typeof STATES; text?: string; n?: number } {
     const known = slot.learned[general - 1] ?? null;
     const { promised = 0, accepted = null } = slot.notebooks[general - 1] ?? {};
     if (known !== null) return { state: 'learned', text: nameOf(known) };
@@ -70,7 +70,7 @@
     </tr>
   </thead>
   <tbody>
-    {#each REPLICAS as general (general)}
+    {#each LOG_REPLICAS as general (general)}
       <tr>
         <th scope="row"><Badge seat={acceptorOf(general)} />{capitalised(seatLabel(acceptorOf(general)))}</th>
         {#each log as slot, at (at)}
@@ -78,7 +78,7 @@
           <td>
             <span class="cell {state}">
               {text}
-              {#if state === 'promised' && n}<Badge seat={proposerOf(n % REPLICAS.length)} />{/if}
+              {#if state === 'promised' && n}<Badge seat={proposerOf(n % LOG_REPLICAS.length)} />{/if}
               {#if n !== undefined}<small>{ballotLabel(n)}</small>{/if}
               <span class="hidden">{STATES[state]()}</span>
             </span>

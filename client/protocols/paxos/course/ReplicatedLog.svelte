@@ -8,7 +8,16 @@
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { kindWords } from '../words/letters.ts';
-  import { accept, commit, EMPTY_LOG, firstOpen, prepare, REPLICAS, reportedIn, type Proposer } from './log.ts';
+  import {
+    acceptSlot,
+    commitSlot,
+    EMPTY_LOG,
+    firstOpen,
+    prepare,
+    LOG_REPLICAS,
+    reportedIn,
+    type LogProposer,
+  } from './log.ts';
   import LeadTheLog from './LeadTheLog.svelte';
   import LogTable from './LogTable.svelte';
 
@@ -60,7 +69,7 @@
   const nameOf = (order: string): string => ORDERS[order]?.() ?? order;
 
   /** As in the puzzles, officer 1's numbers are 1, 4, 7 and officer 2's are 2, 5, 8. */
-  const bid = (n: number): Proposer => ({ n, reach: REPLICAS });
+  const bid = (n: number): LogProposer => ({ n, reach: LOG_REPLICAS });
   /** Ways to end the duel that only add a round to it. Each can be tried once. */
   const FALSE_REMEDIES = [
     ['higher', m.log_higher_button],
@@ -90,13 +99,13 @@
 
   function send(order: string): void {
     if (step === 'lead') {
-      log = commit(log, leader, open, order);
+      log = commitSlot(log, leader, open, order);
       step = 'raid';
       return;
     }
     log = prepare(log, bid(1), open, open);
     if (step === 'first') {
-      log = commit(log, bid(1), open, order);
+      log = commitSlot(log, bid(1), open, order);
       step = 'second';
     } else {
       delayed = order;
@@ -106,7 +115,7 @@
 
   /** The prepare for `n` arrives just before the accept for `beaten`, which is therefore refused. */
   function outbid(n: number, beaten: number, next: typeof step): void {
-    log = accept(prepare(log, bid(n), open, open), bid(beaten), open, delayed);
+    log = acceptSlot(prepare(log, bid(n), open, open), bid(beaten), open, delayed);
     step = next;
   }
 
@@ -119,7 +128,7 @@
 
   /** The student's random wait always turns out to be the shorter one. */
   function waitAtRandom(): void {
-    log = commit(prepare(log, leader, open, open), leader, open, delayed);
+    log = commitSlot(prepare(log, leader, open, open), leader, open, delayed);
     step = 'chance';
   }
 
@@ -129,7 +138,7 @@
   }
 
   function raid(): void {
-    log = accept(log, { ...leader, reach: [1, 2] }, open, 'attack');
+    log = acceptSlot(log, { ...leader, reach: [1, 2] }, open, 'attack');
     step = 'succeed';
   }
 
@@ -150,13 +159,13 @@
       step = 'taken';
       return;
     }
-    log = commit(log, successor, picked, reported ?? 'rest');
+    log = commitSlot(log, successor, picked, reported ?? 'rest');
     if (step === 'recover') step = 'skipped';
     else step = step === 'taken' ? 'free' : 'return';
   }
 
   function overwrite(): void {
-    log = accept(log, leader, log.length - 1, 'flee');
+    log = acceptSlot(log, leader, log.length - 1, 'flee');
     step = 'safe';
   }
 

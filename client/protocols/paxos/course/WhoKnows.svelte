@@ -7,13 +7,13 @@
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import PuzzleBoard from '../../../learning/puzzles/PuzzleBoard.svelte';
   import {
-    deliver,
-    mistakeIn,
+    deliverLetterOf,
+    firstWrongPick,
     NOTHING_DELIVERED,
     objectionTo,
     PROPOSAL,
-    questionAt,
-    sceneOf,
+    whoKnowsQuestionAt,
+    whoKnowsScene,
     waitingKind,
   } from './who-knows.ts';
 
@@ -46,7 +46,7 @@
   });
 
   const kind = $derived(waitingKind(delivered));
-  const question = $derived(questionAt(delivered) === answered ? null : questionAt(delivered));
+  const question = $derived(whoKnowsQuestionAt(delivered) === answered ? null : whoKnowsQuestionAt(delivered));
   const heading = $derived.by(() => {
     if (question !== null) return wrong === null ? m.knows_who_heading() : m.knows_wrong_heading();
     return kind === null ? m.knows_done_heading() : CAPTIONS[kind].heading();
@@ -60,7 +60,7 @@
   });
 
   function onmove(general: string): void {
-    delivered = deliver(delivered, Number(general));
+    delivered = deliverLetterOf(delivered, Number(general));
     if (kind === null) progress.finish('who-knows');
   }
 
@@ -70,7 +70,7 @@
 
   function answer(): void {
     wrong = objectionTo(delivered, picked) === null ? null : picked;
-    const mistake = mistakeIn(delivered, picked);
+    const mistake = firstWrongPick(delivered, picked);
     if (wrong === null) [answered, settled] = [question, picked];
     else if (mistake !== undefined)
       [picked, settled] = [picked.filter((one) => one !== mistake), [...settled, mistake]];
@@ -79,7 +79,7 @@
 
 <Explorable {heading} {words}>
   <PuzzleBoard
-    scene={sceneOf(delivered, question ? { picked, settled } : undefined)}
+    scene={whoKnowsScene(delivered, question ? { picked, settled } : undefined)}
     onmove={question ? pick : onmove}
   />
   {#snippet action()}

@@ -8,7 +8,7 @@
   import { capitalised, listed } from '../../../ui/words/text.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import BallotGrid from './BallotGrid.svelte';
-  import { CHOSEN, highestNumber, OPENING, overlapOf, QUORUM, reportsOf, withBallot } from './induction.ts';
+  import { CHOSEN, highestNumber, OPENING, overlapOf, QUORUM, reportsFrom, withBallot } from './induction.ts';
   import Outcome from '../../../learning/course/Outcome.svelte';
   import Quiz, { type QuizOption } from '../../../learning/course/Quiz.svelte';
   import Step from '../../../learning/course/Step.svelte';
@@ -44,7 +44,7 @@
   const n = $derived(rows.length + 1);
   const asked = $derived([...picked].sort((a, b) => a - b));
   const isQuorum = $derived(asked.length === QUORUM);
-  const reports = $derived(reportsOf(rows, asked));
+  const reports = $derived(reportsFrom(rows, asked));
   const overlap = $derived(overlapOf(asked));
   const witness = $derived(seatLabel(acceptorOf(overlap[0] ?? 0)));
   const isFreePick = $derived(step.id === 'again' || step.id === 'last');

@@ -47,7 +47,7 @@ interface Unasked {
 const unasked = (item: Unasked['item']): Unasked => ({ item, draw: null });
 
 /** Every form of question, with where the course teaches it and whether the exam asks it. */
-export const TAUGHT: Readonly<Record<Prompt['form'], Asked | Unasked>> = {
+export const EXAM_COVERAGE: Readonly<Record<Prompt['form'], Asked | Unasked>> = {
   'promises-needed': {
     item: 'one-reply',
     draw: promisesNeededForm,
@@ -126,7 +126,9 @@ const GENERALS = 3;
 export function examQuestions(seed: string): readonly Question[] {
   return Object.entries(EXAMINED).map(([item, concept]) => {
     const dice = new Dice(`exam ${item} ${seed}`);
-    const forms = Object.values(TAUGHT).filter((form): form is Asked => form.draw !== null && form.item === item);
+    const forms = Object.values(EXAM_COVERAGE).filter(
+      (form): form is Asked => form.draw !== null && form.item === item,
+    );
     const { draw, admits = () => true, refutes } = dice.pick(forms);
     let draft = draw(dice);
     while (draft.position.armies !== GENERALS || !admits(draft)) draft = draw(dice);
@@ -139,11 +141,13 @@ export function examQuestions(seed: string): readonly Question[] {
 }
 
 /** The item to revisit after a wrong answer. The longer exam also asked how to count copies and late promises. */
-export function itemTeaching({ concept, prompt }: Question): Item['id'] | null {
-  return concept === 'unreliable' && prompt.form === 'promises-needed' ? 'count-copies' : TAUGHT[prompt.form].item;
+export function itemToRevisit({ concept, prompt }: Question): Item['id'] | null {
+  return concept === 'unreliable' && prompt.form === 'promises-needed'
+    ? 'count-copies'
+    : EXAM_COVERAGE[prompt.form].item;
 }
 
 export const drawExam: DrawExam = (seed, short) => {
   const questions = short ? examQuestions(seed) : CONCEPTS.map((concept) => generateQuestion(concept, seed));
-  return questions.map((question) => ({ question, taughtBy: itemTeaching(question) }));
+  return questions.map((question) => ({ question, taughtBy: itemToRevisit(question) }));
 };

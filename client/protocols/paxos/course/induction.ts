@@ -7,15 +7,15 @@ export const GENERALS = armiesOf(5);
 export const QUORUM = quorumOf(GENERALS.length);
 
 /** One ballot: the generals who promised its number, and those who accepted its value. */
-export interface Row extends Pair {
+export interface BallotRow extends Pair {
   readonly asked: readonly number[];
   readonly accepted: readonly number[];
 }
 
-export const CHOSEN: Row = { n: 3, value: '06:00', asked: [3, 4, 5], accepted: [3, 4, 5] };
+export const CHOSEN: BallotRow = { n: 3, value: '06:00', asked: [3, 4, 5], accepted: [3, 4, 5] };
 
 /** Generals 1 and 2 keep another value, so the first and the most common report can both be wrong. */
-export const OPENING: readonly Row[] = [
+export const OPENING: readonly BallotRow[] = [
   { n: 1, value: '05:00', asked: [1, 2, 3], accepted: [1] },
   { n: 2, value: '08:00', asked: [2, 3, 4], accepted: [1, 2] },
   CHOSEN,
@@ -25,10 +25,10 @@ export const OPENING: readonly Row[] = [
  * Who receives the accept of each later ballot. None is a quorum, but the first two overwrite every vote for the
  * chosen ballot. After that, the highest report always comes from a ballot that was never chosen.
  */
-export const REACHED: readonly (readonly number[])[] = [[3], [4, 5], [2]];
+export const ACCEPT_RECIPIENTS: readonly (readonly number[])[] = [[3], [4, 5], [2]];
 
 /** Each general reports the last proposal that it accepted. */
-export function reportsOf(rows: readonly Row[], asked: readonly number[]): Reports {
+export function reportsFrom(rows: readonly BallotRow[], asked: readonly number[]): Reports {
   return new Map(
     asked.map((general) => [general, rows.findLast(({ accepted }) => accepted.includes(general)) ?? null]),
   );
@@ -44,9 +44,9 @@ export function overlapOf(asked: readonly number[]): readonly number[] {
 }
 
 /** Adds the next ballot, whose proposer asks these generals and adopts the highest report. */
-export function withBallot(rows: readonly Row[], asked: readonly number[]): readonly Row[] {
-  const [value] = highestReported(reportsOf(rows, asked));
-  const accepted = REACHED[rows.length - OPENING.length];
+export function withBallot(rows: readonly BallotRow[], asked: readonly number[]): readonly BallotRow[] {
+  const [value] = highestReported(reportsFrom(rows, asked));
+  const accepted = ACCEPT_RECIPIENTS[rows.length - OPENING.length];
   return value === undefined || accepted === undefined
     ? rows
     : [...rows, { n: rows.length + 1, value, asked, accepted }];

@@ -20,12 +20,12 @@ const QUORUM = quorumOf(GENERALS.length);
 const KINDS = ['accept', 'accepted', 'prepare', 'propose', 'announce'] as const;
 type Kind = (typeof KINDS)[number];
 /** For each kind, the generals whose letters have arrived. */
-export type Delivered = Readonly<Record<Kind, readonly number[]>>;
-export const NOTHING_DELIVERED: Delivered = { accept: [], accepted: [], prepare: [], propose: [], announce: [] };
+export type DeliveredLetters = Readonly<Record<Kind, readonly number[]>>;
+export const NOTHING_DELIVERED: DeliveredLetters = { accept: [], accepted: [], prepare: [], propose: [], announce: [] };
 
 /** The replies in an officer's latest phase, each with the acceptance that it shows. */
 function repliesTo(
-  { accept, accepted, prepare, propose }: Delivered,
+  { accept, accepted, prepare, propose }: DeliveredLetters,
   officer: Seat,
 ): readonly { general: number; vote: string | null }[] {
   if (officer === 'P1') return accepted.map((general) => ({ general, vote: VOTE }));
@@ -33,39 +33,39 @@ function repliesTo(
   return prepare.map((general) => ({ general, vote: accept.includes(general) ? VOTE : null }));
 }
 
-function knows(delivered: Delivered, seat: Seat): boolean {
+function knows(delivered: DeliveredLetters, seat: Seat): boolean {
   if (isAcceptor(seat)) return delivered.announce.includes(armyOf(seat));
   return repliesTo(delivered, seat).filter(({ vote }) => vote !== null).length >= QUORUM;
 }
 
 /** The kind of letter that waits in the valley. Null once everyone knows. */
-export function waitingKind(delivered: Delivered): Kind | null {
+export function waitingKind(delivered: DeliveredLetters): Kind | null {
   if (delivered.accept.length < QUORUM) return 'accept';
   if (!knows(delivered, 'P1')) return 'accepted';
   if (!knows(delivered, 'P2')) return delivered.prepare.length < QUORUM ? 'prepare' : 'propose';
   return delivered.announce.length < GENERALS.length ? 'announce' : null;
 }
 
-export function deliver(delivered: Delivered, general: number): Delivered {
+export function deliverLetterOf(delivered: DeliveredLetters, general: number): DeliveredLetters {
   const kind = waitingKind(delivered);
   return kind === null ? delivered : { ...delivered, [kind]: [...delivered[kind], general] };
 }
 
 /** The student is asked who knows each time that a majority's letters of one of these kinds have just arrived. */
-export function questionAt(delivered: Delivered): 'accept' | 'accepted' | 'prepare' | null {
+export function whoKnowsQuestionAt(delivered: DeliveredLetters): 'accept' | 'accepted' | 'prepare' | null {
   const last = KINDS.findLast((kind) => delivered[kind].length > 0);
   if (last === undefined || last === 'propose' || last === 'announce') return null;
   return delivered[last].length === QUORUM ? last : null;
 }
 
 /** The first of these seats that doesn't know. */
-export function mistakeIn(delivered: Delivered, picked: readonly Seat[]): Seat | undefined {
+export function firstWrongPick(delivered: DeliveredLetters, picked: readonly Seat[]): Seat | undefined {
   return picked.find((seat) => !knows(delivered, seat));
 }
 
 /** What is wrong with picking these seats as those who know. Null if they are right. */
-export function objectionTo(delivered: Delivered, picked: readonly Seat[]): string | null {
-  const wrong = mistakeIn(delivered, picked);
+export function objectionTo(delivered: DeliveredLetters, picked: readonly Seat[]): string | null {
+  const wrong = firstWrongPick(delivered, picked);
   if (wrong === undefined)
     return OFFICERS.some((seat) => knows(delivered, seat) && !picked.includes(seat)) ? m.knows_missed() : null;
   const army = armyOf(wrong);
@@ -74,13 +74,13 @@ export function objectionTo(delivered: Delivered, picked: readonly Seat[]): stri
 }
 
 /** A student's answer so far. The cards reveal who knows only for the seats in `settled`. */
-export interface Guess {
+export interface WhoKnowsGuess {
   readonly picked: readonly Seat[];
   readonly settled: readonly Seat[];
 }
 
 /** Builds the board's scene. A letter's move id is its general's number. `guess` is passed during a question. */
-export function sceneOf(delivered: Delivered, guess?: Guess): Scene {
+export function whoKnowsScene(delivered: DeliveredLetters, guess?: WhoKnowsGuess): Scene {
   const arrived = KINDS.flatMap((kind) => delivered[kind].map((general) => ({ kind, general })));
   const last = arrived.at(-1);
   const road = last && roadOf(last.kind, last.general);
@@ -137,7 +137,7 @@ function letterOf(kind: Kind, general: number, isHeld = false): Stop {
   return { ...road, letter: { id: `${general}`, title, detail, label, look, isHeld } };
 }
 
-function knowledgeOf(delivered: Delivered, seat: Seat, guess: Guess | undefined): readonly Line[] {
+function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): readonly Line[] {
   // Before the first question, a card would give its answer away.
   if (delivered.accept.length < QUORUM) return [];
   const isSettled = guess?.settled.includes(seat) ?? true;
@@ -147,7 +147,7 @@ function knowledgeOf(delivered: Delivered, seat: Seat, guess: Guess | undefined)
 }
 
 /** Every general promised #1 before the page begins, and accepting #2 promises it too. */
-function notebookOf({ accept, prepare, propose }: Delivered, general: number): readonly Line[] {
+function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: number): readonly Line[] {
   const promised = [...prepare, ...propose].includes(general) ? SECOND_BALLOT : ballotLabel(PROPOSAL.n);
   const vote = propose.includes(general) ? SECOND_VOTE : accept.includes(general) ? VOTE : null;
   return [
@@ -157,7 +157,7 @@ function notebookOf({ accept, prepare, propose }: Delivered, general: number): r
 }
 
 /** What an officer has proposed or been promised, and each reply. */
-function newsOf(delivered: Delivered, officer: Seat): readonly Line[] {
+function newsOf(delivered: DeliveredLetters, officer: Seat): readonly Line[] {
   const replies = repliesTo(delivered, officer);
   if (officer === 'P1' || delivered.propose.length > 0) {
     return [
@@ -176,7 +176,7 @@ function newsOf(delivered: Delivered, officer: Seat): readonly Line[] {
   ];
 }
 
-function campOf(delivered: Delivered, seat: Seat, guess: Guess | undefined): Camp {
+function campOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): Camp {
   const knowledge = knowledgeOf(delivered, seat, guess);
   // Knowledge is never lost, so a seat that is shown to know can't be unpicked.
   const isPicked = knowledge[0]?.look === 'known' ? undefined : guess?.picked.includes(seat);

@@ -31,26 +31,26 @@
   import Later from '../../../ui/parts/Later.svelte';
   import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { battleTitle, sceneTitle, trickWords } from '../../../ui/words/story.ts';
-  import type { Press } from '../boards/RoundCell.svelte';
+  import type { CellAction } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
-  import { slip } from '../experience.ts';
-  import { helpWords, rightWords } from '../lessons/decision-words.ts';
+  import { noteRuleWarning } from '../experience.ts';
+  import { helpWords, whyRightWords } from '../lessons/decision-words.ts';
   import GlossaryTable from '../lessons/GlossaryTable.svelte';
-  import { lessonIn, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
-  import { secretOrderWords, taskWords } from '../lessons/next-step.ts';
-  import { Practice } from '../lessons/practice.ts';
-  import { newRules } from '../lessons/rule-cards.ts';
+  import { lessonContextOf, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
+  import { secretOrderWords, lessonTaskWords } from '../lessons/next-step.ts';
+  import { MasteryTracker } from '../lessons/practice.ts';
+  import { newRulesWords } from '../lessons/rule-cards.ts';
   import RuleCard from '../lessons/RuleCard.svelte';
   import { letterWords } from '../words/letters.ts';
   import words from '../words/words.ts';
-  import { agendaOf, isBattle, stepFor } from './agenda.ts';
-  import { Asides } from './asides.svelte.ts';
-  import { generalProgress, replyOffers, sheetFor } from './general.ts';
+  import { deskPromptOf, isBattle, deskNextStep } from './agenda.ts';
+  import { LocalDeskActions } from './asides.svelte.ts';
+  import { replyProgressOf, replyOffers, draftedReplyFor } from './general.ts';
   import GeneralDesk from './GeneralDesk.svelte';
-  import { announcementsTo, lettersOf, pinOf, roundWarnedOf } from './letters.ts';
-  import { lineOf, standingOrder } from './line.ts';
-  import { dawnOffers, freeDraft, orderOffers, tellOffers } from './offers.ts';
-  import { stepOffers, turnOf } from './officer.ts';
+  import { announcementsTo, lettersOf, letterCardOf, roundWarnedOf } from './letters.ts';
+  import { statusLineOf, standingOrderWords } from './line.ts';
+  import { dawnOffers, freeFormDraft, orderOffers, tellOffers } from './offers.ts';
+  import { stepOffers, officerOptionsOf } from './officer.ts';
   import Rules from './Rules.svelte';
   import Tray from './Tray.svelte';
   import WriteFreely from './WriteFreely.svelte';
@@ -75,10 +75,10 @@
   if (isSilent && tabStorage.recall('silent-since') === null) tabStorage.remember('silent-since', header.id);
   const isSilenceNew = isSilent && tabStorage.recall('silent-since') === header.id;
 
-  const here = room === null ? NO_LESSON : lessonIn(room);
-  const practice = new Practice(play);
+  const here = room === null ? NO_LESSON : lessonContextOf(room);
+  const practice = new MasteryTracker(play);
   const drafts = new MoveDrafts(play, isLive);
-  const asides = new Asides(() => agenda);
+  const asides = new LocalDeskActions(() => agenda);
   const inbox = new Inbox<Letter>({
     drafts,
     view: () => play.view,
@@ -93,7 +93,7 @@
     isGuided: () => retry !== undefined,
     onobjected(command, rule) {
       practice.missed(command);
-      if (inBattle && isLive) slip(header.id, rule);
+      if (inBattle && isLive) noteRuleWarning(header.id, rule);
     },
     onsent,
   });
@@ -130,7 +130,7 @@
   });
 
   const agenda = $derived(
-    agendaOf({
+    deskPromptOf({
       ...{ view: play.view, here, cast, isTimedOut, defersOrder, retry },
       isLesson: Boolean(desk.lesson),
       isMarked: !isLive || Boolean(desk.lesson) || (!inBattle && (room?.view?.class ?? null) !== null),
@@ -138,11 +138,11 @@
     }),
   );
   const letter = $derived(inbox.open as Request | null);
-  const step = $derived(letter === null ? agenda.idle : stepFor(agenda, letter));
+  const step = $derived(letter === null ? agenda.idle : deskNextStep(agenda, letter));
   /** A lesson that is played alone explains its own steps, and an exam explains none. */
   const explainsSteps = !inBattle && past === null && header.level !== 'exam';
   const progress = $derived(
-    explainsSteps && (!desk.lesson || here.company) ? generalProgress(play.view, letter, drafts) : null,
+    explainsSteps && (!desk.lesson || here.company) ? replyProgressOf(play.view, letter, drafts) : null,
   );
 
   const ownTaps = $derived([play.view.sent.length, play.view.claims.length, submission.made, asides.taps].join(' '));
@@ -152,12 +152,14 @@
   /** Changes when a letter arrives, and when the desk asks for something else. */
   const moment = (): string => [play.view.received.size, play.view.sent.length, step.waits ? '' : step.words].join(' ');
   const praise = $derived(praised?.moment === moment() && !inBattle ? praised.words : '');
-  const line = $derived(asides.line(letter !== null) ?? lineOf(agenda, { letter, progress, praise, isSilenceNew }));
+  const line = $derived(
+    asides.line(letter !== null) ?? statusLineOf(agenda, { letter, progress, praise, isSilenceNew }),
+  );
 
   /** A premature move gets the same hints as one that is due, or the hint button would reveal which it is. */
   const hints = $derived.by(() => {
     if (step.help !== null || isGeneral || !isPaxos || header.level === 'exam') return step.help;
-    const { steps } = turnOf(agenda);
+    const { steps } = officerOptionsOf(agenda);
     return steps.includes('propose') ? helpWords('accept') : steps.includes('announce') ? helpWords('claim') : null;
   });
 
@@ -179,7 +181,8 @@
     if (isPaxos && !isGeneral) {
       if (past !== null) return [];
       // Offers dawn only when the officer is done. While waiting for replies, they would mistake a lone stamp for their next step.
-      const isDone = !agenda.mayWrite || play.view.order !== undefined || turnOf(agenda).steps.includes('order');
+      const isDone =
+        !agenda.mayWrite || play.view.order !== undefined || officerOptionsOf(agenda).steps.includes('order');
       return [...asides.officersOffers(shown, submission), ...(isDone ? dawn() : [])];
     }
     return agenda.offersOrders ? orderOffers(agenda, shown, submission) : [...asides.answers, ...dawn()];
@@ -196,7 +199,7 @@
     if (command.type === 'answer') inbox.putAside(command.re);
     // One tap sends both a proof and its announcement.
     const kept = command.type === 'announce' && praised?.type === 'claim' ? praised.words : '';
-    praised = { words: isPraised ? rightWords(command, play.view) : kept, type: command.type, moment: moment() };
+    praised = { words: isPraised ? whyRightWords(command, play.view) : kept, type: command.type, moment: moment() };
   }
 
   function show(move: PlayerCommand, isSent: boolean): void {
@@ -206,7 +209,7 @@
     noteShown(lessons, here.decisions, header.id, play.view, move);
   }
 
-  function press(row: Row, cell: Cell): Press | undefined {
+  function press(row: Row, cell: Cell): CellAction | undefined {
     const { request } = cell;
     if (play.view.ended) return undefined;
     if (request === undefined) return asides.supposing(row, cell);
@@ -219,7 +222,7 @@
 
   /** Leaves a letter without a reply. What has been written for it still counts. */
   function ignore(request: Request): void {
-    const { entry } = sheetFor(drafts, play.view, request);
+    const { entry } = draftedReplyFor(drafts, play.view, request);
     if (Object.keys(entry).length === 0) putAside(request.id);
     else submission.submit({ type: 'answer', re: request.id, entry, reply: null });
   }
@@ -231,7 +234,7 @@
 
   function task(): string | null {
     if (here.part?.breaks) return secretOrderWords(here.part.breaks as RuleId, play.view, cast);
-    if (desk.lesson) return taskWords(desk.lesson, play.view);
+    if (desk.lesson) return lessonTaskWords(desk.lesson, play.view);
     return header.story === undefined ? null : sceneTitle(header.story);
   }
 </script>
@@ -295,9 +298,9 @@
     {@const offers = row.map((offer) => ({ ...offer, disabled: desk.paused }))}
     {#if row.length > 0}<Stamps label={m.desk_moves()} {offers} hasKeys={false} />{/if}
   {/each}
-  <p class="muted">{standingOrder(play.view)}</p>
+  <p class="muted">{standingOrderWords(play.view)}</p>
   <Stamps label={m.order_heading()} offers={orderOffers(agenda, null, submission, true)} hasKeys={false} />
-  <Fold heading={m.free_title()}><WriteFreely {play} {submission} draft={freeDraft(agenda, letter)} /></Fold>
+  <Fold heading={m.free_title()}><WriteFreely {play} {submission} draft={freeFormDraft(agenda, letter)} /></Fold>
 {/snippet}
 
 {#snippet announcement()}
@@ -326,7 +329,7 @@
         lettersOf(play.view)
           .filter((one) => one.from === from)
           .slice(-1)
-          .map((one) => pinOf(one, cast.label(from)))}
+          .map((one) => letterCardOf(one, cast.label(from)))}
   {scenery}
   prompt={cast.sentence(line)}
   {situation}
@@ -336,7 +339,7 @@
   job={isGeneral ? m.class_now_general() : m.class_now_officer()}
   {rules}
   {aside}
-  news={desk.lesson ? newRules(play.view) : undefined}
+  news={desk.lesson ? newRulesWords(play.view) : undefined}
   {more}
 >
   {#if pseudocode.shown && isPaxos && past === null && header.level !== 'exam'}

@@ -13,7 +13,15 @@
   import Row from '../../../game/seat/Row.svelte';
   import type { PlayerGame, Submission } from '../player-game.ts';
   import { ballotLabel, kindWords, pairSign, requestWords } from '../words/letters.ts';
-  import { REPORT_KEYS, reportsOf, reportWords, rowStep, sheetFor, type Progress, type Report } from './general.ts';
+  import {
+    REPORT_KEYS,
+    reportOptionsOf,
+    reportWords,
+    rowStep,
+    draftedReplyFor,
+    type Progress,
+    type ReportOption,
+  } from './general.ts';
 
   /** A general's open letter beside the notebook. What is written counts once the answer is stamped. */
   interface Props {
@@ -58,13 +66,13 @@
   let unreported = $state<string>();
 
   const notebook = $derived(play.view.notebook);
-  const sheet = $derived(sheetFor(drafts, play.view, letter));
+  const sheet = $derived(draftedReplyFor(drafts, play.view, letter));
   const right = $derived(shown?.type === 'answer' && shown.re === letter?.id ? shown : null);
   const due = $derived(applyNotebookChange(notebook, right?.entry ?? {}));
   const written = $derived(applyNotebookChange(notebook, sheet.entry));
   /** An accept's number has to be written separately only if it raises the promise. */
   const fillsBoth = $derived(letter?.kind === 'accept' && letter.n > notebook.promised);
-  const reports = $derived(reportsOf(play.view));
+  const reports = $derived(reportOptionsOf(play.view));
 
   const isRight = (report: Pair | null): boolean =>
     right?.reply?.kind === 'promise' && samePair(right.reply.accepted, report);
@@ -115,7 +123,7 @@
   />
 {/snippet}
 
-{#snippet enclosure({ report, source }: Report)}
+{#snippet enclosure({ report, source }: ReportOption)}
   {@const title = reportWords(report)}
   {@const isEnclosed = sheet.report !== undefined && samePair(sheet.report, report)}
   <Stamp

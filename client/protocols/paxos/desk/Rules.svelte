@@ -17,22 +17,22 @@
 <script lang="ts">
   import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
-  import type { Agenda } from './agenda.ts';
-  import { turnOf } from './officer.ts';
+  import type { DeskPrompt } from './agenda.ts';
+  import { officerOptionsOf } from './officer.ts';
 
   /** The three rules of a role. With help on, it highlights the rule that a warning is about, or else an officer's current step. */
   let {
     agenda,
     warned,
     explains = false,
-  }: { agenda: Agenda; warned: string | undefined; explains?: boolean } = $props();
+  }: { agenda: DeskPrompt; warned: string | undefined; explains?: boolean } = $props();
 
   const { view, detail } = $derived(agenda);
   const rules = $derived(isAcceptor(view.seat) ? GENERALS : OFFICERS);
   const lit = $derived.by(() => {
     if (detail !== 'verdicts') return -1;
     if (warned !== undefined) return rules.findIndex(([, ids]) => ids.some((id) => id === warned));
-    const [step] = isAcceptor(view.seat) ? [] : turnOf(agenda).steps;
+    const [step] = isAcceptor(view.seat) ? [] : officerOptionsOf(agenda).steps;
     return step === undefined ? -1 : { ask: 0, resend: -1, propose: 1, announce: 2, order: -1 }[step];
   });
 </script>

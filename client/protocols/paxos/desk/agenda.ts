@@ -13,7 +13,7 @@ import type { MoveRetry } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
-import { isOrderDue, nextStepFor, waitFor, type NextStep } from '../lessons/next-step.ts';
+import { isSecretOrderDue, nextStepFor, waitFor, type NextStep } from '../lessons/next-step.ts';
 
 /** The desk's inputs. They include the results of timeouts but not the clock, so a tick recomputes nothing. */
 export interface DeskState {
@@ -34,7 +34,7 @@ export interface DeskState {
 }
 
 /** What follows from the state, whichever letter the player has open. */
-export interface Agenda extends DeskState {
+export interface DeskPrompt extends DeskState {
   /** The next step while no letter is open. */
   readonly idle: NextStep;
   /** A scene or a script says whose turn it is. */
@@ -57,15 +57,15 @@ export interface Agenda extends DeskState {
 /** The story's scenes have `battle` too, but are led like lessons. */
 export const isBattle = ({ battle, story }: PlayerHeader): boolean => battle === true && story === undefined;
 
-export function agendaOf(state: DeskState): Agenda {
+export function deskPromptOf(state: DeskState): DeskPrompt {
   const { view, here, isLesson, isMarked, mayCallDawn, defersOrder } = state;
   const { header, cue, order, seat, knowledge } = view;
-  const idle = stepFor(state, null);
+  const idle = deskNextStep(state, null);
   const isDictated = isBoundToScript(here.part);
   const isLed = here.isDirected(view) || isDictated;
   const scripted = scriptedCommand(here.part, view);
   const asked = here.asked(view) ?? scripted;
-  const offersOrders = !defersOrder && isOrderDue(isLed, view, idle);
+  const offersOrders = !defersOrder && isSecretOrderDue(isLed, view, idle);
   const choosesStep = header.mission !== undefined || cue?.open === true;
   // Dawn isn't offered between letters, when a newcomer would mistake a lone stamp for their next step.
   const isBetweenLetters = !isLesson && isAcceptor(seat) && knowledge.told.size === 0 && order === undefined;
@@ -83,7 +83,10 @@ export function agendaOf(state: DeskState): Agenda {
 }
 
 /** The next step, with this request open on a general's desk. */
-export function stepFor({ view, here, cast, isTimedOut, defersOrder }: DeskState, letter: Request | null): NextStep {
+export function deskNextStep(
+  { view, here, cast, isTimedOut, defersOrder }: DeskState,
+  letter: Request | null,
+): NextStep {
   if (defersOrder && letter === null) return waitFor(m.desk_officer_orders());
   return scriptedStep(here, view, letter, nextStepFor(here, view, letter, isTimedOut ? Infinity : view.at, cast));
 }

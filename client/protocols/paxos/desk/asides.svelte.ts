@@ -7,14 +7,14 @@ import { cellKey, type Cell, type Row } from '../../../../shared/protocols/paxos
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { sentences } from '../../../ui/words/text.ts';
-import type { Press } from '../boards/RoundCell.svelte';
-import { hasMet, meet } from '../experience.ts';
+import type { CellAction } from '../boards/RoundCell.svelte';
+import { hasSeenIdea, markIdeaSeen } from '../experience.ts';
 import { generalsWords } from '../words/letters.ts';
-import { isBattle, type Agenda } from './agenda.ts';
+import { isBattle, type DeskPrompt } from './agenda.ts';
 import { openQuestion } from './general.ts';
 import { awaitedGenerals } from './letters.ts';
-import { hasMajority, hasRemedies, remedyOffers, stepOffers, turnOf } from './officer.ts';
-import type { Sender } from './offers.ts';
+import { hasMajority, hasRetryRow, retryOffers, stepOffers, officerOptionsOf } from './officer.ts';
+import type { MoveSender } from './offers.ts';
 
 const ANSWERS = [
   ['yes', m.desk_quiz_yes, m.desk_quiz_not_yes],
@@ -28,13 +28,13 @@ type Mood = 'waiting' | 'urged' | 'asking';
 /** If a letter covers a comment within this many milliseconds, the comment is shown again after the reply. */
 const READING_MS = 8000;
 
-export class Asides {
+export class LocalDeskActions {
   /** Counts the taps that changed the stamps. */
   taps = $state(0);
-  readonly #agenda: () => Agenda;
+  readonly #agenda: () => DeskPrompt;
   readonly #supposed = new SvelteSet<string>();
-  #hasSupposed = $state(hasMet('supposing'));
-  #hasAnswered = $state(hasMet('question'));
+  #hasSupposed = $state(hasSeenIdea('supposing'));
+  #hasAnswered = $state(hasSeenIdea('question'));
   /** The response to the last tap. It is dropped at the player's next event or timeout. */
   #last = $state.raw<{ moment: string; words: () => string; is?: Mood } | null>(null);
 
@@ -48,7 +48,8 @@ export class Asides {
   readonly #isCoached = $derived.by(() => isBattle(this.#agenda().view.header) && this.#agenda().detail === 'verdicts');
   /** With too few promises no time is safe, so the desk doesn't ask which is. */
   readonly #mayChoose = $derived.by(
-    () => this.#isCoached && turnOf(this.#agenda()).steps.includes('propose') && hasMajority(this.#agenda().view),
+    () =>
+      this.#isCoached && officerOptionsOf(this.#agenda()).steps.includes('propose') && hasMajority(this.#agenda().view),
   );
 
   /** The rows whose “?” cells an officer is pointed to in a first battle: those that their promises report. */
@@ -65,7 +66,7 @@ export class Asides {
     this.#hasAnswered || !this.#isCoached ? null : openQuestion(this.#agenda().view),
   );
 
-  constructor(agenda: () => Agenda) {
+  constructor(agenda: () => DeskPrompt) {
     this.#agenda = agenda;
   }
 
@@ -99,7 +100,7 @@ export class Asides {
     if (performance.now() - (this.#comment?.at ?? 0) > READING_MS) this.#comment = null;
   }
 
-  supposing(row: Row, cell: Cell): Press | undefined {
+  supposing(row: Row, cell: Cell): CellAction | undefined {
     const { view, cast, detail } = this.#agenda();
     if (detail === 'letters' || !maySuppose(view, row, cell)) return undefined;
     const key = cellKey(row, cell.general);
@@ -112,16 +113,16 @@ export class Asides {
         if (this.#last?.is === 'urged') this.#last = null;
         if (!this.#mayChoose || !this.table.some((one) => one.verdict === 'would-be' && this.isReported(one))) return;
         this.#hasSupposed = true;
-        meet('supposing');
+        markIdeaSeen('supposing');
       },
     };
   }
 
   /** The stamps on an officer's desk. `shown` is the move that a hint points at. */
-  officersOffers(shown: PlayerCommand | null, sender: Sender): readonly Offer[] {
+  officersOffers(shown: PlayerCommand | null, sender: MoveSender): readonly Offer[] {
     const agenda = this.#agenda();
-    const { steps, mayWait } = turnOf(agenda);
-    if (this.#isWaiting && shown === null) return hasRemedies(agenda.view) ? [] : [this.#waiting];
+    const { steps, mayWait } = officerOptionsOf(agenda);
+    if (this.#isWaiting && shown === null) return hasRetryRow(agenda.view) ? [] : [this.#waiting];
     const numbers = stepOffers(agenda, 'ask', shown, sender);
     // If other moves are offered too, the choice of numbers is folded behind one stamp.
     const isFolded = numbers.length > 1 && steps.length > 1;
@@ -137,11 +138,11 @@ export class Asides {
   }
 
   /** The stamps for waiting, resending and asking again, in a game in which a friend plays the red army. */
-  remedies(sender: Sender): readonly Offer[] {
+  remedies(sender: MoveSender): readonly Offer[] {
     const agenda = this.#agenda();
-    if (!hasRemedies(agenda.view)) return [];
+    if (!hasRetryRow(agenda.view)) return [];
     const wait = { key: 'wait', title: m.desk_wait(), onpress: () => this.#wait() };
-    return [this.#isWaiting ? this.#waiting : wait, ...remedyOffers(agenda, sender)];
+    return [this.#isWaiting ? this.#waiting : wait, ...retryOffers(agenda, sender)];
   }
 
   /** The stamp that stops waiting. It is always available, because no letter may ever come. */
@@ -165,7 +166,7 @@ export class Asides {
           title: title(),
           onpress: () => {
             this.#hasAnswered = true;
-            meet('question');
+            markIdeaSeen('question');
             this.#comment = { words: comment, at: performance.now() };
             this.taps += 1;
           },
@@ -176,7 +177,7 @@ export class Asides {
   #wait(): void {
     const { view, cast, detail } = this.#agenda();
     const awaited = awaitedGenerals(view);
-    const mayMove = turnOf(this.#agenda()).steps.length > 0;
+    const mayMove = officerOptionsOf(this.#agenda()).steps.length > 0;
     const isEnough = detail === 'verdicts' && mayMove && (hasMajority(view) || view.knowledge.known.size > 0);
     const lead = this.#leadsTo.at(-1);
     if (lead) this.#say(() => sentences([m.desk_enough_brief(), m.desk_suppose_lead({ n: lead.n })]), 'urged');

@@ -12,20 +12,20 @@ import type { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { pairSign } from '../words/letters.ts';
-import type { Sender } from './offers.ts';
+import type { MoveSender } from './offers.ts';
 
 export const REPORT_KEYS = { nothing: 'N', accepted: 'R', remembered: undefined };
 
-export interface Report {
+export interface ReportOption {
   readonly source: keyof typeof REPORT_KEYS;
   readonly report: Pair | null;
 }
 
 /** What a promise can report. After a slip in the notebook, that includes what the rules still require. */
-export function reportsOf({
+export function reportOptionsOf({
   notebook: { accepted },
   acceptor: { accepted: remembered },
-}: PlayerView): readonly Report[] {
+}: PlayerView): readonly ReportOption[] {
   return [
     { source: 'nothing', report: null },
     ...(accepted === null ? [] : [{ source: 'accepted', report: accepted } as const]),
@@ -40,7 +40,7 @@ export function replyOffers(
   view: PlayerView,
   letter: Request,
   shown: PlayerCommand | null,
-  sender: Sender,
+  sender: MoveSender,
 ): readonly Offer[] {
   const { id, n } = letter;
   const { promised } = view.notebook;
@@ -57,7 +57,7 @@ export function replyOffers(
     const entry = { promised: Math.max(n, promised), accepted: { n, value: letter.value } };
     return [offer('accept', m.desk_write_accept(), entry, { kind: 'accepted' }), refusal];
   }
-  const reports = reportsOf(view);
+  const reports = reportOptionsOf(view);
   const promises = reports.map(({ source, report }) => {
     const [words, enclosed] = [m.desk_write_promise({ n }), m.desk_enclose_label({ entry: reportWords(report) })];
     const promise = offer(`promise ${source}`, words, { promised: n }, { kind: 'promise', accepted: report });
@@ -76,7 +76,7 @@ interface Sheet {
 }
 
 /** Each letter has drafts of its own: one for each line of the notebook, and one for what is enclosed. */
-export function sheetFor(drafts: MoveDrafts, { notebook, acceptor }: PlayerView, letter: Request | null): Sheet {
+export function draftedReplyFor(drafts: MoveDrafts, { notebook, acceptor }: PlayerView, letter: Request | null): Sheet {
   if (letter === null) return { entry: {} };
   const { id, n } = letter;
   const drafted = (part: keyof Notebook | 'report'): string | undefined => drafts.get(`${id} ${part}`);
@@ -99,9 +99,9 @@ export interface Progress {
 }
 
 /** The general's next step in answering. It depends only on their taps, so it doesn't reveal that a letter should be refused. */
-export function generalProgress(view: PlayerView, letter: Request | null, drafts: MoveDrafts): Progress | null {
+export function replyProgressOf(view: PlayerView, letter: Request | null, drafts: MoveDrafts): Progress | null {
   if (letter === null) return null;
-  const { entry, report } = sheetFor(drafts, view, letter);
+  const { entry, report } = draftedReplyFor(drafts, view, letter);
   const { promised, accepted } = applyNotebookChange(view.notebook, entry);
   if (letter.kind === 'accept') {
     if (!samePair(accepted, letter)) return { current: 'write', words: m.desk_how_write() };

@@ -8,7 +8,7 @@ import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts
 import type { MoveWarning } from '../../../game/seat/desk-props.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { PinnedCard } from '../../../ui/board/pieces.ts';
-import { faceOf, letterWords } from '../words/letters.ts';
+import { letterFaceOf, letterWords } from '../words/letters.ts';
 
 export const lettersOf = ({ received }: PlayerView): readonly Letter[] =>
   [...received.values()].map(({ letter }) => letter);
@@ -59,7 +59,7 @@ export function numbersFor(view: PlayerView): readonly number[] {
 }
 
 /** The player's preferred time and the times in these letters, sorted by time so that the order gives nothing away. */
-export function timesIn(
+export function timeOptionsIn(
   { header }: PlayerView,
   letters: readonly Letter[],
   ...more: (string | null)[]
@@ -68,10 +68,10 @@ export function timesIn(
   return [...new Set([header.wish, ...carried, ...more])].filter((time) => time !== null).sort();
 }
 
-export type Proof = Pair & { readonly evidence: readonly string[] };
+export type ChosenEvidence = Pair & { readonly evidence: readonly string[] };
 
 /** For each time that these letters vouch for, or that the officer has last proposed: the number with the most generals behind it. */
-export function proofsIn(letters: readonly Letter[], proposed: Pair | null): readonly Proof[] {
+export function chosenEvidenceIn(letters: readonly Letter[], proposed: Pair | null): readonly ChosenEvidence[] {
   const proofs = [proposed, ...letters.map(voteIn)].flatMap((pair) => {
     if (pair === null) return [];
     const bySender = new Map(letters.filter((one) => samePair(voteIn(one), pair)).map(({ from, id }) => [from, id]));
@@ -82,10 +82,10 @@ export function proofsIn(letters: readonly Letter[], proposed: Pair | null): rea
 }
 
 /** A letter's card on its sender's hill, for a board without a table. */
-export const pinOf = (letter: Letter, who: string): PinnedCard => ({
+export const letterCardOf = (letter: Letter, who: string): PinnedCard => ({
   key: letter.id,
   ...(letter.kind === 'reject' && { look: 'old', icon: 'close' }),
-  ...faceOf(letter),
+  ...letterFaceOf(letter),
   label: m.board_letter_from({ who, letter: letterWords(letter) }),
 });
 

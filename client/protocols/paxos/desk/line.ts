@@ -11,14 +11,14 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { scenePremise } from '../../../ui/words/story.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
-import { againWords, doneWords } from '../lessons/next-step.ts';
+import { askAgainWords, doneWords } from '../lessons/next-step.ts';
 import { generalsWords } from '../words/letters.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
-import { isBattle, stepFor, type Agenda } from './agenda.ts';
+import { isBattle, deskNextStep, type DeskPrompt } from './agenda.ts';
 import type { Progress } from './general.ts';
 import { awaitedGenerals, currentRequests, repliesSince, sendersOf, silentGenerals } from './letters.ts';
 import { narrationOf } from './narration.ts';
-import { hasMajority, hasOrdered, hasRemedies, turnOf, yesTo } from './officer.ts';
+import { hasMajority, hasOrdered, hasRetryRow, officerOptionsOf, yesReplyKind } from './officer.ts';
 
 /** What the player has in front of them. */
 interface Focus {
@@ -30,7 +30,7 @@ interface Focus {
   readonly isSilenceNew?: boolean;
 }
 
-export function lineOf(agenda: Agenda, focus: Focus): string {
+export function statusLineOf(agenda: DeskPrompt, focus: Focus): string {
   const { view, isLed, choosesStep } = agenda;
   const { header, seat, ends, order } = view;
   if (agenda.retry) return retryLine(agenda, focus.letter);
@@ -44,39 +44,39 @@ export function lineOf(agenda: Agenda, focus: Focus): string {
   return sentences([focus.praise, officersLine(agenda)]);
 }
 
-function retryLine(agenda: Agenda, letter: Request | null): string {
-  if (letter !== null) return stepFor(agenda, letter).words;
+function retryLine(agenda: DeskPrompt, letter: Request | null): string {
+  if (letter !== null) return deskNextStep(agenda, letter).words;
   const [request] = currentRequests(agenda.view);
   return sentences([request && yesWords(agenda, request), m.table_what_now()]);
 }
 
 /** What has just happened, and then what the lesson, the story or the guide asks for. */
-function lessonsLine(agenda: Agenda, { letter, progress, praise }: Focus): string {
+function lessonsLine(agenda: DeskPrompt, { letter, progress, praise }: Focus): string {
   const { view, cast } = agenda;
   const { header, sent } = view;
-  const { words, waits } = stepFor(agenda, letter);
+  const { words, waits } = deskNextStep(agenda, letter);
   if (letter !== null) {
     const how = view.narration === null ? progress?.words : undefined;
     return sentences([praise !== '' && m.right_last_reply({ why: praise }), how ?? words]);
   }
   const premise = header.story !== undefined && sent.length === 0 ? scenePremise(header.story) : '';
   const news = praise || (narrationOf(view, cast) ?? premise);
-  return sentences([news, againWords(view), (!waits || news === '') && words]);
+  return sentences([news, askAgainWords(view), (!waits || news === '') && words]);
 }
 
-function orderWords({ view, cast }: Agenda): string {
+function orderWords({ view, cast }: DeskPrompt): string {
   const { order, seat, orderedBy = seat } = view;
-  if (orderedBy === seat) return sentences([standingOrder(view), doneWords(view)]);
+  if (orderedBy === seat) return sentences([standingOrderWords(view), doneWords(view)]);
   const who = cast.label(orderedBy);
   return order ? m.order_other_attack({ who, value: order }) : m.order_other_hold({ who });
 }
 
-export function standingOrder({ order }: PlayerView): string {
+export function standingOrderWords({ order }: PlayerView): string {
   if (order === undefined) return m.order_standing_none();
   return order === null ? m.order_standing_hold() : m.order_standing_attack({ value: order });
 }
 
-function generalsLine(agenda: Agenda, letter: Request | null): string {
+function generalsLine(agenda: DeskPrompt, letter: Request | null): string {
   const { view, cast, defersOrder } = agenda;
   const { header, sent, received, notebook, knowledge } = view;
   if (letter === null && knowledge.told.size > 0) return defersOrder ? m.desk_officer_orders() : m.desk_told();
@@ -105,7 +105,7 @@ function replacedBy({ sent }: PlayerView): string | undefined {
 }
 
 /** What a general's last reply did. Empty after a mistake. */
-function replyWords({ view, cast }: Agenda): string {
+function replyWords({ view, cast }: DeskPrompt): string {
   const { sent, acceptor, notebook } = view;
   const reply = sent.at(-1);
   const { promised, accepted } = acceptor;
@@ -124,12 +124,12 @@ function replyWords({ view, cast }: Agenda): string {
   return accepted === null ? m.desk_kept_promise({ who, n }) : m.desk_kept_report({ who, value: accepted.value });
 }
 
-function officersLine(agenda: Agenda): string {
+function officersLine(agenda: DeskPrompt): string {
   const { view, cast, isTimedOut, isLesson, idle, detail } = agenda;
   const { header, seat, knowledge, proposer } = view;
-  const { steps } = turnOf(agenda);
+  const { steps } = officerOptionsOf(agenda);
   if (steps.includes('order')) return knowledge.told.size === 0 ? m.desk_how_order() : m.desk_told();
-  if (hasOrdered(view) && steps.length === 0) return hasRemedies(view) ? m.desk_news_unsure() : orderWords(agenda);
+  if (hasOrdered(view) && steps.length === 0) return hasRetryRow(view) ? m.desk_news_unsure() : orderWords(agenda);
   // The others may be waiting for this officer, so the line mustn't suggest waiting for a reply.
   if (view.mishap === 'raid' && steps.includes('ask')) return steps.length > 1 ? m.desk_raided() : m.desk_ask_first();
   const [request] = currentRequests(view);
@@ -141,7 +141,7 @@ function officersLine(agenda: Agenda): string {
   if (steps.includes('announce') && knowledge.known.size > 0 && detail === 'verdicts')
     return request.kind === 'accept' && hasMajority(view) ? m.desk_accepted(from('accepted')) : m.desk_how_proof();
   if (isRefused(view))
-    return steps.length === 0 && !hasRemedies(view) ? m.desk_how_back_off() : m.desk_refused(from('reject'));
+    return steps.length === 0 && !hasRetryRow(view) ? m.desk_how_back_off() : m.desk_refused(from('reject'));
   const awaited = awaitedGenerals(view);
   const isStuck = isTimedOut && detail !== 'letters' && awaited.length > 0 && !hasMajority(view);
   const news = yesWords(agenda, request);
@@ -164,9 +164,9 @@ const named = (generals: readonly Acceptor[], cast: NamedCast) => ({
  * Describes the positive replies without revealing whether they suffice. Reports are sorted by time. Empty before the
  * first yes.
  */
-function yesWords({ view, cast, detail }: Agenda, request: Request): string {
-  const generals = sendersOf(view, yesTo(request));
-  const last = repliesSince(view).findLast(({ kind }) => kind === yesTo(request));
+function yesWords({ view, cast, detail }: DeskPrompt, request: Request): string {
+  const generals = sendersOf(view, yesReplyKind(request));
+  const last = repliesSince(view).findLast(({ kind }) => kind === yesReplyKind(request));
   if (last === undefined) return '';
   if (!generals.includes(last.from))
     return (last.kind === 'promise' ? m.desk_promised_late : m.desk_accepted_late)({

@@ -5,22 +5,22 @@ import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/comm
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Submission } from '../player-game.ts';
-import { isBattle, type Agenda } from './agenda.ts';
-import { lettersOf, timesIn } from './letters.ts';
+import { isBattle, type DeskPrompt } from './agenda.ts';
+import { lettersOf, timeOptionsIn } from './letters.ts';
 
-export type Sender = Pick<Submission, 'submit' | 'paused'>;
+export type MoveSender = Pick<Submission, 'submit' | 'paused'>;
 
 /** `shown` is the move that a hint points at. A live battle's desk offers only the announced times, unless `isAll`. */
 export function orderOffers(
-  { view, retry, idle: { move } }: Agenda,
+  { view, retry, idle: { move } }: DeskPrompt,
   shown: PlayerCommand | null,
-  sender: Sender,
+  sender: MoveSender,
   isAll = false,
 ): readonly Offer[] {
   const letters = [...view.sent, ...lettersOf(view)];
   const advised = move?.type === 'order' ? move.value : null;
   const retried = retry?.moves.map((one) => (one.type === 'order' ? one.value : null)) ?? [];
-  const times = timesIn(view, letters, advised, ...retried);
+  const times = timeOptionsIn(view, letters, advised, ...retried);
   const announced = times.filter(
     (time) => time === advised || letters.some((one) => one.kind === 'announce' && one.value === time),
   );
@@ -34,17 +34,17 @@ export function orderOffers(
   }));
 }
 
-export function dawnOffers({ view, offersDawn }: Agenda, callDawn: (done: boolean) => void): readonly Offer[] {
+export function dawnOffers({ view, offersDawn }: DeskPrompt, callDawn: (done: boolean) => void): readonly Offer[] {
   return offersDawn ? [{ key: 'dawn', title: m.lesson_dawn(), onpress: () => callDawn(view.order !== undefined) }] : [];
 }
 
-const otherOfficers = ({ view }: Agenda) => proposersOf(view.header.armies).filter((other) => other !== view.seat);
+const otherOfficers = ({ view }: DeskPrompt) => proposersOf(view.header.armies).filter((other) => other !== view.seat);
 
 /** For a game of announcements alone. */
-export function tellOffers(agenda: Agenda, shown: PlayerCommand | null, sender: Sender): readonly Offer[] {
+export function tellOffers(agenda: DeskPrompt, shown: PlayerCommand | null, sender: MoveSender): readonly Offer[] {
   const { view, asked } = agenda;
   const given = asked?.type === 'announce' ? asked : null;
-  return timesIn(view, lettersOf(view), given?.value ?? null).map((value) => ({
+  return timeOptionsIn(view, lettersOf(view), given?.value ?? null).map((value) => ({
     key: `tell ${value}`,
     title: m.letter_announce({ value }),
     hinted: shown?.type === 'announce' && shown.value === value,
@@ -53,7 +53,7 @@ export function tellOffers(agenda: Agenda, shown: PlayerCommand | null, sender: 
 }
 
 /** The move with which the "Write freely" form is prefilled. */
-export function freeDraft(agenda: Agenda, letter: Request | null): PlayerCommand {
+export function freeFormDraft(agenda: DeskPrompt, letter: Request | null): PlayerCommand {
   const { header, seat, proposer } = agenda.view;
   if (letter !== null) return { type: 'answer', re: letter.id, entry: {}, reply: null };
   if (header.letters === 'announcements')

@@ -21,22 +21,22 @@ import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { ballotLabel, generalsWords } from '../words/letters.ts';
-import { isBattle, type Agenda } from './agenda.ts';
-import { currentRequests, lettersOf, numbersFor, proofsIn, repliesSince, sendersOf } from './letters.ts';
-import { silentGenerals, timesIn, type Proof } from './letters.ts';
-import { orderOffers, type Sender } from './offers.ts';
+import { isBattle, type DeskPrompt } from './agenda.ts';
+import { currentRequests, lettersOf, numbersFor, chosenEvidenceIn, repliesSince, sendersOf } from './letters.ts';
+import { silentGenerals, timeOptionsIn, type ChosenEvidence } from './letters.ts';
+import { orderOffers, type MoveSender } from './offers.ts';
 
-export type Step = 'ask' | 'resend' | 'propose' | 'announce' | 'order';
+export type OfficerAction = 'ask' | 'resend' | 'propose' | 'announce' | 'order';
 
-export interface Turn {
-  readonly steps: readonly Step[];
+export interface OfficerOptions {
+  readonly steps: readonly OfficerAction[];
   /** These moves may be too early, so “Not yet” stands beside them. */
   readonly mayWait: boolean;
 }
 
-const only = (...steps: readonly Step[]): Turn => ({ steps, mayWait: false });
+const only = (...steps: readonly OfficerAction[]): OfficerOptions => ({ steps, mayWait: false });
 
-const stepOf = ({ type }: PlayerCommand): Step =>
+const stepOf = ({ type }: PlayerCommand): OfficerAction =>
   type === 'prepare' ? 'ask' : type === 'accept' ? 'propose' : type === 'order' ? 'order' : 'announce';
 
 /** An order from the army's general ends the officer's work only once the time has been announced, to or by the officer. */
@@ -46,7 +46,7 @@ export const hasOrdered = (view: PlayerView): boolean =>
 const hasAnnounced = ({ sent }: PlayerView): boolean => sent.some(({ kind }) => kind === 'announce');
 
 /** The kinds of move that are offered on the desk. All others are under More. */
-export function turnOf(agenda: Agenda): Turn {
+export function officerOptionsOf(agenda: DeskPrompt): OfficerOptions {
   const { view, asked, idle, mayWrite, isLed, choosesStep, offersOrders, retry } = agenda;
   if (retry) return retriedTurn(view, retry.moves);
   if (!mayWrite || view.ended) return only();
@@ -59,16 +59,16 @@ export function turnOf(agenda: Agenda): Turn {
 }
 
 /** The player must pick the kind of move, so the same kinds are offered whichever is right. */
-const openTurn = ({ proposer }: PlayerView): Turn =>
+const openTurn = ({ proposer }: PlayerView): OfficerOptions =>
   proposer.highest === 0 ? only('ask') : only('propose', 'announce', 'ask');
 
 /** Waiting is always offered, so that it says nothing about the answer. A general's only stamps here are orders. */
-function retriedTurn({ seat }: PlayerView, moves: readonly PlayerCommand[]): Turn {
-  const all: readonly Step[] = isAcceptor(seat) ? ['order'] : ['propose', 'announce', 'order', 'ask'];
+function retriedTurn({ seat }: PlayerView, moves: readonly PlayerCommand[]): OfficerOptions {
+  const all: readonly OfficerAction[] = isAcceptor(seat) ? ['order'] : ['propose', 'announce', 'order', 'ask'];
   return { steps: all.filter((step) => moves.map(stepOf).includes(step)), mayWait: true };
 }
 
-function freeTurn(agenda: Agenda): Turn {
+function freeTurn(agenda: DeskPrompt): OfficerOptions {
   const { view, detail } = agenda;
   const { knowledge, header } = view;
   const knows = knowledge.known.size > 0;
@@ -76,26 +76,26 @@ function freeTurn(agenda: Agenda): Turn {
   const hasToldAll = header.level === 'exam' ? hasAnnounced(view) : knows && armiesNotYetTold(view).length === 0;
   if (hasToldAll || knowledge.told.size > 0) return hasOrdered(view) ? only() : only('order');
   if (knows && (detail === 'verdicts' || hasAnnounced(view)))
-    return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 && !hasRemedies(view) };
+    return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 && !hasRetryRow(view) };
   // After an order alone, the other armies are still waiting for a time.
   if (hasAnnounced(view) && hasOrdered(view)) return only();
   return roundTurn(agenda);
 }
 
 /** The next step's stamps appear after the first yes, so their appearance doesn't reveal that there is a majority. */
-function roundTurn({ view, isTimedOut, choosesStep }: Agenda): Turn {
+function roundTurn({ view, isTimedOut, choosesStep }: DeskPrompt): OfficerOptions {
   const [request] = currentRequests(view);
   // A raid ends the round, but acceptances that were under way still count.
   if (view.mishap === 'raid' && sendersOf(view, 'accepted').length > 0) return only('announce', 'ask');
   if (request === undefined || view.mishap === 'raid') return only('ask');
   const next = request.kind === 'prepare' ? 'propose' : 'announce';
-  const hasYes = repliesSince(view).some(({ kind }) => kind === yesTo(request));
-  if (hasRemedies(view)) return hasYes && !isRefused(view) ? only(next) : only();
-  const asks: readonly Step[] = isTimedOut || choosesStep ? ['ask'] : [];
+  const hasYes = repliesSince(view).some(({ kind }) => kind === yesReplyKind(request));
+  if (hasRetryRow(view)) return hasYes && !isRefused(view) ? only(next) : only();
+  const asks: readonly OfficerAction[] = isTimedOut || choosesStep ? ['ask'] : [];
   if (isRefused(view)) return only(...asks);
   const isAwaited = silentGenerals(view).length > 0;
   // Resending helps against a lost letter, but not against one that is being held.
-  const resends: readonly Step[] = isTimedOut && isAwaited && !view.header.cunning ? ['resend'] : [];
+  const resends: readonly OfficerAction[] = isTimedOut && isAwaited && !view.header.cunning ? ['resend'] : [];
   return { steps: hasYes ? [next, ...asks] : [...resends, ...asks], mayWait: isAwaited && (hasYes || isTimedOut) };
 }
 
@@ -103,14 +103,14 @@ function roundTurn({ view, isTimedOut, choosesStep }: Agenda): Turn {
  * Whether the officer gets a separate row for waiting, resending and asking again. They do if a friend plays the red
  * army, from their first letter until they are told the time.
  */
-export function hasRemedies(view: PlayerView): boolean {
+export function hasRetryRow(view: PlayerView): boolean {
   const { header, knowledge, down, ended, mishap } = view;
   if (header.redLimits === undefined || down || ended) return false;
   return hasAnnounced(view) || (knowledge.told.size === 0 && currentRequests(view).length > 0 && mishap !== 'raid');
 }
 
 /** The stamps for resending and asking again. An officer who has announced can only resend the announcement. */
-export function remedyOffers(agenda: Agenda, sender: Sender): readonly Offer[] {
+export function retryOffers(agenda: DeskPrompt, sender: MoveSender): readonly Offer[] {
   const { view } = agenda;
   const hand = { agenda, shown: null, given: null, sender };
   const news = view.sent.findLast((one) => one.kind === 'announce');
@@ -130,14 +130,14 @@ export function remedyOffers(agenda: Agenda, sender: Sender): readonly Offer[] {
   return [{ key: 'resend', title: m.desk_resend(), detail: m.desk_resend_news(news), onpress }];
 }
 
-export const yesTo = ({ kind }: Request): Reply['kind'] => (kind === 'prepare' ? 'promise' : 'accepted');
+export const yesReplyKind = ({ kind }: Request): Reply['kind'] => (kind === 'prepare' ? 'promise' : 'accepted');
 
 /** The stamps of one step. `shown` is the move that a hint points at. `isAll`: they are for More, so none is left out. */
 export function stepOffers(
-  agenda: Agenda,
-  step: Step,
+  agenda: DeskPrompt,
+  step: OfficerAction,
   shown: PlayerCommand | null,
-  sender: Sender,
+  sender: MoveSender,
   isAll = false,
 ): readonly Offer[] {
   // The `given` move's number and time are always among the stamps.
@@ -157,13 +157,13 @@ export function stepOffers(
 }
 
 interface Hand {
-  readonly agenda: Agenda;
+  readonly agenda: DeskPrompt;
   readonly shown: PlayerCommand | null;
   readonly given: PlayerCommand | null;
-  readonly sender: Sender;
+  readonly sender: MoveSender;
 }
 
-const generalsFor = ({ asked, view }: Agenda, type: 'prepare' | 'accept'): readonly Acceptor[] =>
+const generalsFor = ({ asked, view }: DeskPrompt, type: 'prepare' | 'accept'): readonly Acceptor[] =>
   asked?.type === type ? asked.to : acceptorsOf(view.header.armies);
 
 /** The ballot numbers to offer. A battle has only one, since choosing isn't its point, and the story dictates its own. */
@@ -215,7 +215,7 @@ function proposing({ agenda, given, shown, sender }: Hand): readonly Offer[] {
   const proposal = sent.findLast((one) => one.kind === 'accept');
   const more = [given?.type === 'accept' ? given.value : null, proposal?.n === n ? proposal.value : null];
   return rounds.flatMap((round) =>
-    timesIn(view, lettersOf(view), ...more).map((value) => ({
+    timeOptionsIn(view, lettersOf(view), ...more).map((value) => ({
       key: `propose ${round} ${value}`,
       title: m.desk_propose_label({ time: value }),
       detail: rounds.length > 1 ? m.desk_with({ n: round }) : '',
@@ -231,12 +231,12 @@ function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): rea
   const { header, seat, sent, claims, knowledge } = view;
   const proposal = sent.findLast((one) => one.kind === 'accept') ?? null;
   const scripted = given?.type === 'announce' ? { n: 0, value: given.value } : given?.type === 'claim' ? given : null;
-  const proofs = proofsIn(lettersOf(view), scripted ?? claims.at(-1) ?? proposal);
+  const proofs = chosenEvidenceIn(lettersOf(view), scripted ?? claims.at(-1) ?? proposal);
   const attacks = isBattle(header) && !hasOrdered(view) && !isAll;
   const time = (detail === 'verdicts' ? firstKnownAt(knowledge.known) : null)?.value ?? proposal?.value;
   const to = asked?.type === 'announce' ? asked.to : seatsOf(header.armies).filter((other) => other !== seat);
 
-  function movesFor(proof: Proof): readonly PlayerCommand[] {
+  function movesFor(proof: ChosenEvidence): readonly PlayerCommand[] {
     const { value } = proof;
     const isClaimed = given?.type === 'announce' || claims.some((one) => samePair(one, proof));
     return [
@@ -260,5 +260,5 @@ function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): rea
 /** Whether a majority has said yes to the officer's current request. */
 export function hasMajority(view: PlayerView): boolean {
   const [request] = currentRequests(view);
-  return request !== undefined && sendersOf(view, yesTo(request)).length >= quorumOf(view.header.armies);
+  return request !== undefined && sendersOf(view, yesReplyKind(request)).length >= quorumOf(view.header.armies);
 }

@@ -17,18 +17,18 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { sceneMoral } from '../../../ui/words/story.ts';
-  import { experienceIn, meet } from '../experience.ts';
+  import { experienceIn, markIdeaSeen } from '../experience.ts';
   import {
-    answerWords,
-    beatsOf,
+    whatIfAnswerWords,
+    dawnCaptionsOf,
     questionWords,
-    restingWords,
-    sceneWords,
-    tellingFor,
-    type Beat,
+    dawnTakeawayWords,
+    revealSceneWords,
+    dawnNarrationFor,
+    type DawnCaption,
   } from './dawn-words.ts';
   import DawnBoard from './DawnBoard.svelte';
-  import { revealOf } from './reveal.ts';
+  import { revealTimelineOf } from './reveal.ts';
   import { storyOf } from './story.ts';
 
   /** A battle's or a scene's dawn: the reveal that every page plays together, and then one sentence and what comes next. */
@@ -42,7 +42,7 @@
   const dawn = untrack(() => dawnSummaryOf(game, account, seat));
   const isOwn = (seq: number): boolean => seat !== null && isOwnMove(account, { seat, seq });
 
-  const reveal = untrack(() => revealOf(dawn.table, story.battle));
+  const reveal = untrack(() => revealTimelineOf(dawn.table, story.battle));
 
   /** `lag`: how far this page's reveal is behind the others'. `pausedAt`: where it is paused. Skipping pauses it past the end. */
   let lag = 0;
@@ -58,13 +58,13 @@
   let step = $state<number | null>(null);
   let isAsked = $state(false);
 
-  const telling = $derived(tellingFor(account, reader));
+  const telling = $derived(dawnNarrationFor(account, reader));
   const moral = $derived.by(() => {
     const acted = index.header['story'];
     return typeof acted === 'string' && account.outcome !== 'undecided' ? sceneMoral(acted) : '';
   });
-  const beats = $derived<readonly Beat[]>([
-    ...beatsOf(dawn, telling),
+  const beats = $derived<readonly DawnCaption[]>([
+    ...dawnCaptionsOf(dawn, telling),
     ...(moral ? [{ stage: 'orders', words: moral } as const] : []),
   ]);
   const beat = $derived(step === null ? undefined : beats[step]);
@@ -80,7 +80,7 @@
   $effect(() => {
     if (part === null) return;
     pausedAt = Infinity;
-    if (part.move !== null) meet(part.move.kind);
+    if (part.move !== null) markIdeaSeen(part.move.kind);
     untrack(onrest);
   });
 
@@ -94,10 +94,10 @@
 
   const words = $derived.by(() => {
     if (scene?.type === 'charge' && moral !== '') return moral;
-    if (scene !== undefined) return sceneWords(scene, dawn, story.battle, predictions.length > 0, telling);
+    if (scene !== undefined) return revealSceneWords(scene, dawn, story.battle, predictions.length > 0, telling);
     if (beat !== undefined || part === null) return beat?.words ?? '';
     if (isRed && account.mistakes.length === 0 && account.outcome !== 'broken') return m.dawn_red_moral();
-    return whatIf ? answerWords(whatIf) : restingWords(dawn, part, story, telling);
+    return whatIf ? whatIfAnswerWords(whatIf) : dawnTakeawayWords(dawn, part, story, telling);
   });
 
   const turning = $derived.by(() => {

@@ -16,13 +16,13 @@
   import Badge from '../../../ui/parts/Badge.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
-  import { blowWords } from '../boards/table-words.ts';
-  import { sourceWords, tellingFor, type Stage } from './dawn-words.ts';
-  import { battleOf } from './story.ts';
+  import { redMoveWords } from '../boards/table-words.ts';
+  import { orderSourceWords, dawnNarrationFor, type RevealStage } from './dawn-words.ts';
+  import { battleFromOrders } from './story.ts';
 
   /** A finished game on the board on which it was played: the whole table, and under it what became of the armies. */
   interface Props extends DawnBoardProps<SessionIndex, Verdict, Account> {
-    stage?: Stage;
+    stage?: RevealStage;
     predictions?: BattleDawnProps['predictions'];
     /** During the reveal: how many rows are shown, the round that is being described, and all the rounds that will be. */
     turning?: { readonly turned: number; readonly pointed: number | null; readonly told: readonly Round[] } | undefined;
@@ -58,13 +58,13 @@
       return dawn.table.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, isLink: false })) }));
     return isOver ? dawn.table : wholeGameTable(game, account.mistakes, until);
   });
-  const { orders } = $derived(battleOf(account, false));
+  const { orders } = $derived(battleFromOrders(account, false));
   /** The armies set out from their officers' camps, on the near edge. */
   const charge = $derived(
     battle && { ...battle, orders: battle.orders.map((one) => ({ ...one, seat: proposerOf(armyOf(one.seat)) })) },
   );
   const sky = $derived(battle === null ? undefined : battle.won ? 'sunrise' : 'overcast');
-  const telling = $derived(tellingFor(account, reader));
+  const telling = $derived(dawnNarrationFor(account, reader));
   /** The rounds that dawn's sentence may mention. The others can be folded to make room for the armies. */
   const named = $derived.by(() => {
     if (turning !== undefined) return [...turning.told, ...dawn.table.filter(hasLinkCell)].map(({ n }) => n);
@@ -80,7 +80,7 @@
     const hit = dawn.sorties.findLast(
       (one) => 'letter' in one && one.letter.kind === 'announce' && armyOf(one.letter.to) === army,
     );
-    return hit && 'letter' in hit ? blowWords({ move: hit.move, kind: 'announce' }) : '';
+    return hit && 'letter' in hit ? redMoveWords({ move: hit.move, kind: 'announce' }) : '';
   }
 </script>
 
@@ -131,7 +131,7 @@
             </b>
             <span class={one.hasErred || blow !== '' ? 'fault-text' : 'muted'}>
               {blow ||
-                (isAlone && one.source === 'proof' && !one.hasErred ? m.army_alone() : sourceWords(one, telling))}
+                (isAlone && one.source === 'proof' && !one.hasErred ? m.army_alone() : orderSourceWords(one, telling))}
             </span>
           </p>
         </li>

@@ -18,14 +18,14 @@
   import { scriptAnswers } from '../../../compat/lessons/answers.ts';
   import { goalsHeadline } from '../../../ui/words/lesson-result.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
-  import { indexOf } from '../replayed-session.ts';
+  import { paxosIndexOf } from '../replayed-session.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
   let { model, view, lesson, verdict, session, game, story: told, layout, next }: LessonEndingProps<Verdict> = $props();
 
-  const index = $derived(game && indexOf(game.session));
+  const index = $derived(game && paxosIndexOf(game.session));
   /** The game time at which a time was first chosen, if the record shows one. */
   const chosenAt = $derived(index?.events.find(({ seq }) => seq === verdict.chosen[0]?.seq)?.at ?? null);
 

@@ -13,32 +13,32 @@ import { attackWaves, type DawnBattle } from '../../../ui/board/battle.ts';
 import { messageFor, ruleWords } from '../../../ui/words/by-id.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
-import { mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
-import type { Scene } from './reveal.ts';
+import { mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
+import type { RevealScene } from './reveal.ts';
 import { armiesWords } from './story.ts';
 
 /** How much the board shows. Each stage adds to the one before: the trick, the choice, the marks on moves, and the armies' orders. */
-export type Stage = 'strike' | 'choice' | 'moves' | 'orders';
+export type RevealStage = 'strike' | 'choice' | 'moves' | 'orders';
 
-export interface Beat {
-  readonly stage: Stage;
+export interface DawnCaption {
+  readonly stage: RevealStage;
   readonly words: string;
 }
 
 /** Dawn speaks to one reader, who is “you” even if they have a name. */
-export const tellingFor = (account: Account, reader: Reader): Telling =>
-  tellingOf(account, { ...reader, isAddressed: true });
+export const dawnNarrationFor = (account: Account, reader: Reader): Narration =>
+  narrationContextOf(account, { ...reader, isAddressed: true });
 
 /** A later battle of a set leaves out what the first has said already. */
 const isSequel = ({ strike }: DawnSummary): boolean => strike !== null && strike.blow !== 'late';
 
 /** What the line says during the reveal. `hasGuesses`: the generals' secret guesses are on the board. */
-export function sceneWords(
-  scene: Scene,
+export function revealSceneWords(
+  scene: RevealScene,
   dawn: DawnSummary,
   battle: DawnBattle | null,
   hasGuesses: boolean,
-  telling: Telling,
+  telling: Narration,
 ): string {
   if (scene.type === 'link') return overlapWords(dawn, telling) || savingWords(dawn, telling);
   if (scene.type === 'charge') return battle === null ? '' : chargeWords(battle, scene, telling);
@@ -47,7 +47,7 @@ export function sceneWords(
   return hasGuesses ? m.reveal_guesses() : m.reveal_question();
 }
 
-function rowWords({ table, voters }: DawnSummary, place: number, { all }: Telling): string {
+function rowWords({ table, voters }: DawnSummary, place: number, { all }: Narration): string {
   const { n = 0, value: proposed, verdict, provers } = table[place] ?? {};
   const value = proposed ?? '';
   if (verdict === undefined) return m.reveal_short({ who: all(voters[place] ?? []), n });
@@ -58,8 +58,8 @@ function rowWords({ table, voters }: DawnSummary, place: number, { all }: Tellin
 
 function chargeWords(
   battle: DawnBattle,
-  { wave, charging }: Extract<Scene, { type: 'charge' }>,
-  { account }: Telling,
+  { wave, charging }: Extract<RevealScene, { type: 'charge' }>,
+  { account }: Narration,
 ): string {
   const orders = attackWaves(battle)[wave] ?? [];
   const [first] = orders;
@@ -77,7 +77,7 @@ function chargeWords(
 const TOLD_MISTAKES = 3;
 
 /** Where the red army struck, what was chosen and who knew, the moves that mattered, and who told each army. */
-export function beatsOf(dawn: DawnSummary, telling: Telling): readonly Beat[] {
+export function dawnCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
   const { account, rained } = telling;
   const rain = account.blame.flatMap(({ world, by }) => (world ? rained(by) : []));
   const mistakes = dawn.culprits.length + rain.length > 0 ? dawn.culprits : account.mistakes;
@@ -87,9 +87,9 @@ export function beatsOf(dawn: DawnSummary, telling: Telling): readonly Beat[] {
     account.won || account.outcome !== 'consensus' || faults.size > 0
       ? []
       : account.cause.filter(({ type }) => type === 'stall');
-  const causes = [...faults, ...stalls.map((point) => pointWords(point, telling))].slice(0, TOLD_MISTAKES);
+  const causes = [...faults, ...stalls.map((point) => turningPointWords(point, telling))].slice(0, TOLD_MISTAKES);
   const moves = causes.length > 0 ? [overlapWords(dawn, telling), ...causes] : [savingWords(dawn, telling)];
-  const beats: readonly Beat[] = [
+  const beats: readonly DawnCaption[] = [
     { stage: 'strike', words: strikeWords(dawn, telling) },
     ...dawn.sorties.map((one) => ({ stage: 'strike', words: sortieWords(one, telling) }) as const),
     { stage: 'choice', words: choiceWords(dawn, telling) },
@@ -99,14 +99,14 @@ export function beatsOf(dawn: DawnSummary, telling: Telling): readonly Beat[] {
   return beats.filter(({ words }) => words !== '');
 }
 
-function strikeWords({ strike }: DawnSummary, { who }: Telling): string {
+function strikeWords({ strike }: DawnSummary, { who }: Narration): string {
   if (strike === null) return '';
   const { blow, n, officer, general, seq } = strike;
   const about = { n, officer: who(officer, seq), general: general === null ? '' : who(general, seq) };
   return blow === 'raid' && general !== null ? m.strike_raid_both(about) : messageFor(`strike_${blow}`, about);
 }
 
-function sortieWords(sortie: CommanderMove, { who, captor: red }: Telling): string {
+function sortieWords(sortie: CommanderMove, { who, captor: red }: Narration): string {
   const { seq } = sortie;
   if (sortie.move === 'raid') return m.sortie_raid({ red, who: who(sortie.seat, seq) });
   const { letter, move } = sortie;
@@ -118,7 +118,7 @@ function sortieWords(sortie: CommanderMove, { who, captor: red }: Telling): stri
 const MOST_ROUNDS = 10;
 
 /** Sums up all the moves of a friend who played the red army in one sentence. */
-function sortiesWords({ sorties, table }: DawnSummary, { account, who, captor: red }: Telling): string {
+function sortiesWords({ sorties, table }: DawnSummary, { account, who, captor: red }: Narration): string {
   if (!account.won && table.length > MOST_ROUNDS) return m.sorties_impatient({ count: table.length });
   const raided = new Set(sorties.flatMap((one) => (one.move === 'raid' ? who(one.seat, one.seq) : [])));
   const deeds = (['capture', 'hold', 'copy'] as const).flatMap((move) => {
@@ -131,7 +131,7 @@ function sortiesWords({ sorties, table }: DawnSummary, { account, who, captor: r
   return (account.won ? m.sorties_in_vain : m.sorties_won)({ red, deeds: all });
 }
 
-function choiceWords({ table, voters }: DawnSummary, { account, all }: Telling): string {
+function choiceWords({ table, voters }: DawnSummary, { account, all }: Narration): string {
   const [first] = account.chosen;
   const row = table.find(({ n, value }) => n === first?.n && value === first.value);
   if (first === undefined || row === undefined) return m.chosen_none();
@@ -142,13 +142,13 @@ function choiceWords({ table, voters }: DawnSummary, { account, all }: Telling):
 }
 
 /** What the outlined cells of a broken agreement mean. It names nobody, because that general may have played correctly. */
-function overlapWords({ table }: DawnSummary, { account }: Telling): string {
+function overlapWords({ table }: DawnSummary, { account }: Narration): string {
   const value = table.find(hasLinkCell)?.value;
   return account.outcome === 'broken' && value ? m.dawn_overlap({ value }) : '';
 }
 
 /** How the rounds came to one time. Empty if no other round had a part in it. */
-function savingWords(dawn: DawnSummary, { account: { chosen }, who }: Telling): string {
+function savingWords(dawn: DawnSummary, { account: { chosen }, who }: Narration): string {
   const { carry, overtaken } = dawn;
   if (carry === null)
     return overtaken && chosen[0] ? m.dawn_overtaken({ pair: pairSign(overtaken), ...chosen[0] }) : '';
@@ -159,7 +159,7 @@ function savingWords(dawn: DawnSummary, { account: { chosen }, who }: Telling): 
   return (fate === 'chosen' ? carried : m.dawn_carried_unchosen)({ general, officer, ...from, into });
 }
 
-function ordersWords({ armies }: DawnSummary, { who, cast }: Telling): string {
+function ordersWords({ armies }: DawnSummary, { who, cast }: Narration): string {
   const told = new Map<string, { teller: string; value: string; armies: DawnSummary['armies'] }>();
   for (const army of armies) {
     const { source, value } = army;
@@ -174,7 +174,7 @@ function ordersWords({ armies }: DawnSummary, { who, cast }: Telling): string {
 }
 
 /** The note under an army's order, which says how the army knew. It is red after a mistake, so then it names nobody else. */
-export function sourceWords({ army, source, hasErred }: ArmyOrderSource, { account, who }: Telling): string {
+export function orderSourceWords({ army, source, hasErred }: ArmyOrderSource, { account, who }: Narration): string {
   if (source === 'guess') return m.army_guessed();
   if (hasErred) return m.army_hasty();
   if (source === null) return '';
@@ -184,7 +184,7 @@ export function sourceWords({ army, source, hasErred }: ArmyOrderSource, { accou
 }
 
 /** The one takeaway that stays on screen after dawn's reveal. */
-export function restingWords(dawn: DawnSummary, part: PlayerDebrief, story: Story, telling: Telling): string {
+export function dawnTakeawayWords(dawn: DawnSummary, part: PlayerDebrief, story: Story, telling: Narration): string {
   const { culprits, carry, unaware } = dawn;
   const { account, who } = telling;
   const [culprit] = [...culprits.filter((one) => one === part.mistake), ...culprits];
@@ -232,7 +232,7 @@ export function questionWords(whatIf: AlternativeGame): string {
   return whatIf.type === 'corrected' ? m.what_if_corrected() : m.what_if_unlucky();
 }
 
-export function answerWords(whatIf: AlternativeGame): string {
+export function whatIfAnswerWords(whatIf: AlternativeGame): string {
   if (whatIf.type !== 'corrected') return m.what_if_alone(whatIf);
   const { rule, severity } = whatIf.mistake;
   return severity === 'belief' ? m.what_if_waited() : sentences([ruleWords(rule, 'right'), m.what_if_held()]);

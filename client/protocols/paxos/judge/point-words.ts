@@ -12,22 +12,22 @@ import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';
 
-export interface Telling extends StoryPhrases<Letter> {
+export interface Narration extends StoryPhrases<Letter> {
   readonly account: Account;
   readonly cast: NamedCast;
 }
 
-export function tellingOf(account: Account, reader: Reader): Telling {
+export function narrationContextOf(account: Account, reader: Reader): Narration {
   const red = reader.red ?? (account.fort?.night === 'turncoat' ? m.fort_turncoat() : null);
   return { ...storyPhrases(account, { ...reader, red }, letterLabel), account, cast: reader.cast };
 }
 
 /** Describes a turning point for a reader who doesn't see the board. */
-export function pointWords(point: Point, telling: Telling): string {
+export function turningPointWords(point: Point, telling: Narration): string {
   return point.type === 'stall' ? stallWords(point.stall, telling) : beatOf(point, telling).words;
 }
 
-export function beatOf(point: Point, telling: Telling): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
+export function beatOf(point: Point, telling: Narration): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
   const { who, all } = telling;
   const { seq } = point;
   switch (point.type) {
@@ -111,7 +111,7 @@ export function beatOf(point: Point, telling: Telling): Pick<StoryBeat, 'words' 
 
 const isStorm = ({ fort }: Account): boolean => fort?.night === 'storm';
 
-function stallWords(stall: StallReason, { account, who, all, hitch, raided }: Telling): string {
+function stallWords(stall: StallReason, { account, who, all, hitch, raided }: Narration): string {
   const { seq } = stall;
   switch (stall.type) {
     case 'unasked':
@@ -157,7 +157,7 @@ function orderWords(
 }
 
 /** The commonest mistakes are told as what happened. The others go by their rule's name. */
-export function mistakeWords(mistake: Mistake, { account, who, broke }: Telling): string {
+export function mistakeWords(mistake: Mistake, { account, who, broke }: Narration): string {
   const { rule, letter, value, hasCopy, ignored, reuse, switched, order } = mistake;
   const by = who(mistake.by, mistake.seq);
   if (order !== undefined) return orderWords(order, by, quorumOf(account.armies.length));

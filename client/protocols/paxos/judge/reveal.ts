@@ -8,14 +8,14 @@ import { attackWaves, type DawnBattle } from '../../../ui/board/battle.ts';
  *  link    the general who links two rounds is outlined
  *  charge  the armies of one hour set out, or have met the red army
  */
-export type Scene =
+export type RevealScene =
   | { readonly type: 'fog' | 'link' }
   | { readonly type: 'row'; readonly turned: number; readonly told: number }
   | { readonly type: 'charge'; readonly wave: number; readonly charging: boolean };
 
-export interface Reveal {
+export interface RevealTimeline {
   /** Each with the time at which it ends, in milliseconds. */
-  readonly scenes: readonly (Scene & { readonly ends: number })[];
+  readonly scenes: readonly (RevealScene & { readonly ends: number })[];
   /** The rows that are narrated. */
   readonly told: Table;
 }
@@ -25,7 +25,7 @@ const [FOG, ROW, SILENT, LINK, MARCH, CLASH, LAST_LOOK, LONGEST] = [1400, 2300, 
 /** The most rows to narrate. More couldn't be read in the time. */
 const MOST_TOLD = 4;
 
-export function revealOf(table: Table, battle: DawnBattle | null): Reveal {
+export function revealTimelineOf(table: Table, battle: DawnBattle | null): RevealTimeline {
   const isNews = (row: Row): boolean =>
     row.verdict !== undefined && table.find((one) => one.verdict !== undefined && one.value === row.value) === row;
   const weight = (row: Row): number =>
@@ -34,16 +34,16 @@ export function revealOf(table: Table, battle: DawnBattle | null): Reveal {
     .filter((row) => countCells(row, 'accepted') > 0)
     .sort((a, b) => weight(b) - weight(a))
     .slice(0, MOST_TOLD);
-  const rows = table.map((row, i): [Scene, number] => [
+  const rows = table.map((row, i): [RevealScene, number] => [
     { type: 'row', turned: i + 1, told: table.findLastIndex((one, k) => k <= i && told.includes(one)) },
     told.includes(row) ? ROW : SILENT / Math.max(2, table.length - told.length),
   ]);
   const waves = battle === null ? 0 : attackWaves(battle).length;
-  const charges = Array.from({ length: waves }, (_, wave): [Scene, number][] => [
+  const charges = Array.from({ length: waves }, (_, wave): [RevealScene, number][] => [
     [{ type: 'charge', wave, charging: true }, MARCH],
     [{ type: 'charge', wave, charging: false }, CLASH + (wave === waves - 1 ? LAST_LOOK : 0)],
   ]);
-  const timed: [Scene, number][] = [[{ type: 'fog' }, FOG], ...rows];
+  const timed: [RevealScene, number][] = [[{ type: 'fog' }, FOG], ...rows];
   if (table.some(hasLinkCell)) timed.push([{ type: 'link' }, LINK]);
   timed.push(...charges.flat());
   if (battle !== null && waves === 0) timed.push([{ type: 'charge', wave: 0, charging: false }, CLASH + LAST_LOOK]);

@@ -11,12 +11,12 @@ import { messageFor } from '../../../ui/words/by-id.ts';
 import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { generalsWords, pairSign } from '../words/letters.ts';
-import { beatOf, mistakeWords, pointWords, tellingOf, type Telling } from './point-words.ts';
-import { fortPlace } from '../words/forts.ts';
+import { beatOf, mistakeWords, turningPointWords, narrationContextOf, type Narration } from './point-words.ts';
+import { fortPositionWords } from '../words/forts.ts';
 
 export function storyOf(account: Account, reader: Reader): Story {
   const { cast, seat = null, plain = false } = reader;
-  const telling = tellingOf(account, reader);
+  const telling = narrationContextOf(account, reader);
   const { ending, attacked, stars } = account;
   const isScene = account.isScene || reader.isScene === true;
   // A battle ends by itself only once every army has its order.
@@ -58,7 +58,7 @@ export function storyOf(account: Account, reader: Reader): Story {
         : causeWords(telling, isFought),
     beats: account.points.map((point) => ({ ...point, ...beatOf(point, telling) })),
     charge: isFought ? (luckWords(account) ?? orders) || m.dawn_no_charge() : null,
-    battle: isFought ? battleOf(account, won && !account.isParted) : sequel,
+    battle: isFought ? battleFromOrders(account, won && !account.isParted) : sequel,
     credits: telling.credits(account.deeds, (deed) => messageFor(`dawn_credit_${deed.type}`, deed)),
     facts: factsOf(account, reader),
     insight: insight && !isExcuse ? insightWords(insight, cast) : null,
@@ -83,7 +83,7 @@ function stoppedHeadline({ outcome }: Account): Story['headline'] {
 }
 
 /** The headline depends on what the armies did too, because consensus alone isn't a victory. */
-function headlineOf(account: Account, { captor }: Telling): Story['headline'] {
+function headlineOf(account: Account, { captor }: Narration): Story['headline'] {
   const { ending, armies, attacked, isParted, mistakes, fort } = account;
   const times = timesOf(account);
   const [value] = times;
@@ -109,7 +109,7 @@ function headlineOf(account: Account, { captor }: Telling): Story['headline'] {
 /** Adds what a victory owed to luck or to a player. The turning points tell the rest. */
 function victoryWords(
   value: string,
-  { account: { points, catches, chosen, prelude = 0 }, captor, who }: Telling,
+  { account: { points, catches, chosen, prelude = 0 }, captor, who }: Narration,
 ): string {
   const [rescue] = points.flatMap((point) =>
     point.type === 'proposed' && point.ballot.n === chosen[0]?.n ? (point.ballot.report ?? []) : [],
@@ -125,10 +125,10 @@ function victoryWords(
 }
 
 /** What the armies did with the outcome, and why. */
-function causeWords(telling: Telling, isFought: boolean): readonly string[] {
+function causeWords(telling: Narration, isFought: boolean): readonly string[] {
   const { account, who } = telling;
   const { ending, known, isParted } = account;
-  const cause = account.cause.map((point) => pointWords(point, telling));
+  const cause = account.cause.map((point) => turningPointWords(point, telling));
   const [value = ''] = timesOf(account);
   const attacks = account.won && !isParted ? [] : ordersWords(account);
   switch (ending) {
@@ -155,7 +155,7 @@ function causeWords(telling: Telling, isFought: boolean): readonly string[] {
   }
 }
 
-function whatIfWords(blamed: Violation, telling: Telling): readonly string[] {
+function whatIfWords(blamed: Violation, telling: Narration): readonly string[] {
   const { account, who, charged } = telling;
   const mistake = account.mistakes.find(({ seq }) => seq === blamed.seq);
   if (mistake === undefined) return [];
@@ -219,7 +219,7 @@ function luckWords(account: Account): string | null {
 }
 
 /** For each army, why it didn't knowingly attack at the chosen time. */
-function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): readonly string[] {
+function shortfalls({ account: { armies, outcome, chosen }, cast }: Narration): readonly string[] {
   const plan = outcome === 'consensus' ? chosen[0]?.value : undefined;
   const kinds = [
     [m.dawn_army_guessed, armies.filter(({ basis }) => basis === 'guess')],
@@ -240,7 +240,7 @@ function shortfalls({ account: { armies, outcome, chosen }, cast }: Telling): re
 }
 
 /** The sun rises only if the armies won, and not whenever the orders happen to match. */
-export function battleOf({ armies, attacked }: Orders, won: boolean): DawnBattle {
+export function battleFromOrders({ armies, attacked }: Orders, won: boolean): DawnBattle {
   return {
     won,
     orders: armies.map(({ army, value, by }) => ({
@@ -260,7 +260,7 @@ function sequelOf({ armies, known, outcome }: Account): DawnBattle | null {
   const hours = armies.map(({ army }) => (known.find(({ seat }) => seat === proposerOf(army)) ?? first).value);
   const attacked = hours.find((hour) => hours.filter((one) => one === hour).length >= quorumOf(hours.length)) ?? null;
   const orders = armies.map((army, i) => ({ ...army, value: hours[i] ?? null }));
-  return battleOf({ armies: orders, attacked }, outcome === 'consensus');
+  return battleFromOrders({ armies: orders, attacked }, outcome === 'consensus');
 }
 
 /** The most times that the same chosen time is listed. */
@@ -288,7 +288,7 @@ function factsOf(account: Account, { moment = (seq) => m.at_event({ seq }) }: Re
     return value === null ? [] : [{ who: `army ${army}` as const, words: say({ value }) }];
   });
   return [
-    ...(fort === null ? [] : [{ label: m.fort_label(), lines: [{ words: fortPlace(fort) }] }]),
+    ...(fort === null ? [] : [{ label: m.fort_label(), lines: [{ words: fortPositionWords(fort) }] }]),
     { label: m.line_chosen(), lines: choices.length > 0 ? choices : [{ words: m.chosen_none() }] },
     { label: m.line_knew(), lines: known.length > 0 ? known.map(since) : [{ words: m.knew_nobody() }] },
     ...(told.length > 0 ? [{ label: m.line_told(), lines: told.map(since) }] : []),
@@ -304,7 +304,7 @@ function plainHeadline({ attacked, armies }: Account): Story['headline'] {
   };
 }
 
-function plainCause({ account: { armies, attacked, lastLetter }, who }: Telling): readonly string[] {
+function plainCause({ account: { armies, attacked, lastLetter }, who }: Narration): readonly string[] {
   return [
     ...ordersWords({ armies, attacked }),
     ...(attacked === null ? [] : [m.outcome_unsure()]),

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { TERMS } from '../words/glossary.ts';
+  import { GLOSSARY_TERMS } from '../words/glossary.ts';
 </script>
 
 <dl>
-  {#each TERMS as { army, paxos, symbol, meaning } (meaning)}
+  {#each GLOSSARY_TERMS as { army, paxos, symbol, meaning } (meaning)}
     <div class="ruled">
       <dt>
         <b class="heading-3 capital">{army()}</b>

@@ -3,14 +3,14 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Term from '../../../ui/parts/Term.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
-  import { rulesMet } from './rule-cards.ts';
+  import { encounteredRules } from './rule-cards.ts';
   import type { PlayerGame } from '../player-game.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
 
   /** The rule card of a lesson. It shows only the rules that the player has met so far. */
   let { play }: { play: PlayerGame } = $props();
 
-  const met = $derived(rulesMet(play.view));
+  const met = $derived(encounteredRules(play.view));
   /** The rules that had been shown before the card was opened. */
   const before = progress.kept.rules;
 

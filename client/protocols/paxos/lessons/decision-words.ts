@@ -16,7 +16,7 @@ export function helpWords(act: DecisionAct): readonly string[] {
 }
 
 /** Explains from the player's letters why a decision was right. Empty for an action that is not a decision. */
-export function rightWords(command: PlayerCommand, view: PlayerView): string {
+export function whyRightWords(command: PlayerCommand, view: PlayerView): string {
   const { seat, header, proposer, received, highestSeen } = view;
   switch (command.type) {
     case 'prepare':

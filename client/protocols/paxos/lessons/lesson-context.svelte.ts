@@ -54,7 +54,7 @@ export class LessonContext {
 }
 
 /** The lesson, mission or class game that a room plays. */
-export function lessonIn(room: RoomModel): LessonContext {
+export function lessonContextOf(room: RoomModel): LessonContext {
   const isMission = $derived(room.view?.game?.header.mission !== undefined);
   const decisions = $derived.by(() => {
     const { view } = room;

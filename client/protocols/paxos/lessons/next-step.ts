@@ -61,7 +61,7 @@ export function nextStepFor(
 }
 
 /** What this player is trying to achieve in a lesson. It holds from start to finish, and never gives the outcome away. */
-export function taskWords({ goals }: LessonForPlayers, { seat, header }: PlayerView): string {
+export function lessonTaskWords({ goals }: LessonForPlayers, { seat, header }: PlayerView): string {
   const wants = (kind: Goal['kind']): boolean => goals.some((goal) => goal.kind === kind);
   if (header.letters === 'announcements') return m.task_two_armies();
   if (isAcceptor(seat)) return wants('consensus') ? m.task_general_choose() : m.task_general();
@@ -88,7 +88,7 @@ export function secretOrderWords(
 }
 
 /** Whether the order belongs on the desk now. At any other time it is under More. `isLed`: the lesson says whose turn it is. */
-export function isOrderDue(isLed: boolean, view: PlayerView, { move }: NextStep): boolean {
+export function isSecretOrderDue(isLed: boolean, view: PlayerView, { move }: NextStep): boolean {
   if (view.down || view.order !== undefined) return move?.type === 'order';
   if (move?.type === 'order' || view.ends !== null) return true;
   if (isLed) return false;
@@ -129,7 +129,7 @@ function prepareHelp({ seat, header, sent }: PlayerView, isOpen: boolean): reado
 }
 
 /** Says why the scene asks again after a move that broke no rule but wasn't enough. Empty otherwise. */
-export function againWords(view: PlayerView): string {
+export function askAgainWords(view: PlayerView): string {
   const move = view.cue?.again === true ? promptedMove(view) : null;
   const last = view.sent.findLast(isRequest);
   if (last === undefined || (move?.type !== 'prepare' && move?.type !== 'accept')) return '';
@@ -159,7 +159,7 @@ function sceneWaitWords(view: PlayerView): string {
 }
 
 /** Names the move in `words`, unless the lesson leaves it to the player. */
-export function stepTo(here: LessonContext, view: PlayerView, move: PlayerCommand, words: string): NextStep {
+export function stepForMove(here: LessonContext, view: PlayerView, move: PlayerCommand, words: string): NextStep {
   const act = actIn(move, view);
   return act !== null && view.header.level !== 'exam' && here.decides(move, view)
     ? helped(view, ask(decisionWords(act), move), helpWords(act.act))
@@ -196,7 +196,7 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
   }
   // In a mission, the officer also decides which kind of move is due.
   const isOwn = decides ? header.mission !== undefined : !isGuided || (act !== null && progress.can(act.act));
-  if (act === null || !isOwn) return stepTo(here, view, move, adviceWords(move, view));
+  if (act === null || !isOwn) return stepForMove(here, view, move, adviceWords(move, view));
   return { ...helped(view, ask(m.table_what_now(), move), helpWords(act.act)), isFree: order !== undefined };
 }
 

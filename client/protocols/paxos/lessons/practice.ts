@@ -7,7 +7,7 @@ import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/comm
 import { progress } from '../../../learning/progress/progress.svelte.ts';
 import type { PlayerGame } from '../player-game.ts';
 
-export class Practice {
+export class MasteryTracker {
   readonly #play: PlayerGame;
   /** The current move was shown, or follows a wrong attempt. */
   #isAided = false;

@@ -124,15 +124,16 @@ const ORDER: CardRule = {
 };
 
 /** All rules that this seat's card can show. */
-export function rulesOf({ seat, header }: Pick<PlayerView, 'seat' | 'header'>): readonly CardRule[] {
+export function cardRulesOf({ seat, header }: Pick<PlayerView, 'seat' | 'header'>): readonly CardRule[] {
   if (header.letters === 'announcements') return [ORDER];
   return [...(isAcceptor(seat) ? OF_GENERALS : OF_OFFICERS), ANNOUNCE, ORDER];
 }
 
-export const rulesMet = (view: PlayerView): readonly CardRule[] => rulesOf(view).filter(({ isMet }) => isMet(view));
+export const encounteredRules = (view: PlayerView): readonly CardRule[] =>
+  cardRulesOf(view).filter(({ isMet }) => isMet(view));
 
 /** Names the rules that the card hasn't shown yet. Undefined if there are none. */
-export function newRules(view: PlayerView): string | undefined {
-  const names = rulesMet(view).flatMap(({ ids, name }) => (progress.hasShown(ids[0]) ? [] : [name()]));
+export function newRulesWords(view: PlayerView): string | undefined {
+  const names = encounteredRules(view).flatMap(({ ids, name }) => (progress.hasShown(ids[0]) ? [] : [name()]));
   return names.length === 0 ? undefined : m.lesson_rules_news({ names: names.join(m.list_comma()) });
 }

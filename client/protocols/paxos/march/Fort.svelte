@@ -1,12 +1,12 @@
 <script lang="ts">
   import { STAR_PATH } from '../../../ui/parts/drawings.ts';
-  import type { Tile } from './tiles.ts';
+  import type { FortTile } from './tiles.ts';
 
   /**
    * One fort's drawing, standing on the bottom edge of its box. The walls, the ruin and the banner are always there, so
    * that a fall is a transition: it plays when the tile changes, and never when a page opens.
    */
-  let { tile }: { tile: Tile } = $props();
+  let { tile }: { tile: FortTile } = $props();
 
   const { look, army, note, icon, star } = $derived(tile);
   const count = $derived(/^\d+$/.test(note) ? note : null);

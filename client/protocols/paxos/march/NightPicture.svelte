@@ -6,7 +6,7 @@
   import { MOST_FORTS } from '../../../../shared/protocols/paxos/march/header.ts';
   import { fortName } from '../words/forts.ts';
   import Fort from './Fort.svelte';
-  import { SOLDIER, type Tile } from './tiles.ts';
+  import { SOLDIER_PATH, type FortTile } from './tiles.ts';
 
   /** A night's one idea, drawn with the board's own pieces. It is an example, and shows nothing of the game to come. */
   let { night }: { night: string } = $props();
@@ -43,7 +43,7 @@
   </g>
 {/snippet}
 
-{#snippet fort(x: number, tile: Partial<Tile>, y = 134)}
+{#snippet fort(x: number, tile: Partial<FortTile>, y = 134)}
   <svg class="fort" x={x - 39} y={y - 38} width="78" height="38">
     <Fort tile={{ name: '', label: '', note: '', look: 'standing', army: 0, ...tile }} />
   </svg>
@@ -58,7 +58,7 @@
 {#snippet army(x: number)}
   {#each [1, 2, 3] as one (one)}<path
       class="a{one}"
-      d={SOLDIER}
+      d={SOLDIER_PATH}
       fill="currentcolor"
       transform="translate({x + 13 * (one - 2)} 135) scale(1.8)"
     />{/each}

@@ -2,7 +2,7 @@
   import { pressedKey } from '../../../platform/browser/keyboard.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Fort from './Fort.svelte';
-  import { SOLDIER, type Tile } from './tiles.ts';
+  import { SOLDIER_PATH, type FortTile } from './tiles.ts';
 
   /**
    * Draws the forts along the road, with the army in front of the first one that hasn't fallen. Forts are numbered from
@@ -10,7 +10,7 @@
    */
   interface Props {
     label: string;
-    tiles: readonly Tile[];
+    tiles: readonly FortTile[];
     /** How many forts the army has passed. */
     run: number;
     selected?: number | null;
@@ -55,13 +55,13 @@
     buttons[next]?.focus();
   }
 
-  function spoken({ name, label: what, star }: Tile, i: number): string {
+  function spoken({ name, label: what, star }: FortTile, i: number): string {
     const prize = star && (star === 'won' ? m.march_road_star_won() : m.march_road_star());
     return m.march_at({ fort: name, what: [what, prize, i === run && m.march_gap()].filter(Boolean).join(', ') });
   }
 </script>
 
-{#snippet face(tile: Tile, i: number)}
+{#snippet face(tile: FortTile, i: number)}
   <span class="scene">
     <svg class="hills" viewBox="0 0 60 12" preserveAspectRatio="none" aria-hidden="true">
       <path d="M0 12V6{HILLS[i % HILLS.length]}V12z" />
@@ -72,7 +72,7 @@
         <svg viewBox="-30 -29 60 29" preserveAspectRatio="xMidYMax meet" aria-hidden="true">
           {#each [1, 2, 3] as army (army)}
             <g class="a{army}" transform="translate({5.2 * army - 31} {army === 2 ? 2.5 : 1.5})">
-              <path d={SOLDIER} />
+              <path d={SOLDIER_PATH} />
             </g>
           {/each}
         </svg>

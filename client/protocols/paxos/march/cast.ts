@@ -4,9 +4,9 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { defineCast } from '../../../ui/words/protocol-words.ts';
 
 /** The number of the night that introduces Multi-Paxos. */
-export const LONG_LETTER = outline.nights.indexOf('raids') + 1;
+export const MULTI_PAXOS_NIGHT = outline.nights.indexOf('raids') + 1;
 
-export const cast = defineCast({
+export const castOfMarch = defineCast({
   outline,
   title: m.march_title,
   starRules: m.march_rules_stars,

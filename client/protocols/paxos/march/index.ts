@@ -5,11 +5,11 @@ import { lecture } from '../class/lecture.ts';
 import dashboard from './class/dashboard.ts';
 import table from './table.ts';
 import road from './replay/road.ts';
-import { replay } from './viewer.ts';
+import { marchReplay } from './viewer.ts';
 
 export default definePage(march, table, {
   dashboard,
   lecture: { ...lecture, task: () => [m.wall_march(), m.wall_march_rule()] },
   road,
-  replay,
+  replay: marchReplay,
 });

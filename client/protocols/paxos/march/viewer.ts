@@ -2,10 +2,10 @@
 import { nightAccountOf } from '../../../../shared/protocols/paxos/march/account.ts';
 import { protocol } from '../../../../shared/protocols/paxos/march/protocol.ts';
 import { defineViewer } from '../../../protocol.ts';
-import { storyOf } from './dawn/story.ts';
+import { nightStoryOf } from './dawn/story.ts';
 import road from './replay/road.ts';
 import words from './words.ts';
 
-export const replay = { account: nightAccountOf, story: storyOf };
+export const marchReplay = { account: nightAccountOf, story: nightStoryOf };
 
-export default defineViewer(protocol, { words, road, replay });
+export default defineViewer(protocol, { words, road, replay: marchReplay });

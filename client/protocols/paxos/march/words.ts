@@ -4,17 +4,17 @@ import type { SignalKind, SignalLetter } from '../../../../shared/protocols/paxo
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { defineWords } from '../../../ui/words/protocol-words.ts';
 import paxos from '../words/words.ts';
-import { cast } from './cast.ts';
+import { castOfMarch } from './cast.ts';
 
-export const sayWords = (say: SignalKind): string =>
+export const signalWords = (say: SignalKind): string =>
   ({ mine: m.march_say_mine, help: m.march_say_help, take: m.march_say_take, unproven: m.march_say_unproven })[say]();
 
 const signalIn = (letter: Letter): string | null =>
-  letter.kind === 'signal' ? sayWords((letter as SignalLetter).say) : null;
+  letter.kind === 'signal' ? signalWords((letter as SignalLetter).say) : null;
 
 export default defineWords({
   ...paxos,
-  cast,
+  cast: castOfMarch,
   letter: (letter) => signalIn(letter) ?? paxos.letter(letter),
   face: (letter) => (letter.kind === 'signal' ? { title: signalIn(letter) ?? '' } : paxos.face(letter)),
   kind: (letter) => signalIn(letter) ?? paxos.kind(letter),

@@ -7,7 +7,7 @@
   import Note from '../../../learning/puzzles/Note.svelte';
   import Screen from '../../../learning/puzzles/Screen.svelte';
   import BallotGrid from '../course/BallotGrid.svelte';
-  import { reportsOf, type Row } from '../course/induction.ts';
+  import { reportsFrom, type BallotRow } from '../course/induction.ts';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
   /** The student picks the generals for the next two rounds, and tries to bring back a time that has lost. */
@@ -15,13 +15,13 @@
 
   const GENERALS = armiesOf(3);
   const QUORUM = quorumOf(GENERALS.length);
-  const CHOSEN: Row = { n: 2, value: '07:00', asked: [2, 3], accepted: [2, 3] };
+  const CHOSEN: BallotRow = { n: 2, value: '07:00', asked: [2, 3], accepted: [2, 3] };
 
-  let rows = $state.raw<readonly Row[]>([{ n: 1, value: '06:00', asked: [1, 2], accepted: [1] }, CHOSEN]);
+  let rows = $state.raw<readonly BallotRow[]>([{ n: 1, value: '06:00', asked: [1, 2], accepted: [1] }, CHOSEN]);
   let asked = $state.raw<readonly number[]>([]);
   const n = $derived(rows.length + 1);
   const isFirst = $derived(n === CHOSEN.n + 1);
-  const value = $derived(asked.length === QUORUM ? [...highestReported(reportsOf(rows, asked))][0] : undefined);
+  const value = $derived(asked.length === QUORUM ? [...highestReported(reportsFrom(rows, asked))][0] : undefined);
 
   /** A third general takes the place of the first, so that every majority is one tap away. */
   function toggle(general: number): void {

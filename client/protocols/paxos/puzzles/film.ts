@@ -15,7 +15,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Prediction } from '../../../learning/puzzles/kit.ts';
 import type { News } from '../../../learning/puzzles/scene.ts';
 import { ballotLabel } from '../words/letters.ts';
-import { lateWords, proposalLabel, turnWords } from './words.ts';
+import { lateLetterWords, proposalLabel, turnWords } from './words.ts';
 
 export function highlight(setup: Setup, positions: readonly Position[]): string | null {
   const position = positions.at(-1);
@@ -26,7 +26,7 @@ export function highlight(setup: Setup, positions: readonly Position[]): string 
   const before = positions.at(-2) ?? position;
   if (move.kind === 'start')
     return before.powers.timeout === position.powers.timeout ? null : m.puzzle_short_timeout({ officer });
-  if (move.kind === 'late') return lateWords(before, move);
+  if (move.kind === 'late') return lateLetterWords(before, move);
   if (move.kind === 'raid' && general > 0) return m.puzzle_short_raid({ general });
   if (move.kind === 'copy') return m.puzzle_turn_copy({ general });
   if (move.kind !== 'deliver') return turnWords(setup, positions);
@@ -98,7 +98,7 @@ export function predictionOf(
 }
 
 /** Explains why an army attacks at a time that its own officer didn't propose, and why another stays behind. */
-export function newsOf(record: SessionRecord, { generals }: Position): News | null {
+export function dawnNewsOf(record: SessionRecord, { generals }: Position): News | null {
   const events = record.events.filter(isProtocolEvent);
   const letters = events.flatMap((one) => (one.type === 'sent' && one.letter.kind === 'announce' ? [one.letter] : []));
   const [first] = letters;

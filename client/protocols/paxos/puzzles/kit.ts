@@ -10,12 +10,12 @@ import { messageFor } from '../../../ui/words/by-id.ts';
 import { planSections } from '../words/plan.ts';
 import AskFirst from './AskFirst.svelte';
 import Comeback from './Comeback.svelte';
-import { highlight, newsOf, predictionOf } from './film.ts';
+import { highlight, dawnNewsOf, predictionOf } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
 import Siege from './Siege.svelte';
 import StaleAccept from './StaleAccept.svelte';
-import { goalWords, hintWords, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
+import { puzzleGoalWords, puzzleHintWords, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
 const DISCOVERIES: Readonly<Partial<Record<RepairId, typeof AskFirst>>> = { ask: AskFirst, promise: StaleAccept };
@@ -63,18 +63,18 @@ const kit: Kit<Types> = {
   planOf: (challenge, positions) => planSections(challenge.plan, isChosenOpen(challenge, positions?.at(-1))),
   highlight,
   predictionOf,
-  newsOf,
+  newsOf: dawnNewsOf,
   hints: (challenge, position, solution) =>
     hintsFor(challenge, position, solution).map((hint) => ({
-      text: hintWords(challenge.plan, hint),
+      text: puzzleHintWords(challenge.plan, hint),
       move: hint.kind === 'move' ? hint.move : undefined,
     })),
   puzzleWords: (id) => puzzleWordsIn((part) => messageFor(`puzzle_${id}_${part}`)),
   // A goal that counts the student's progress serves as its own task.
-  taskWords: (id, position) => messageFor(`puzzle_${id}_task`) ?? goalWords(puzzles.puzzle(id).goal, position),
+  taskWords: (id, position) => messageFor(`puzzle_${id}_task`) ?? puzzleGoalWords(puzzles.puzzle(id).goal, position),
   failureWords,
   howWords: m.puzzle_how,
-  goalWords: ({ goal }, position) => goalWords(goal, position),
+  goalWords: ({ goal }, position) => puzzleGoalWords(goal, position),
   powerWords,
   turnWords,
   lossWords,

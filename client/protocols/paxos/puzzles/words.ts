@@ -64,7 +64,7 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
   if (reply?.kind === 'reject') return m.puzzle_turn_refuse({ general, proposal, reason: refusalWords(plan, mind) });
   if (reply?.kind === 'promise') {
     const report = reportWords(plan, general, n, reply.accepted);
-    const again = move.kind === 'late' ? lateWords(before, move) : m.puzzle_turn_copy({ general });
+    const again = move.kind === 'late' ? lateLetterWords(before, move) : m.puzzle_turn_copy({ general });
     if (move.kind === 'late' && request !== undefined) return sentences([again, report]);
     return sentences([request === undefined ? again : report, reactionWords(before, after, officer)]);
   }
@@ -76,7 +76,7 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
 }
 
 /** Describes the arrival of a delayed letter, given the position in which it was still on its road. */
-export function lateWords(before: Position, { officer = 0, general = 0 }: Move): string {
+export function lateLetterWords(before: Position, { officer = 0, general = 0 }: Move): string {
   const { kind, n = 0 } = officerIn(before, officer).stragglers.find((one) => one.general === general) ?? {};
   return (kind === 'prepare' ? m.puzzle_turn_late_prepare : m.puzzle_turn_late_promise)({ general, n });
 }
@@ -108,7 +108,7 @@ function reactionWords(before: Position, after: Position, officer: number): stri
   return (hasReport ? m.puzzle_turn_own_anyway : m.puzzle_turn_own)({ officer, value });
 }
 
-export function goalWords(goal: RedArmyGoal, position?: Position): string {
+export function puzzleGoalWords(goal: RedArmyGoal, position?: Position): string {
   switch (goal.kind) {
     case 'split':
       return m.puzzle_goal_split();
@@ -166,7 +166,7 @@ function tooEarlyWords({ plan }: Setup, { last }: Position): string {
   return m.puzzle_loss_heard({ officer, general, report: reportLabel(plan, last.reply.accepted) });
 }
 
-export function hintWords(plan: Plan, hint: PuzzleHint): string {
+export function puzzleHintWords(plan: Plan, hint: PuzzleHint): string {
   switch (hint.kind) {
     case 'choices': {
       const choices = hint.choices.map((choice) =>

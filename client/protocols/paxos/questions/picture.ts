@@ -10,8 +10,8 @@ import type { Line } from '../../../ui/board/Notebook.svelte';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../../learning/questions/presenter.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
-import { ballotLabel, faceOf, kindWords, pairSign, requestWords } from '../words/letters.ts';
-import { questionWords } from './words.ts';
+import { ballotLabel, letterFaceOf, kindWords, pairSign, requestWords } from '../words/letters.ts';
+import { questionHeading } from './words.ts';
 
 type Form = Prompt['form'];
 
@@ -61,7 +61,8 @@ export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, he
     ...pictureOfPosition({ armies: held.armies, seat, letters, votes: null, notebook }, 'must-reject'),
     setting: [m.marks_before()],
     partial: true,
-    aside: sent === null ? [] : [{ ...faceOf(sent), caption: stopped ? m.marks_card_stopped() : m.marks_card_sent() }],
+    aside:
+      sent === null ? [] : [{ ...letterFaceOf(sent), caption: stopped ? m.marks_card_stopped() : m.marks_card_sent() }],
     open: slipOf(answered),
   };
 }
@@ -77,7 +78,7 @@ function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | n
 function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly Entry[] {
   const story: Entry[] = [];
   for (const letter of letters) {
-    const { title, detail } = faceOf(letter);
+    const { title, detail } = letterFaceOf(letter);
     // When the question asks for a report, earlier promises must not show it.
     const face = form === 'report' && letter.kind === 'promise' ? { title } : { title, detail };
     const last = story.at(-1);
@@ -105,10 +106,10 @@ const stampWords = ({ kind }: Reply): string =>
   ({ promise: m.stamp_promise, accepted: m.stamp_accept, reject: m.stamp_refuse })[kind]();
 
 /** The text of an in-game question and its answer. The wording is fixed, and the option's id is its value. */
-export function inGameWords(topic: string, id: string): { question: string; answer: string } {
+export function inGameQuestionWords(topic: string, id: string): { question: string; answer: string } {
   const posed = { prompt: { form: topic } as Prompt };
   const option = topic === 'two-generals' ? { kind: 'certainty', after: id } : { kind: 'verdict', verdict: id };
-  return { question: questionWords(posed), answer: optionFace(posed, { ...option, id } as Option).title };
+  return { question: questionHeading(posed), answer: optionFace(posed, { ...option, id } as Option).title };
 }
 
 export function optionFace({ prompt }: Pick<PosedQuestion, 'prompt'>, option: Option): OptionFace {

@@ -1,10 +1,10 @@
 import type { Misconception } from '../../../../shared/protocols/paxos/questions/concepts.ts';
 import type { Question, PosedQuestion } from '../../../../shared/protocols/paxos/questions/question.ts';
 import type { Presenter } from '../../../learning/questions/presenter.ts';
-import { inGameWords, optionFace, pictureOf, pictureOfMove } from './picture.ts';
+import { inGameQuestionWords, optionFace, pictureOf, pictureOfMove } from './picture.ts';
 import Table from './QuestionTable.svelte';
 import WitnessGames from './WitnessGames.svelte';
-import { explanationWords, misconceptionWords, questionWords } from './words.ts';
+import { explanationWords, misconceptionWords, questionHeading } from './words.ts';
 
 export default {
   pictureOf,
@@ -12,8 +12,8 @@ export default {
   pictureOfMove,
   optionFace,
   WitnessGames,
-  questionWords,
-  inGameWords,
+  questionWords: questionHeading,
+  inGameWords: inGameQuestionWords,
   explanationWords,
   misconceptionWords,
 } satisfies Presenter<PosedQuestion, Question, Misconception>;

@@ -9,7 +9,7 @@ import { capitalised, listed } from '../../../ui/words/text.ts';
 const generalLabel = (army: number): string => seatLabel(acceptorOf(army));
 
 /** The question itself, for a heading. */
-export function questionWords({ prompt }: Pick<PosedQuestion, 'prompt'>): string {
+export function questionHeading({ prompt }: Pick<PosedQuestion, 'prompt'>): string {
   const facts = { ...prompt, who: 'army' in prompt ? generalLabel(prompt.army) : '' };
   return messageFor(`question_ask_${prompt.form}`, facts);
 }

@@ -10,7 +10,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { ReplayTableProps } from '../../../replay/viewer/replay-panels.ts';
   import { useCast } from '../../../ui/parts/cast.ts';
-  import type { Press } from '../boards/RoundCell.svelte';
+  import type { CellAction } from '../boards/RoundCell.svelte';
   import RoundTable from '../boards/RoundTable.svelte';
   import { cellFace } from '../boards/table-words.ts';
 
@@ -46,7 +46,7 @@
     return (state === 'captured' ? trail?.captured : trail?.sent) ?? seq;
   }
 
-  function press(row: Row, cell: Cell): Press | undefined {
+  function press(row: Row, cell: Cell): CellAction | undefined {
     if (onpick === undefined || cell.state === 'unasked') return undefined;
     const label = m.replay_cell({ who: cast.label(cell.general), n: row.n, state: cellFace(cell, false).title });
     return { label, onpress: () => onpick(momentOf(row, cell)) };

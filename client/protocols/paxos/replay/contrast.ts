@@ -10,7 +10,7 @@ import { pairSign } from '../words/letters.ts';
  * Explains why a side line chose the same time as the real game, or another. Null unless it kept the rules and both chose
  * a time.
  */
-export function contrast(
+export function sideLineContrast(
   index: SessionIndex,
   verdict: Verdict,
   played: Verdict,

@@ -9,7 +9,7 @@ interface Parties {
   readonly to: string;
 }
 
-export function moveWords(letter: Letter, parties: Parties, earlier: () => readonly Letter[]): string {
+export function letterMoveWords(letter: Letter, parties: Parties, earlier: () => readonly Letter[]): string {
   if (letter.kind === 'accepted' && earlier().some((one) => one.kind === 'accepted' && samePair(one, letter)))
     return m.move_accepted_again({ who: parties.who, pair: pairSign(letter) });
   const move = sendingWords(letter, parties);
@@ -17,7 +17,7 @@ export function moveWords(letter: Letter, parties: Parties, earlier: () => reado
 }
 
 /** Asks what would have happened if a player had sent this letter. */
-export function moveQuestion(letter: Letter, who: string): string {
+export function whatIfQuestion(letter: Letter, who: string): string {
   switch (letter.kind) {
     case 'prepare':
       return m.had_prepare({ who, n: letter.n });

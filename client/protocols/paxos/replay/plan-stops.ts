@@ -5,7 +5,7 @@ import type { SessionIndex } from '../../../../shared/protocols/paxos/replay/ses
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Stop } from '../../../replay/viewer/replay-part.ts';
 
-export function planStops({ seen }: SessionIndex, { chosen }: Account): readonly Stop[] {
+export function planGameStops({ seen }: SessionIndex, { chosen }: Account): readonly Stop[] {
   const stops = new Map<string, Stop>();
   for (const { event, vote } of seen) {
     const add = (key: string, words: Stop['words']) => stops.has(key) || stops.set(key, { seq: event.seq, words });

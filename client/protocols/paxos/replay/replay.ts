@@ -7,17 +7,17 @@ import { sessionIndexOf, type SessionIndex } from '../../../../shared/protocols/
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { ReplayPanels } from '../../../replay/viewer/replay-panels.ts';
 import type * as Replay from '../../../replay/viewer/replay-part.ts';
-import { contrast } from './contrast.ts';
+import { sideLineContrast } from './contrast.ts';
 import ReplayTable from './ReplayTable.svelte';
 import PlayLive from './PlayLive.svelte';
-import { standingOf } from '../boards/standing.ts';
+import { paxosStandingOf } from '../boards/standing.ts';
 import { storyOf } from '../judge/story.ts';
-import { planStops } from './plan-stops.ts';
+import { planGameStops } from './plan-stops.ts';
 import { phasesOf, stopsOf } from './stop-words.ts';
 import { readFortNote } from '../../../../shared/protocols/paxos/march/fort-game.ts';
-import { noteName } from '../words/forts.ts';
+import { fortNameInNote } from '../words/forts.ts';
 import { repairedGame } from '../../../../shared/protocols/paxos/replay/repaired-game.ts';
-import { moveQuestion, moveWords } from './move-words.ts';
+import { whatIfQuestion, letterMoveWords } from './move-words.ts';
 import { Lazy } from '../../../platform/browser/lazy.svelte.ts';
 
 const analyser = new Lazy(() => import('./what-if/analyser.ts'));
@@ -25,14 +25,14 @@ const analyser = new Lazy(() => import('./what-if/analyser.ts'));
 export default {
   index: sessionIndexOf,
   stops: stopsOf,
-  planStops,
+  planStops: planGameStops,
   phases: phasesOf,
-  standings: (index: SessionIndex) => (seat: Seat, seq: number) => standingOf(index, seat, seq),
+  standings: (index: SessionIndex) => (seat: Seat, seq: number) => paxosStandingOf(index, seat, seq),
   account: accountOf,
   story: storyOf,
   fortName(header: object) {
     const fort = readFortNote(header);
-    return fort && noteName(fort);
+    return fort && fortNameInNote(fort);
   },
   learned: ({ header, seat, events }: PlayerLog) => events.reduce(viewEvent, newView(header, seat)).knowledge.known,
   ownWords: (event: PlayerEvent) => (event.type === 'voted' ? m.replay_event_voted(event.vote) : null),
@@ -40,10 +40,10 @@ export default {
     mistakesIn(log).flatMap(({ count, remarks }) =>
       remarks.slice(0, 1).map(({ rule, severity }) => ({ rule, severity, root: true, by: log.seat, seq: count + 1 })),
     ),
-  moveWords,
-  moveQuestion,
+  moveWords: letterMoveWords,
+  moveQuestion: whatIfQuestion,
   correct: repairedGame,
-  contrast,
+  contrast: sideLineContrast,
   // A game of announcements has no correct way to finish.
   analyser: (header: object) => ('letters' in header && header.letters === 'announcements' ? undefined : analyser),
   Table: ReplayTable,

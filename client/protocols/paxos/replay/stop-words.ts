@@ -10,7 +10,7 @@ import type { TimelinePhase, Stop } from '../../../replay/viewer/replay-part.ts'
 import { ruleWords } from '../../../ui/words/by-id.ts';
 import { listed } from '../../../ui/words/text.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
-import { beatOf, tellingOf } from '../judge/point-words.ts';
+import { beatOf, narrationContextOf } from '../judge/point-words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
 export function stopsOf({ header: { armies, letters } }: SessionIndex, account: Account): readonly Stop[] {
@@ -20,7 +20,7 @@ export function stopsOf({ header: { armies, letters } }: SessionIndex, account: 
     icon: iconOf(point),
     moves: movesBehind(point),
     tellsEnd: point.type === 'stall' && point.stall.type !== 'captured',
-    words: (cast) => beatOf(point, tellingOf(account, { cast })).words,
+    words: (cast) => beatOf(point, narrationContextOf(account, { cast })).words,
     reason: (cast) => (isPlain ? plainReason(point, cast) : reasonOf(point, account, cast)),
   }));
   if (isPlain) return stops;

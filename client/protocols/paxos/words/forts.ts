@@ -14,17 +14,17 @@ import type { Cast } from '../../../ui/words/protocol-words.ts';
 import { cast } from './cast.ts';
 import { letterLabel } from './letters.ts';
 
-export function noteName({ night, of, number }: FortNote): string {
+export function fortNameInNote({ night, of, number }: FortNote): string {
   return night === 'first' && number === of ? m.march_citadel() : (m.march_fort_names().split(',')[number - 1] ?? '');
 }
 
 /** Forts have names, because "fort 4" is easily taken for ballot #4. */
 export function fortName({ night, forts }: Pick<MarchRules, 'night' | 'forts'>, fort: number): string {
-  return noteName({ night, of: forts, number: fort });
+  return fortNameInNote({ night, of: forts, number: fort });
 }
 
 /** "Crow, fort 3 of 12". */
-export const fortPlace = (note: FortNote): string => m.fort_place({ ...note, fort: noteName(note) });
+export const fortPositionWords = (note: FortNote): string => m.fort_place({ ...note, fort: fortNameInNote(note) });
 
 type Find = (id: string) => Letter | null;
 

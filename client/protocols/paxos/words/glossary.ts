@@ -9,7 +9,7 @@ interface Term {
   readonly meaning: () => string;
 }
 
-export const TERMS: readonly Term[] = [
+export const GLOSSARY_TERMS: readonly Term[] = [
   { army: m.term_general, paxos: m.term_general_paxos, symbol: 'a ∈ Acceptor', meaning: m.term_general_means },
   { army: m.term_officer, paxos: m.term_officer_paxos, symbol: '—', meaning: m.term_officer_means },
   { army: m.term_learner, paxos: m.term_learner_paxos, symbol: '—', meaning: m.term_learner_means },

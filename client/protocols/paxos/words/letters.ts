@@ -65,7 +65,7 @@ export function letterLabel(letter: Letter): string {
 /** "#1 06:00", for a card or a notebook. It never breaks across lines. */
 export const pairSign = ({ n, value }: Pair): string => `${ballotLabel(n)}\u00a0${value}`;
 
-export function faceOf(letter: Letter): LetterFace {
+export function letterFaceOf(letter: Letter): LetterFace {
   const kind = kindWords(letter.kind);
   switch (letter.kind) {
     case 'prepare':

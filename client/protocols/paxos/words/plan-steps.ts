@@ -9,9 +9,9 @@ import { isSameAct } from '../../../../shared/engine/replay/steps.ts';
 import type { LineId } from '../../../../shared/protocols/paxos/puzzles/plan.ts';
 
 /** A move that a player starts, or the handling of a letter of some kind. */
-export type Step = 'prepare' | 'accept' | 'claim' | 'announce' | 'order' | 'write' | `on-${LetterKind}`;
+export type PseudocodeStep = 'prepare' | 'accept' | 'claim' | 'announce' | 'order' | 'write' | `on-${LetterKind}`;
 
-const LINES: Readonly<Record<Step, readonly [LineId, ...LineId[]]>> = {
+const LINES: Readonly<Record<PseudocodeStep, readonly [LineId, ...LineId[]]>> = {
   prepare: ['number', 'prepare'],
   accept: ['pick', 'propose'],
   claim: ['chosen'],
@@ -37,13 +37,13 @@ const LINE_OF_RULE: Readonly<Partial<Record<RuleId, LineId>>> = {
   O5: 'propose',
 };
 
-export interface Lines {
+export interface PlanHighlight {
   readonly active: readonly LineId[];
   /** Those of the active lines that the step breaks. */
   readonly faulty: readonly LineId[];
 }
 
-export function linesOf(step: Step | null, broken: readonly RuleId[] = []): Lines {
+export function planHighlightOf(step: PseudocodeStep | null, broken: readonly RuleId[] = []): PlanHighlight {
   if (step === null) return { active: [], faulty: [] };
   const lines = LINES[step];
   const faulty = [...new Set(broken.map((rule) => LINE_OF_RULE[rule] ?? lines[0]))];
@@ -51,10 +51,10 @@ export function linesOf(step: Step | null, broken: readonly RuleId[] = []): Line
 }
 
 /** The lines at an event of a record. The letters of one move share a verdict, which the referee gives at the first. */
-export function linesAt({ seen, drawing }: SessionIndex, seq: number): Lines {
+export function planHighlightAt({ seen, drawing }: SessionIndex, seq: number): PlanHighlight {
   const at = binarySearch(seen, ({ event }) => event.seq >= seq);
   const judged = seen[at];
-  if (judged?.event.seq !== seq) return linesOf(null);
+  if (judged?.event.seq !== seq) return planHighlightOf(null);
   const { event } = judged;
   const broken = [...judged.broken];
   for (let i = at - 1; event.type === 'sent' && i >= 0; i -= 1) {
@@ -64,11 +64,11 @@ export function linesAt({ seen, drawing }: SessionIndex, seq: number): Lines {
     broken.push(...earlier.broken);
   }
   const step = stepOf(event, (id) => drawing.posted.get(id)?.letter.kind);
-  return linesOf(step, broken);
+  return planHighlightOf(step, broken);
 }
 
 /** Null if the event is caused by the network or the environment. `kindOf` looks up a letter by its id. */
-function stepOf(event: GameEvent, kindOf: (id: string) => LetterKind | undefined): Step | null {
+function stepOf(event: GameEvent, kindOf: (id: string) => LetterKind | undefined): PseudocodeStep | null {
   if (event.type === 'sent') return event.letter.kind;
   if (event.type === 'claimed') return 'claim';
   if (event.type === 'wrote') return isRain(event) ? null : 'write';

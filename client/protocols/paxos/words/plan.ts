@@ -13,7 +13,7 @@ import { withGap, type Gap, type PlanSection } from '../../../ui/parts/plan-sect
 
 export type PlanRole = 'proposer' | 'acceptor' | 'learner';
 
-export interface PlanLine {
+export interface PaxosPlanLine {
   readonly id: LineId;
   readonly role: PlanRole;
   readonly text: string;
@@ -76,10 +76,10 @@ const phaseTerm = (phase: 1 | 2, half: 'a' | 'b'): string =>
   m.pseudocode_term_phase({ phase: terms.textbook ? `${phase}${half}` : `${phase}` });
 
 /** `isChosenOpen` omits the condition that acceptances must share a number, for a student who has yet to discover it. */
-export function planLines(plan: Plan, isChosenOpen = false): readonly PlanLine[] {
+export function planLines(plan: Plan, isChosenOpen = false): readonly PaxosPlanLine[] {
   if (isFullDesign(plan)) return designLines(plan);
   const [numbered, asks, promises] = [hasNumbers(plan), hasPhaseOne(plan), hasPromises(plan)];
-  const line = (id: LineId, role: PlanRole, text: string | false | undefined, term: string | false): PlanLine[] =>
+  const line = (id: LineId, role: PlanRole, text: string | false | undefined, term: string | false): PaxosPlanLine[] =>
     typeof text === 'string' ? [{ id, role, text, term: term === false ? '' : term }] : [];
   const propose = numbered ? m.pseudocode_propose : m.pseudocode_propose_plain;
   return [
@@ -145,16 +145,16 @@ const FILLINGS: Readonly<Partial<Record<LineId, Partial<Record<string, () => str
 };
 
 /** Each line that a design decides is a sentence with a gap. */
-function designLines(plan: Plan): readonly PlanLine[] {
+function designLines(plan: Plan): readonly PaxosPlanLine[] {
   const [numbered, asks] = [hasNumbers(plan), hasPhaseOne(plan)];
-  const fixed = (id: LineId, text: string, term: string): PlanLine => ({ id, role: 'proposer', text, term });
+  const fixed = (id: LineId, text: string, term: string): PaxosPlanLine => ({ id, role: 'proposer', text, term });
   const filled = (
     id: LineId,
     role: PlanRole,
     sentence: (params: { gap: string }) => string,
     choice = '',
     term = '',
-  ): PlanLine => ({ id, role, term, ...withGap(sentence, FILLINGS[id]?.[choice]?.() ?? '') });
+  ): PaxosPlanLine => ({ id, role, term, ...withGap(sentence, FILLINGS[id]?.[choice]?.() ?? '') });
   return [
     numbered && filled('number', 'proposer', m.design_number, plan.numbers, m.terms_ballot()),
     asks && fixed('prepare', m.design_prepare(), phaseTerm(1, 'a')),
@@ -173,7 +173,7 @@ function designLines(plan: Plan): readonly PlanLine[] {
   ].filter((line) => line !== false);
 }
 
-export function roleWords(role: PlanRole): { readonly name: string; readonly term: string } {
+export function planRoleWords(role: PlanRole): { readonly name: string; readonly term: string } {
   return {
     proposer: { name: m.pseudocode_role_officer(), term: m.terms_proposer() },
     acceptor: { name: m.pseudocode_role_general(), term: m.terms_acceptor() },
@@ -184,7 +184,7 @@ export function roleWords(role: PlanRole): { readonly name: string; readonly ter
 export function planSections(plan: Plan, isChosenOpen = false): readonly PlanSection[] {
   const lines = planLines(plan, isChosenOpen);
   return (['proposer', 'acceptor', 'learner'] as const).map((role) => {
-    const { name, term } = roleWords(role);
+    const { name, term } = planRoleWords(role);
     return {
       name,
       term: terms.textbook && role !== 'learner' ? '' : term,

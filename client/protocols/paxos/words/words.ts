@@ -7,7 +7,7 @@ import type { GameEvent } from '../../../../shared/protocols/paxos/play/events.t
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { defineWords, type Cast } from '../../../ui/words/protocol-words.ts';
 import { cast } from './cast.ts';
-import { faceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
+import { letterFaceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
 import { fortEventWords } from './forts.ts';
 
 function moveWords(event: GameEvent, { label }: Cast): string | null {
@@ -20,7 +20,7 @@ function moveWords(event: GameEvent, { label }: Cast): string | null {
 export default defineWords({
   cast,
   letter: (letter) => letterLabel(letter as Letter),
-  face: (letter) => faceOf(letter as Letter),
+  face: (letter) => letterFaceOf(letter as Letter),
   kind: (letter) => kindWords((letter as Letter).kind),
   notebook: (notebook) => notebookWords(notebook as Notebook),
   retell: (event, named, find) => fortEventWords(event as GameEvent, named, (id) => find(id) as Letter | null),

@@ -6,13 +6,13 @@
   import PlayButton from '../../../learning/lessons/PlayButton.svelte';
   import Workshop from '../../../learning/workshop/Workshop.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { kit, TASKS } from './kit.ts';
+  import { kit, WORKSHOP_TASKS } from './kit.ts';
 
   /** Paxos's finale leads into a battle. */
   let { id, homework }: WorkshopProps = $props();
 </script>
 
-<Workshop {kit} task={TASKS[id as keyof typeof TASKS]} {id} {homework}>
+<Workshop {kit} task={WORKSHOP_TASKS[id as keyof typeof WORKSHOP_TASKS]} {id} {homework}>
   {#snippet lead()}
     <PlayButton seat="P1" settings={() => friendsSettings(outline)}><Icon name="play" />{m.workshop_play()}</PlayButton>
   {/snippet}

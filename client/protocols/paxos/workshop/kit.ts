@@ -12,7 +12,7 @@ import { linesIn, nearestAnswer, type Task, type WorkshopKit } from '../../../le
 import { blankWork, type Work } from '../../../learning/workshop/stored-work.ts';
 import board from '../puzzles/kit.ts';
 
-export const TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, Task>> = {
+export const WORKSHOP_TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, Task>> = {
   workshop: {
     ...WORKSHOP_DEMANDS.workshop,
     answers: [{}, { accept: 'exactly' }, { accept: 'exactly', raise: 'no' }],

@@ -3,7 +3,7 @@
   import { sineInOut } from 'svelte/easing';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
   import type { Point } from '../../../ui/board/hill.ts';
-  import { roadAt } from './layout.ts';
+  import { roadHeightAt } from './layout.ts';
 
   /** An army on the map. It walks along its road to the end of `way`, and halts `behind` it. */
   interface Props {
@@ -34,7 +34,7 @@
   });
 </script>
 
-<g class="army a{id + 1}" transform="translate({x} {roadAt(way, x) - (isDawn ? 12 : 0)})">
+<g class="army a{id + 1}" transform="translate({x} {roadHeightAt(way, x) - (isDawn ? 12 : 0)})">
   {#each isDawn ? RANKS : [] as rank (rank)}
     <path d="M{rank - 2.5} 20l1 -7h3l1 7zm2.5 -11.5a2 2 0 1 0 0.1 0z" />
   {/each}

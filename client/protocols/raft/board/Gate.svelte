@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import { fitLetters, foldLetters, slotsIn } from './layout.ts';
+  import { fitLetters, foldLetters, letterCapacity } from './layout.ts';
   import Letter from './Letter.svelte';
   import type { LetterView } from './view.ts';
 
@@ -29,7 +29,7 @@
   const waiting = $derived(
     letters.filter(({ id, state }) => onpress !== undefined || state !== 'idle' || id === hinted),
   );
-  const slots = $derived(slotsIn(wide, high));
+  const slots = $derived(letterCapacity(wide, high));
   const { shown, piled } = $derived(foldLetters(waiting, slots, hinted));
   const rest = $derived(piled.slice(page * (slots - 1)));
   const drawn = $derived(page === 0 ? shown : piled.slice((page - 1) * (slots - 1), page * (slots - 1)));

@@ -2,7 +2,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { logUnit } from './log-unit.ts';
   import Crest from './Crest.svelte';
-  import { colourOf, placeName } from './places.ts';
+  import { termColour, placeName } from './places.ts';
   import type { EntryView, LetterView } from './view.ts';
 
   /** A letter bears its sender's crest, a stamp with its term, and the entries that it is about, in their own colours. */
@@ -65,13 +65,13 @@
     <Crest id={from} name={sender} />
     <b class:hidden={isHeadedByStep}>{title}</b>
     {#if isHeadedByStep}<b aria-hidden="true">{step}</b>{/if}
-    <span class="postage" class:long={term > 9} style:background={colourOf(term)} aria-hidden="true">{term}</span>
+    <span class="postage" class:long={term > 9} style:background={termColour(term)} aria-hidden="true">{term}</span>
     <span class="hidden">{m.raft_board_signature({ from: sender, term })}</span>
   </span>
   {#if letter.kind === 'march'}<span class="goal">{placeName(letter.entry)}</span>
   {:else if entries.length > 0}
     {#if previous !== undefined}
-      <span class="entry previous" style:background={colourOf(previous)}>
+      <span class="entry previous" style:background={termColour(previous)}>
         <span>{m.raft_board_after()}</span>
         <span>{m.raft_board_term({ term: previous })}</span>
       </span>
@@ -79,7 +79,7 @@
     <span class="entries">
       {#each entries as entry, index (index)}
         {#if entries.length <= MOST_ENTRIES || index === 0 || index === entries.length - 1}
-          <span class="entry" style:background={colourOf(entry.term)}>
+          <span class="entry" style:background={termColour(entry.term)}>
             <span>{entries.length > 1 ? entry.term : m.raft_board_term(entry)}</span>
             <b class:hidden={entries.length > 1}>{placeName(entry)}</b>
           </span>
@@ -92,7 +92,7 @@
     </small>{/if}
   {#if state === 'captured'}<small class="bold">{m.raft_board_captured()}</small>
   {:else if 'lastStep' in letter && letter.lastStep > 0}
-    <span class="entry" style:background={colourOf(letter.lastTerm)}>
+    <span class="entry" style:background={termColour(letter.lastTerm)}>
       {m.raft_board_term({ term: letter.lastTerm })}
     </span>
   {/if}

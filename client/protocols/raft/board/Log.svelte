@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { logUnit } from './log-unit.ts';
-  import { colourOf, placeName } from './places.ts';
+  import { termColour, placeName } from './places.ts';
   import type { ServerView } from './view.ts';
 
   /** One log, as the Raft paper draws it. A gold band runs under what the server has committed, up to its commit line. */
@@ -32,7 +32,7 @@
           class:entry
           class:unknown={!entry && isLogPartial}
           class:no-op={entry?.place === null}
-          style:background-color={entry && colourOf(entry.term)}
+          style:background-color={entry && termColour(entry.term)}
         >
           {#if entry}
             <small class:hidden={room < TERM}>{m.raft_board_term({ term: entry.term })}</small>

@@ -7,7 +7,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Gate from './Gate.svelte';
-  import { FEWEST_STEPS, lastStep, partingIn, stepsShown } from './layout.ts';
+  import { MIN_STEPS_SHOWN, lastStep, firstDivergentStep, stepsShown } from './layout.ts';
   import Log from './Log.svelte';
   import Plateau from './Plateau.svelte';
   import RouteMap from './RouteMap.svelte';
@@ -37,7 +37,7 @@
   );
   const hasValley = $derived(hasMap || letters !== undefined);
   const names = $derived(servers.map(({ name }) => name));
-  const parting = $derived(partingIn(servers));
+  const parting = $derived(firstDivergentStep(servers));
   const mostPowers = $derived(onmove ? Math.max(...servers.map(({ powers = [] }) => powers.length)) : 0);
 
   let board = $state<HTMLElement>();
@@ -71,7 +71,7 @@
     'raft',
     dawn.sky,
     { valley: hasValley, gated: letters, dawn: dawn.ending, few: servers.length <= 3, playing: onmove },
-    { short: servers.length <= 3 && lastStep(servers) <= FEWEST_STEPS, picking },
+    { short: servers.length <= 3 && lastStep(servers) <= MIN_STEPS_SHOWN, picking },
   ]}
   style:--powers={mostPowers}
   bind:this={board}

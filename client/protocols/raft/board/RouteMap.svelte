@@ -1,7 +1,7 @@
 <script lang="ts">
   import Army from './Army.svelte';
-  import { countryOf, partingIn, roadOf } from './layout.ts';
-  import { colourOf, landmarkOf, placeName } from './places.ts';
+  import { layOutMap, firstDivergentStep, mapRoadPath } from './layout.ts';
+  import { termColour, landmarkOf, placeName } from './places.ts';
   import type { EntryView, ServerView } from './view.ts';
 
   /** A map of where the armies have marched, with dotted tracks for entries not yet applied. The logs say the same in words. */
@@ -25,12 +25,12 @@
   /** A no-op names no place, so it isn't on the map and moves no army. */
   const placesIn = (entries: readonly EntryView[] = []) => entries.filter(({ place }) => place !== null);
   const marchers = $derived(servers.map((one) => ({ ...one, log: placesIn(one.log), route: placesIn(one.route) })));
-  const parting = $derived(partingIn(marchers));
+  const parting = $derived(firstDivergentStep(marchers));
   /** At dawn only the applied entries are drawn, up to the step at which the armies diverge. */
   const drawn = $derived(
     isDawn ? marchers.map((server) => ({ ...server, log: [], route: server.route.slice(0, parting) })) : marchers,
   );
-  const { start, skipped, sites, ways } = $derived(countryOf(drawn, width, height));
+  const { start, skipped, sites, ways } = $derived(layOutMap(drawn, width, height));
   const river = $derived(`M${width * 0.45} -20q-22 ${height * 0.4} -4 ${height * 0.6 + 10}t-18 ${height + 60}`);
 
   /** Armies at one place stand in a column before it. */
@@ -60,10 +60,10 @@
     {/each}
   </svg>
   <svg viewBox="0 0 {width} {height}" font-size="12" aria-hidden="true">
-    {#if sites.length === 0}<path class="track" d={roadOf([start, { x: width, y: height * 0.35 }])} />{/if}
-    {#each ways as { planned }, id (id)}<path class="track" d={roadOf(planned)} />{/each}
+    {#if sites.length === 0}<path class="track" d={mapRoadPath([start, { x: width, y: height * 0.35 }])} />{/if}
+    {#each ways as { planned }, id (id)}<path class="track" d={mapRoadPath(planned)} />{/each}
     {#each ['verge', 'road'] as layer (layer)}
-      {#each ways as { marched }, id (id)}<path class={layer} d={roadOf(marched)} />{/each}
+      {#each ways as { marched }, id (id)}<path class={layer} d={mapRoadPath(marched)} />{/each}
     {/each}
     <g transform="translate({start.x} {start.y})">
       {#if skipped === 0}<path class="tents" d="M-2 3l7 -12l8 12zM-12 7l9 -15l9 15zM-5.5 7l2.5 -7l2.5 7" />
@@ -74,7 +74,7 @@
         class="site"
         class:reached={site.isReached}
         transform="translate({site.x} {site.y})"
-        style:color={colourOf(site.term)}
+        style:color={termColour(site.term)}
       >
         {#if site.isReached && site.step === parting}<circle class="astray" r="13.5" />{/if}
         <circle r="10.5" />

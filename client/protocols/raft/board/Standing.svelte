@@ -2,7 +2,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Crest from './Crest.svelte';
-  import { colourOf } from './places.ts';
+  import { termColour } from './places.ts';
   import type { ServerView } from './view.ts';
 
   /** A server's crest, role, term and vote. `answer`: its response to the letter that has just arrived. */
@@ -23,7 +23,7 @@
   {#if answer}<span class="answer"><Icon name={answer === 'refused' ? 'close' : 'check'} /></span>{/if}
   <p class="line-0">
     {#if role !== undefined}<b class={role}>{m.raft_board_role({ role })}</b>{/if}
-    {#if term !== undefined}<span class="term" style:background={colourOf(term)}>
+    {#if term !== undefined}<span class="term" style:background={termColour(term)}>
         {m.raft_board_term({ term })}
       </span>{/if}
     {#if outage !== undefined}

@@ -19,12 +19,12 @@ const forkIn = (lists: readonly Entries[]): number | undefined =>
   range(1, longest(lists)).find((step) => placesAt(lists, step).length > 1);
 
 /** The first step at which two armies went to different places. */
-export const partingIn = (servers: readonly ServerView[]): number | undefined => forkIn(routesOf(servers));
+export const firstDivergentStep = (servers: readonly ServerView[]): number | undefined => forkIn(routesOf(servers));
 
 export const lastStep = (servers: readonly ServerView[]): number => longest([...logsOf(servers), ...routesOf(servers)]);
 
 /** Even empty logs show this many steps. */
-export const FEWEST_STEPS = 2;
+export const MIN_STEPS_SHOWN = 2;
 /** A longer log shows at least this many steps at a time, because the first and the last are paging buttons. */
 const SHORTEST_PAGE = 3;
 
@@ -33,9 +33,9 @@ const SHORTEST_PAGE = 3;
  * else the end.
  */
 export function stepsShown(servers: readonly ServerView[], room: number, chosen?: number): readonly number[] {
-  const all = Math.max(FEWEST_STEPS, lastStep(servers));
+  const all = Math.max(MIN_STEPS_SHOWN, lastStep(servers));
   const count = Math.min(all, Math.max(SHORTEST_PAGE, room));
-  const first = chosen ?? (partingIn(servers) ?? forkIn(logsOf(servers)) ?? all) - 1;
+  const first = chosen ?? (firstDivergentStep(servers) ?? forkIn(logsOf(servers)) ?? all) - 1;
   return range(Math.max(1, Math.min(first, all - count + 1)), count);
 }
 
@@ -64,7 +64,7 @@ const [READABLE, LARGEST] = [1.1, 1.4];
 const columnsIn = (width: number): number => Math.max(2, Math.floor(width / LETTER.width / READABLE));
 
 /** How many letters fit a gate of this size in ems. */
-export const slotsIn = (width: number, height: number): number =>
+export const letterCapacity = (width: number, height: number): number =>
   columnsIn(width) * (height < 2 * (LETTER.low + MARGIN) ? 1 : 2);
 
 interface Fit {
@@ -78,7 +78,7 @@ interface Fit {
 /** Makes `count` letters as large as their gate allows. */
 export function fitLetters(width: number, height: number, count: number, hasPile: boolean): Fit {
   const isNarrow = width < 2 * LETTER.width * READABLE;
-  const columns = isNarrow && count === 1 && (!hasPile || slotsIn(width, height) > 2) ? 1 : columnsIn(width);
+  const columns = isNarrow && count === 1 && (!hasPile || letterCapacity(width, height) > 2) ? 1 : columnsIn(width);
   const isPileBelow = hasPile && count === columns;
   const high = (height - MARGIN - (isPileBelow ? STRIP : 0)) / Math.max(1, Math.ceil(count / columns));
   const isLow = high < LETTER.tall * READABLE;
@@ -104,12 +104,12 @@ interface Country {
 const [STRIDE, LANE, ARMY, NAME] = [78, 20, 16, 58];
 
 /** Lays out the map. Steps run from left to right, and the road forks wherever one step has several places. */
-export function countryOf(servers: readonly ServerView[], width: number, height: number): Country {
+export function layOutMap(servers: readonly ServerView[], width: number, height: number): Country {
   const routes = routesOf(servers);
   const start = { x: ARMY * (servers.length + 1), y: height / 2 };
   const length = width - start.x - NAME;
   const count = Math.max(1, Math.min(lastStep(servers), Math.max(2, Math.floor(length / STRIDE))));
-  const skipped = Math.max(0, (partingIn(servers) ?? longest(routes)) - count);
+  const skipped = Math.max(0, (firstDivergentStep(servers) ?? longest(routes)) - count);
   const sites = range(skipped + 1, count).flatMap((step) => {
     const reached = placesAt(routes, step);
     const places = placesAt([...routes, ...logsOf(servers)], step)
@@ -136,7 +136,7 @@ export function countryOf(servers: readonly ServerView[], width: number, height:
 const TURN = 0.6;
 
 /** The height of a way's road at `x`. */
-export function roadAt(way: readonly Point[], x: number): number {
+export function roadHeightAt(way: readonly Point[], x: number): number {
   const [from, to] = [way.findLast((one) => one.x <= x), way.find((one) => one.x > x)];
   if (from === undefined || to === undefined) return (from ?? to)?.y ?? 0;
   const t = Math.min(1, (x - from.x) / (to.x - from.x) / TURN);
@@ -144,7 +144,7 @@ export function roadAt(way: readonly Point[], x: number): number {
 }
 
 /** A way's road from the map's left edge up to `end`, as an SVG path. */
-export function roadOf(way: readonly Point[], end = way.at(-1)?.x ?? 0): string {
+export function mapRoadPath(way: readonly Point[], end = way.at(-1)?.x ?? 0): string {
   const xs = [...range(0, Math.ceil(end / 4)).map((i) => 4 * i), end];
-  return `M${xs.map((x) => `${x.toFixed(1)} ${roadAt(way, x).toFixed(1)}`).join('L')}`;
+  return `M${xs.map((x) => `${x.toFixed(1)} ${roadHeightAt(way, x).toFixed(1)}`).join('L')}`;
 }

@@ -3,4 +3,4 @@ import RaftBoard from './RaftBoard.svelte';
 import type { BoardView } from './view.ts';
 
 /** Puts Raft's board on the screens that all protocols share. */
-export const sceneFor = (view: BoardView): OwnScene => ({ Board: RaftBoard as OwnScene['Board'], view });
+export const raftScene = (view: BoardView): OwnScene => ({ Board: RaftBoard as OwnScene['Board'], view });

@@ -3,8 +3,8 @@
   import { game } from '../../../../shared/protocols/raft/moves.ts';
   import { UNLIMITED_RAFT } from '../../../../shared/protocols/raft/questions/question.ts';
   import SlideBoard from '../../../learning/puzzles/SlideBoard.svelte';
-  import { sceneFor } from '../board/scene.ts';
-  import { viewOf } from '../puzzles/view.ts';
+  import { raftScene } from '../board/scene.ts';
+  import { boardViewOf } from '../puzzles/view.ts';
   import { turnWords } from '../puzzles/words.ts';
   import { CUT, lecture } from './lecture.ts';
 
@@ -17,13 +17,13 @@
   );
   const isCut = $derived(slide === CUT.slide && beat < CUT.healsAt);
   const scene = $derived.by(() => {
-    const { letters = [], ...view } = viewOf(
+    const { letters = [], ...view } = boardViewOf(
       isCut ? { ...UNLIMITED_RAFT, cutOff: CUT.general } : UNLIMITED_RAFT,
       positions,
     );
     // The board leaves idle letters out, but the story may be about to deliver one.
     const told = letters.map((letter) => (letter.id === moves[beat] ? { ...letter, state: undefined } : letter));
-    return sceneFor({ ...view, letters: told });
+    return raftScene({ ...view, letters: told });
   });
 </script>
 

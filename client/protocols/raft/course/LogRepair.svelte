@@ -7,16 +7,16 @@
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import RaftBoard from '../board/RaftBoard.svelte';
-  import { viewOf } from '../puzzles/view.ts';
+  import { boardViewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';
-  import { appendTo, LETTERS, repairOf, STEPS } from './log-repair.ts';
+  import { appendMoveId, LETTER_BUDGETS, logRepairAfter, LOG_STEPS } from './log-repair.ts';
 
   /** As the leader, the student repairs C's log in plain sight, and then B's from its replies alone. */
   const [B, C] = [1, 2] as const;
 
   let follower = $state<typeof B | typeof C>(C);
   let appends = $state.raw<readonly string[]>([]);
-  const { challenge, positions, position, replies, isRepaired } = $derived(repairOf(follower, appends));
+  const { challenge, positions, position, replies, isRepaired } = $derived(logRepairAfter(follower, appends));
   const isOver = $derived(follower === B && isRepaired);
   keepPlace('log-repair', {
     read: () => ({ follower, appends }),
@@ -25,8 +25,8 @@
   });
 
   const [leader] = $derived(position.generals);
-  const isSpent = $derived(!isRepaired && replies.length >= LETTERS[follower]);
-  const view = $derived(viewOf(challenge, positions));
+  const isSpent = $derived(!isRepaired && replies.length >= LETTER_BUDGETS[follower]);
+  const view = $derived(boardViewOf(challenge, positions));
   /** Of B's log, the leader knows only the part that B has acknowledged. Commit lines would give Figure 8 away. */
   const servers = $derived(
     view.servers.map(({ name, role, log }, id) =>
@@ -35,8 +35,8 @@
   );
   /** The letters to choose from. Nothing on a letter reveals whether it will match the follower's log. */
   const hand = $derived(
-    STEPS.flatMap((step) => {
-      const letter = view.letters?.find(({ id }) => id === appendTo(follower, step));
+    LOG_STEPS.flatMap((step) => {
+      const letter = view.letters?.find(({ id }) => id === appendMoveId(follower, step));
       return letter
         ? { ...letter, state: undefined, isCopy: false, label: m.raft_repair_send({ step, to: NAMES[follower] }) }
         : [];
@@ -46,7 +46,7 @@
   const line = $derived.by(() => {
     const reply = replies.at(-1);
     if (reply === undefined)
-      return (follower === C ? m.raft_repair_task : m.raft_repair_blind)({ count: LETTERS[follower] });
+      return (follower === C ? m.raft_repair_task : m.raft_repair_blind)({ count: LETTER_BUDGETS[follower] });
     if (isRepaired) return isOver ? m.raft_repair_end() : m.raft_repair_done();
     if (isSpent) return follower === C ? m.raft_repair_spent() : m.raft_repair_spent_blind();
     const { step, effect } = reply;
@@ -69,7 +69,7 @@
     <div class="tally">
       <b>{m.raft_board_letters_to({ name: NAMES[follower] })}</b>
       <ol>
-        {#each { length: LETTERS[follower] }, index (index)}
+        {#each { length: LETTER_BUDGETS[follower] }, index (index)}
           {@const reply = replies[index]}
           <li class:used={reply}>
             {#if reply}{reply.step}<Icon name={reply.effect === 'refused' ? 'close' : 'check'} />

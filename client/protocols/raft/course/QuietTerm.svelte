@@ -7,10 +7,10 @@
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import RaftBoard from '../board/RaftBoard.svelte';
-  import { viewOf } from '../puzzles/view.ts';
-  import { played } from './played.ts';
+  import { boardViewOf } from '../puzzles/view.ts';
+  import { playMoves } from './played.ts';
   import Stage from './Stage.svelte';
-  import { offering } from './views.ts';
+  import { withOfferedMoves } from './views.ts';
 
   /**
    * Raft at work: A is elected, and commits one order. Each caption introduces one idea, and the board shows nothing
@@ -30,7 +30,7 @@
   };
 
   let moves = $state.raw<readonly string[]>([]);
-  const { positions, position } = $derived(played(moves, CHALLENGE));
+  const { positions, position } = $derived(playMoves(moves, CHALLENGE));
   const step = $derived.by((): keyof typeof CAPTIONS => {
     const [{ role, log }] = position.generals;
     if (role !== 'leader') return role === 'follower' ? 'start' : 'term';
@@ -52,7 +52,7 @@
       servers,
       letters = [],
       ...rest
-    } = offering(viewOf(CHALLENGE, positions), (move) => SUGGESTED.includes(move));
+    } = withOfferedMoves(boardViewOf(CHALLENGE, positions), (move) => SUGGESTED.includes(move));
     return {
       ...rest,
       servers: step === 'start' ? servers.map(({ name, role, log, powers }) => ({ name, role, log, powers })) : servers,

@@ -6,22 +6,22 @@
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import RaftBoard from '../board/RaftBoard.svelte';
-  import { viewOf } from '../puzzles/view.ts';
+  import { boardViewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';
-  import { played, UNLIMITED } from './played.ts';
+  import { playMoves, UNLIMITED } from './played.ts';
   import {
-    election,
+    electionMoves,
     FLIGHT,
-    isSplit,
+    isSplitVote,
     isTied,
     leadersIn,
-    playedOnTime,
-    rolled,
-    secondVotes,
-    ties,
+    playTimedMoves,
+    randomTimeouts,
+    doubleVoteGame,
+    tiedTermMoves,
   } from './split-vote.ts';
   import Timers from './Timers.svelte';
-  import { afterElection } from './views.ts';
+  import { lettersAfterElection } from './views.ts';
 
   /** The student splits a vote, ends the tie by setting the timers, and then finds one rule that does so for everybody. */
   const TASKS = {
@@ -37,7 +37,7 @@
   type Rule = keyof typeof RULES;
   const EQUAL: Each<number> = [200, 200, 200];
   const DOUBLED: Each<number> = [400, 400, 400];
-  const TIES_IN_100 = Array.from({ length: 100 }, (_, roll) => rolled(roll)).filter(isSplit).length;
+  const TIES_IN_100 = Array.from({ length: 100 }, (_, roll) => randomTimeouts(roll)).filter(isSplitVote).length;
   /** The animation's length. Half of it shows the wait, and the other half the election in slow motion. */
   const FILM_MS = 2600;
 
@@ -49,7 +49,7 @@
   let hasRun = $state(false);
   let rule = $state<Rule | null>(null);
   let rolls = $state(0);
-  const isOver = $derived(rule === 'dice' && !isSplit(waits));
+  const isOver = $derived(rule === 'dice' && !isSplitVote(waits));
   keepPlace('split-vote', {
     read: () => ({ act, moves, waits, wasted, hasRun, rule, rolls }),
     restore: (place) => ({ act, moves, waits, wasted, hasRun, rule, rolls } = place),
@@ -58,7 +58,7 @@
 
   const film = new Tween(2);
   const isRunning = $derived(hasRun && film.current < 2);
-  const events = $derived(election(wasted + 1, waits));
+  const events = $derived(electionMoves(wasted + 1, waits));
   const clock = $derived.by(() => {
     if (!hasRun) return 0;
     const [first, last] = [events[0]?.at ?? 0, events.at(-1)?.at ?? 0];
@@ -68,21 +68,21 @@
   const past = $derived(events.slice(0, due).map(({ move }) => move));
 
   const { challenge, positions, position } = $derived.by(() => {
-    if (act === 'tie') return played(moves, { ...UNLIMITED, terms: 1 });
-    return rule === 'revote' ? secondVotes() : playedOnTime([...ties(wasted), ...past]);
+    if (act === 'tie') return playMoves(moves, { ...UNLIMITED, terms: 1 });
+    return rule === 'revote' ? doubleVoteGame() : playTimedMoves([...tiedTermMoves(wasted), ...past]);
   });
   const [winner] = $derived(leadersIn(position));
   const view = $derived.by(() => {
     // Every log is empty, and the student has yet to meet the rule that compares them.
     const unread = { ...challenge, plan: { ...challenge.plan, whom: 'anyone' } } as const;
-    const whole = { ...viewOf(unread, positions), hidesLogs: true, hidesCopies: true };
+    const whole = { ...boardViewOf(unread, positions), hidesLogs: true, hidesCopies: true };
     const waiting = (whole.letters ?? []).map((letter) => ({ ...letter, state: undefined }));
     if (act === 'tie' && !isTied(position)) return { ...whole, letters: waiting };
     return {
       ...whole,
       hasMap: act === 'tie',
       last: undefined,
-      letters: isRunning ? waiting.filter(({ term }) => term > wasted) : afterElection(position),
+      letters: isRunning ? waiting.filter(({ term }) => term > wasted) : lettersAfterElection(position),
     };
   });
   const isSolved = $derived(act === 'tie' ? isTied(position) : winner !== undefined && rule !== 'revote');
@@ -99,7 +99,7 @@
   });
 
   function setTimers(next: Each<number>): void {
-    if (hasRun && isSplit(waits)) wasted += 1;
+    if (hasRun && isSplitVote(waits)) wasted += 1;
     [waits, hasRun] = [next, false];
   }
 
@@ -124,7 +124,7 @@
   function attempt(chosen: Rule): void {
     rule = chosen;
     if (rule === 'revote') setTimers(EQUAL);
-    else run(rule === 'dice' ? rolled((rolls += 1)) : DOUBLED);
+    else run(rule === 'dice' ? randomTimeouts((rolls += 1)) : DOUBLED);
     if (isOver) progress.finish('split-vote');
   }
 </script>

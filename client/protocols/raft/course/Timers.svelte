@@ -2,7 +2,7 @@
   import { GENERALS, NAMES, type Each, type Id } from '../../../../shared/protocols/raft/position.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Crest from '../board/Crest.svelte';
-  import { FLIGHT, WAITS } from './split-vote.ts';
+  import { FLIGHT, TIMEOUT_RANGE } from './split-vote.ts';
 
   /** Each general's election timer, as a bar that fills. A band marks the time that the first request is on the road. */
   interface Props {
@@ -14,7 +14,7 @@
   }
   let { waits, clock, onset }: Props = $props();
 
-  const span = $derived(Math.max(WAITS.most, ...waits) + FLIGHT);
+  const span = $derived(Math.max(TIMEOUT_RANGE.most, ...waits) + FLIGHT);
   const first = $derived(Math.min(...waits));
   const share = (ms: number): string => `${(100 * Math.max(0, ms)) / span}%`;
 </script>
@@ -30,13 +30,13 @@
       {#if onset}
         <input
           type="range"
-          min={WAITS.least}
-          max={WAITS.most}
+          min={TIMEOUT_RANGE.least}
+          max={TIMEOUT_RANGE.most}
           step="10"
           value={waits[id]}
           aria-label={label}
-          style:--from={share(WAITS.least)}
-          style:--length={share(WAITS.most - WAITS.least)}
+          style:--from={share(TIMEOUT_RANGE.least)}
+          style:--length={share(TIMEOUT_RANGE.most - TIMEOUT_RANGE.least)}
           oninput={({ currentTarget }) => onset(id, Number(currentTarget.value))}
         />
         <span class="grip" style:left={share(waits[id])} aria-hidden="true">‹›</span>

@@ -7,22 +7,22 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { sentences } from '../../../ui/words/text.ts';
   import RaftBoard from '../board/RaftBoard.svelte';
-  import { viewOf } from '../puzzles/view.ts';
+  import { boardViewOf } from '../puzzles/view.ts';
   import Stage from './Stage.svelte';
   import { highlight } from '../puzzles/words.ts';
   import {
-    endingOf,
+    figure8EndingOf,
     ENDINGS,
-    fromFork,
-    IDEAS,
+    playFromFork,
+    IDLE_LEADER_OPTIONS,
     isCommitted,
-    isFordGone,
+    isFordErased,
     isOffered,
-    wayTo,
-    type Ending,
-    type Idea,
+    movesToEnding,
+    type Figure8Ending,
+    type IdleLeaderOption,
   } from './two-endings.ts';
-  import { offering, withNoOps } from './views.ts';
+  import { withOfferedMoves, withNoOps } from './views.ts';
 
   /** The student plays Figure 8 to both its endings, in either order, and then commits Mill without a new order. */
   const TASKS = {
@@ -39,9 +39,9 @@
   /** The time that a rewind spends on each move. */
   const REWIND_MS = 500;
 
-  let found = $state.raw<readonly Ending[]>([]);
+  let found = $state.raw<readonly Figure8Ending[]>([]);
   let moves = $state.raw<readonly string[]>([]);
-  let idea = $state<Idea | null>(null);
+  let idea = $state<IdleLeaderOption | null>(null);
   let isHinted = $state(false);
   keepPlace('two-endings', {
     read: () => ({ found, moves, idea }),
@@ -58,15 +58,15 @@
     return () => clearTimeout(timer);
   });
 
-  const played = $derived(idea === null ? moves : IDEAS[idea]);
+  const played = $derived(idea === null ? moves : IDLE_LEADER_OPTIONS[idea]);
   const sought = $derived(ENDINGS.filter((one) => !found.includes(one)));
-  const { challenge, positions, position } = $derived(fromFork(played));
-  const view = $derived(viewOf(challenge, positions));
-  const ending = $derived(endingOf(position));
+  const { challenge, positions, position } = $derived(playFromFork(played));
+  const view = $derived(boardViewOf(challenge, positions));
+  const ending = $derived(figure8EndingOf(position));
   const reached = $derived(sought.find((one) => one === ending));
   /** A student who commits Mill while trying to erase it goes on to that ending instead. */
   const goal = $derived(sought.at(isCommitted(position) ? -1 : 0));
-  const way = $derived(goal === undefined ? null : wayTo(goal, position));
+  const way = $derived(goal === undefined ? null : movesToEnding(goal, position));
   const isStuck = $derived(sought.length > 0 && way === null);
   const { heading, task } = $derived(TASKS[goal === 'kept' && isCommitted(position) ? 'test' : (goal ?? 'idle')]);
 
@@ -76,8 +76,8 @@
     if (reached === 'lost') return m.raft_endings_lost();
     if (reached === 'kept') return position.refusal === null ? m.raft_endings_inherited() : m.raft_endings_kept();
     if (isStuck && goal === 'kept') return m.raft_endings_too_late();
-    if (isStuck) return isFordGone(position) ? m.raft_endings_no_rival() : m.raft_endings_too_safe();
-    if (isFordGone(position) && position.orders.length === 2) return m.raft_endings_everywhere();
+    if (isStuck) return isFordErased(position) ? m.raft_endings_no_rival() : m.raft_endings_too_safe();
+    if (isFordErased(position) && position.orders.length === 2) return m.raft_endings_everywhere();
     // The commit sets a new task, which must be read before the next move.
     return sentences([highlight(challenge, positions) ?? '', isCommitted(position) ? task() : '']);
   });
@@ -94,18 +94,18 @@
     show([]);
   }
 
-  function attempt(chosen: Idea): void {
+  function attempt(chosen: IdleLeaderOption): void {
     idea = chosen;
     if (idea === 'empty') progress.finish('two-endings');
   }
 </script>
 
 <Stage heading={isRewinding ? m.raft_endings_rewinding() : heading()} line={isRewinding ? '' : news || task()}>
-  {#if isRewinding}<RaftBoard view={viewOf(challenge, fromFork(undoing).positions)} />
+  {#if isRewinding}<RaftBoard view={boardViewOf(challenge, playFromFork(undoing).positions)} />
   {:else if sought.length === 0}<RaftBoard view={withNoOps(view, 3)} />
   {:else}
     <RaftBoard
-      view={offering(view, isOffered)}
+      view={withOfferedMoves(view, isOffered)}
       hinted={isHinted ? way?.[0] : undefined}
       onmove={reached || isStuck ? undefined : (move) => show([...moves, move])}
     />
@@ -117,7 +117,7 @@
         <Icon name="first" />{m.raft_endings_rewind()}
       </button>
     {:else if sought.length === 0}
-      {#each Object.keys(IDEAS) as Idea[] as one (one)}
+      {#each Object.keys(IDLE_LEADER_OPTIONS) as IdleLeaderOption[] as one (one)}
         <button class="button" data-move={one} onclick={() => attempt(one)}>
           {IDEA_WORDS[one].label()}
         </button>

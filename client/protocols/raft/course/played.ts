@@ -13,7 +13,7 @@ export interface Played {
 }
 
 /** The game with these moves, up to the first that isn't legal. */
-export function played(moves: readonly string[], challenge = UNLIMITED): Played {
+export function playMoves(moves: readonly string[], challenge = UNLIMITED): Played {
   const positions = game.positionsOf(challenge, game.movesNamed(challenge, moves));
   return { challenge, positions, position: positions.at(-1) ?? game.opening(challenge) };
 }

@@ -1,14 +1,14 @@
 /** Elections against the clock, as in section 5.2 of the Raft paper. Times are in milliseconds. */
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { GENERALS, moveId, type Each, type Id, type Position } from '../../../../shared/protocols/raft/position.ts';
-import { played, UNLIMITED, type Played } from './played.ts';
+import { playMoves, UNLIMITED, type Played } from './played.ts';
 
 /** How long a letter is on the road. */
 export const FLIGHT = 30;
 /** The range of timeouts that the paper suggests. */
-export const WAITS = { least: 150, most: 300 } as const;
+export const TIMEOUT_RANGE = { least: 150, most: 300 } as const;
 
-export interface Timed {
+export interface TimedMove {
   readonly at: number;
   readonly move: string;
 }
@@ -20,14 +20,14 @@ export function candidatesOf(waits: Each<number>): readonly Id[] {
 }
 
 /** Anyone who isn't a candidate votes for the quickest, and that makes a majority. */
-export const isSplit = (waits: Each<number>): boolean => candidatesOf(waits).length === GENERALS.length;
+export const isSplitVote = (waits: Each<number>): boolean => candidatesOf(waits).length === GENERALS.length;
 
 /** One term's election among generals with equal logs, whose timers start together. It ends when the winner has asked everybody. */
-export function election(term: number, waits: Each<number>): readonly Timed[] {
+export function electionMoves(term: number, waits: Each<number>): readonly TimedMove[] {
   const candidates = candidatesOf(waits);
   const timeouts = candidates.map((at) => ({ at: waits[at], move: moveId({ kind: 'timeout', at }) }));
   const requests = candidates.flatMap((from) => GENERALS.filter((to) => to !== from).map((to) => ({ from, to })));
-  const needed = isSplit(waits) ? requests.length : GENERALS.length - 1;
+  const needed = isSplitVote(waits) ? requests.length : GENERALS.length - 1;
   return [
     ...timeouts,
     ...requests.slice(0, needed).map(({ from, to }) => ({
@@ -37,13 +37,14 @@ export function election(term: number, waits: Each<number>): readonly Timed[] {
   ];
 }
 
-/** Like `played`, but the winner's other vote request stays in transit, and makes its addressee a follower. */
-export const playedOnTime = (moves: readonly string[]): Played => played(moves, { ...UNLIMITED, keepsRequests: true });
+/** Like `playMoves`, but the winner's other vote request stays in transit, and makes its addressee a follower. */
+export const playTimedMoves = (moves: readonly string[]): Played =>
+  playMoves(moves, { ...UNLIMITED, keepsRequests: true });
 
 /** The random timeouts for the nth roll. */
-export function rolled(roll: number): Each<number> {
+export function randomTimeouts(roll: number): Each<number> {
   const dice = new Dice(`timeouts ${roll}`);
-  const wait = (): number => WAITS.least + dice.below(WAITS.most - WAITS.least + 1);
+  const wait = (): number => TIMEOUT_RANGE.least + dice.below(TIMEOUT_RANGE.most - TIMEOUT_RANGE.least + 1);
   return [wait(), wait(), wait()];
 }
 
@@ -54,9 +55,9 @@ export const leadersIn = ({ generals }: Position): readonly Id[] =>
 export const isTied = ({ generals }: Position): boolean => GENERALS.every((id) => generals[id].votedFor === id);
 
 /** The moves of this many terms in which all three stood at once. */
-export const ties = (terms: number): readonly string[] =>
+export const tiedTermMoves = (terms: number): readonly string[] =>
   Array.from({ length: terms }, () => ['tA', 'tB', 'tC']).flat();
 
 /** If a candidate may give up and vote for a rival, B elects both the others in term 1. */
-export const secondVotes = (): Played =>
-  played([...ties(1), 'vAB1', 'vCB1'], { ...UNLIMITED, plan: { ...UNLIMITED.plan, votes: 'many' } });
+export const doubleVoteGame = (): Played =>
+  playMoves([...tiedTermMoves(1), 'vAB1', 'vCB1'], { ...UNLIMITED, plan: { ...UNLIMITED.plan, votes: 'many' } });

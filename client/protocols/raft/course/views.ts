@@ -4,7 +4,7 @@ import type { BoardView, EntryView, LetterView } from '../board/view.ts';
 import { isTied, leadersIn } from './split-vote.ts';
 
 /** Keeps only the buttons whose moves a page offers. */
-export function offering(view: BoardView, isOffered: (move: string) => boolean): BoardView {
+export function withOfferedMoves(view: BoardView, isOffered: (move: string) => boolean): BoardView {
   const servers = view.servers.map((one) => ({ ...one, powers: one.powers?.filter(({ id }) => isOffered(id)) }));
   return { ...view, servers };
 }
@@ -17,7 +17,7 @@ export function withNoOps(view: BoardView, term: number): BoardView {
 }
 
 /** The letters that follow an election, which the puzzles' model leaves out: everybody's refusals, or a leader's heartbeats. */
-export function afterElection(position: Position): readonly LetterView[] {
+export function lettersAfterElection(position: Position): readonly LetterView[] {
   const [senders, body] = isTied(position)
     ? ([GENERALS, { kind: 'request-reply', isRefusal: true }] as const)
     : ([leadersIn(position), { kind: 'append', step: 1, entries: [] }] as const);

@@ -9,7 +9,7 @@
   import { countInIndexes } from '../board/log-unit.ts';
   import RaftBoard from '../board/RaftBoard.svelte';
   import MoveLines from './MoveLines.svelte';
-  import { positionAfter } from './positions.ts';
+  import { labBoardAfter } from './positions.ts';
 
   /** Steps through a game from the lab's `check raft` command on the board. */
   let { trial }: { trial: Trial } = $props();
@@ -57,7 +57,7 @@
   <div class="story stack-3 one-column">
     <h1 class="heading-4 breaks full-row">{moral?.fault ?? error ?? m.raft_replay_passed()}</h1>
     <div class="stage stack-2" bind:this={stage}>
-      <div class="board"><RaftBoard view={positionAfter(trial, beat?.played ?? 0)} /></div>
+      <div class="board"><RaftBoard view={labBoardAfter(trial, beat?.played ?? 0)} /></div>
       <div class="spread">
         <button class="button" aria-disabled={at === 0} aria-keyshortcuts="ArrowLeft" onclick={() => go(-1)}>
           {m.raft_replay_back()}

@@ -10,7 +10,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { BoardView, EntryView, LetterBody, LetterView, ServerView } from '../board/view.ts';
 
 /** The position after this many exchanges. */
-export function positionAfter(trial: Trial, played: number): BoardView {
+export function labBoardAfter(trial: Trial, played: number): BoardView {
   const { servers, exchanges, messages, stalledAt, steps, fault, observations } = trial;
   const referee = new Referee(servers, trial.setup.elections);
   for (const exchange of exchanges.slice(0, played)) referee.judge(exchange);

@@ -4,8 +4,8 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Crest from '../board/Crest.svelte';
-  import { colourOf, placeName } from '../board/places.ts';
-  import { FIVE, holdersIn, logsUnder, MAJORITY, RIVAL, votersFor } from './completeness.ts';
+  import { termColour, placeName } from '../board/places.ts';
+  import { FIVE_GENERALS, entryHoldersIn, logsUnderLeader, MAJORITY, RIVAL, votersFor } from './completeness.ts';
 
   /**
    * Shows why every leader has a committed entry. The student seeks votes for a rival who lacks it, and is stopped by the
@@ -33,12 +33,12 @@
   const hasAskedMajority = $derived(asked.length >= MAJORITY);
   const isRepaired = $derived(appends > 1);
   const logs = $derived(
-    logsUnder(hasWon ? candidate : null).map((log, id) =>
-      id === RIVAL && !isRepaired ? (logsUnder(null)[id] ?? log) : log,
+    logsUnderLeader(hasWon ? candidate : null).map((log, id) =>
+      id === RIVAL && !isRepaired ? (logsUnderLeader(null)[id] ?? log) : log,
     ),
   );
   const news = $derived.by(() => {
-    const who = FIVE[candidate] ?? '';
+    const who = FIVE_GENERALS[candidate] ?? '';
     if (isRepaired) return m.raft_complete_inherited();
     if (hasWon) return appends === 0 ? m.raft_complete_wins({ who }) : m.raft_complete_unfit();
     if (hasAskedMajority) return isElecting ? m.raft_complete_loses({ who }) : m.raft_complete_overlap();
@@ -47,14 +47,14 @@
   });
   /** The answers to the latest letters. Once an append has been sent, the votes aren't shown. */
   const answers = $derived(
-    FIVE.map((_, id) => {
+    FIVE_GENERALS.map((_, id) => {
       if (appends > 0) return id === RIVAL ? isRepaired : undefined;
       return asked.includes(id) ? votes.includes(id) : undefined;
     }),
   );
 
   function tap(id: number): void {
-    if (isElecting) [candidate, asked, appends] = [id, [...FIVE.keys()], 0];
+    if (isElecting) [candidate, asked, appends] = [id, [...FIVE_GENERALS.keys()], 0];
     else if (!asked.includes(id)) asked = [...asked, id];
   }
 
@@ -70,13 +70,13 @@
   {#snippet picture()}
     <div class="ring" role="group" aria-label={m.raft_board_logs()}>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-        <polyline class="holders" points={pointsOf(holdersIn(logs))} />
+        <polyline class="holders" points={pointsOf(entryHoldersIn(logs))} />
         {#each answers as granted, id (id)}
           {#if granted !== undefined}<polyline class="request" class:granted points={pointsOf([candidate, id])} />{/if}
         {/each}
       </svg>
       {#each SPOTS as [x, y], id (id)}
-        {@const name = FIVE[id] ?? ''}
+        {@const name = FIVE_GENERALS[id] ?? ''}
         {@const isAsked = asked.includes(id)}
         {@const isCandidate = isAsked && id === candidate}
         <button
@@ -101,7 +101,7 @@
           </span>
           <span class="line">
             {#each logs[id] ?? [] as entry (entry.place)}
-              <span class="entry" style:background={colourOf(entry.term)}>
+              <span class="entry" style:background={termColour(entry.term)}>
                 {m.raft_board_term(entry)} <b>{placeName(entry)}</b>
               </span>
             {/each}

@@ -13,12 +13,12 @@ import { puzzleWordsIn, type Hint, type Kit } from '../../../learning/puzzles/ki
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { placeName } from '../board/places.ts';
-import { sceneFor } from '../board/scene.ts';
+import { raftScene } from '../board/scene.ts';
 import Completeness from './Completeness.svelte';
 import { faultyLine, planOf } from './plan.ts';
 import { predictionOf } from './prediction.ts';
-import { viewOf } from './view.ts';
-import { highlight, lastTurn, milestone, moveWords, pileWords, turnWords } from './words.ts';
+import { boardViewOf } from './view.ts';
+import { highlight, lastTurn, milestoneWords, moveWords, pileWords, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
 /** Three hints: where the armies should end up, the next intermediate goal, and the move itself. */
@@ -31,7 +31,7 @@ function hints(challenge: Challenge, position: Position, solution: readonly Move
       .slice(step - 1, step)
       .map((entry) => m.raft_hint_army({ who: NAMES[id], place: placeName(entry) })),
   );
-  const next = positions.flatMap((_, index) => milestone(challenge, positions.slice(0, index + 1)) ?? []);
+  const next = positions.flatMap((_, index) => milestoneWords(challenge, positions.slice(0, index + 1)) ?? []);
   return [
     {
       text: m.puzzle_hint_ending({ count: solution.length, ending: step === 0 ? m.raft_goal_stall() : listed(armies) }),
@@ -71,7 +71,7 @@ const kit: Kit<Types> = {
   model: puzzles,
   searchScript,
   sceneOf: (challenge, positions) =>
-    sceneFor({ ...viewOf(challenge, positions), limits: limitsOf(challenge, positions) }),
+    raftScene({ ...boardViewOf(challenge, positions), limits: limitsOf(challenge, positions) }),
   planOf,
   highlight,
   predictionOf,

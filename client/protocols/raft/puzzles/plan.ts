@@ -6,13 +6,13 @@ import { puzzles, CORE_PUZZLE_IDS } from '../../../../shared/protocols/raft/puzz
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { PlanSection } from '../../../ui/parts/plan-sections.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
-import type { Turn } from './words.ts';
+import type { PlayedTurn } from './words.ts';
 
 /** The lines that are the same in every plan. */
 const FIXED = { timeout: m.raft_rule_timeout, order: m.raft_rule_order, newer: m.raft_rule_newer };
 type LineId = keyof Plan | keyof typeof FIXED;
 
-export const SECTIONS: readonly (readonly [() => string, readonly LineId[]])[] = [
+export const PLAN_SECTIONS: readonly (readonly [() => string, readonly LineId[]])[] = [
   [m.raft_rules_elections, ['timeout', 'votes', 'whom', 'count', 'need']],
   [m.raft_rules_leader, ['order', 'quorum', 'commit']],
   [m.raft_rules_everyone, ['newer', 'stale', 'check', 'write', 'follow', 'clear', 'store']],
@@ -38,7 +38,8 @@ function rungOf({ puzzle }: Challenge): number {
 }
 
 /** Whether the student has been told that a letter can arrive twice. */
-export const knowsCopies = (challenge: Challenge): boolean => rungOf(challenge) >= CORE_PUZZLE_IDS.indexOf('late-copy');
+export const knowsOfDuplicates = (challenge: Challenge): boolean =>
+  rungOf(challenge) >= CORE_PUZZLE_IDS.indexOf('late-copy');
 
 function isMet(challenge: Challenge, line: LineId): boolean {
   if (line === 'store') return challenge.raids === true;
@@ -51,13 +52,13 @@ function textOf(challenge: Challenge, line: LineId): string {
   const { plan, repair } = challenge;
   if (line === 'timeout' || line === 'order' || line === 'newer') return FIXED[line]();
   if (repair !== undefined && line === faultyLine(challenge)) return messageFor(`raft_fix_${repair}`) ?? '';
-  if (line === 'write' && !knowsCopies(challenge)) return m.raft_rule_write();
+  if (line === 'write' && !knowsOfDuplicates(challenge)) return m.raft_rule_write();
   return messageFor(`raft_rule_${line}_${plan[line]}`) ?? '';
 }
 
 /** The lines that this puzzle or an earlier one has introduced. */
 export function planOf(challenge: Challenge): readonly PlanSection[] {
-  return SECTIONS.map(([name, ids]) => ({
+  return PLAN_SECTIONS.map(([name, ids]) => ({
     name: name(),
     term: '',
     lines: ids.filter((id) => isMet(challenge, id)).map((id) => ({ id, text: textOf(challenge, id), term: '' })),
@@ -65,6 +66,6 @@ export function planOf(challenge: Challenge): readonly PlanSection[] {
 }
 
 /** Whether the move would leave the generals just the same under another plan. */
-export function playsAlike({ challenge, before, after, move }: Turn, plan: Plan): boolean {
+export function hasSameEffectUnder({ challenge, before, after, move }: PlayedTurn, plan: Plan): boolean {
   return JSON.stringify(game.play({ ...challenge, plan }, before, move).generals) === JSON.stringify(after.generals);
 }

@@ -15,8 +15,16 @@ import { puzzles } from '../../../../shared/protocols/raft/puzzles.ts';
 import type { Prediction } from '../../../learning/puzzles/kit.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { listed, sentences } from '../../../ui/words/text.ts';
-import { faultyLine, playsAlike } from './plan.ts';
-import { erasedBy, factsOf, lastTurn, logBehind, outcomeFor, placesIn, type Turn } from './words.ts';
+import { faultyLine, hasSameEffectUnder } from './plan.ts';
+import {
+  entriesErasedBy,
+  letterTextParams,
+  lastTurn,
+  letterSourceLog,
+  moveEffectWords,
+  placesIn,
+  type PlayedTurn,
+} from './words.ts';
 
 const namesOf = (ids: readonly Id[]): string =>
   ids.length === 0 ? m.raft_predict_nobody() : listed(ids.map((id) => NAMES[id]));
@@ -34,16 +42,16 @@ function amongLogs(answer: Log, others: readonly Log[]): Pick<Prediction, 'optio
   return { options: [...new Set(logs.map(wordsOf))], answer: wordsOf(answer) };
 }
 
-function afterMove({ before, move }: Turn, question: string): string {
+function afterMove({ before, move }: PlayedTurn, question: string): string {
   const event =
     'at' in move
       ? m.raft_predict_power({ kind: move.kind, who: NAMES[move.at] })
-      : m.raft_predict_letter(factsOf(before, move));
+      : m.raft_predict_letter(letterTextParams(before, move));
   return sentences([event, question]);
 }
 
 /** The generals who would refuse this letter if it were addressed to them. */
-function refusersOf({ challenge, before }: Turn, letter: Delivery): readonly Id[] {
+function refusersOf({ challenge, before }: PlayedTurn, letter: Delivery): readonly Id[] {
   return GENERALS.filter(
     (to) => to !== letter.from && game.play(challenge, before, { ...letter, to }).refusal !== null,
   );
@@ -52,29 +60,29 @@ function refusersOf({ challenge, before }: Turn, letter: Delivery): readonly Id[
 /** Outlines the letter on its way to both others. */
 const toBoth = (letter: Delivery): string => [letter, toOtherAddressee(letter)].map(moveId).join(' ');
 
-function whoLeads(turn: Turn, { from, to }: Delivery): Prediction {
+function whoLeads(turn: PlayedTurn, { from, to }: Delivery): Prediction {
   const ids = GENERALS.filter((id) => turn.after.generals[id].role === 'leader');
   return {
     ...tapped(ids),
     question: afterMove(turn, m.raft_predict_leaders()),
     outcome: sentences([
-      outcomeFor(turn, faultyLine(turn.challenge) === 'count' ? from : to),
+      moveEffectWords(turn, faultyLine(turn.challenge) === 'count' ? from : to),
       m.raft_predicted_leaders({ names: namesOf(ids), count: ids.length }),
     ]),
   };
 }
 
-function whoRefuses(turn: Turn, letter: Delivery): Prediction {
+function whoRefuses(turn: PlayedTurn, letter: Delivery): Prediction {
   const ids = refusersOf(turn, letter);
   return {
     ...tapped(ids),
     move: toBoth(letter),
-    question: m.raft_predict_refusers(factsOf(turn.before, letter)),
+    question: m.raft_predict_refusers(letterTextParams(turn.before, letter)),
     outcome: m.raft_predicted_refusers({ names: namesOf(ids), term: letter.term }),
   };
 }
 
-function whoCouldWin({ challenge: { plan }, before: { generals } }: Turn, letter: Delivery): Prediction {
+function whoCouldWin({ challenge: { plan }, before: { generals } }: PlayedTurn, letter: Delivery): Prediction {
   const { from } = letter;
   const backersOf = (id: Id): readonly Id[] =>
     GENERALS.filter((voter) => voter !== id && isEligible(plan.whom, voteRequestOf(generals[id]), generals[voter]));
@@ -92,73 +100,73 @@ function whoCouldWin({ challenge: { plan }, before: { generals } }: Turn, letter
   };
 }
 
-function howManyVotes(turn: Turn, letter: Delivery): Prediction {
+function howManyVotes(turn: PlayedTurn, letter: Delivery): Prediction {
   const [who, count] = [NAMES[letter.from], GENERALS.length - refusersOf(turn, letter).length];
   return {
     move: toBoth(letter),
     question: m.raft_predict_votes({ who }),
     options: GENERALS.map((id) => String(id + 1)),
     answer: String(count),
-    outcome: sentences([m.raft_predicted_votes({ count }), outcomeFor(turn, letter.to)]),
+    outcome: sentences([m.raft_predicted_votes({ count }), moveEffectWords(turn, letter.to)]),
   };
 }
 
-function whichLog(turn: Turn, letter: Delivery): Prediction {
+function whichLog(turn: PlayedTurn, letter: Delivery): Prediction {
   const { to, step } = letter;
-  const [{ log }, sent] = [turn.before.generals[to], logBehind(turn.before, letter).slice(0, step)];
+  const [{ log }, sent] = [turn.before.generals[to], letterSourceLog(turn.before, letter).slice(0, step)];
   return {
     ...amongLogs(turn.after.generals[to].log, [log, [...log.slice(0, step - 1), ...sent.slice(-1)], sent]),
     question: afterMove(turn, m.raft_predict_log({ who: NAMES[to] })),
-    outcome: outcomeFor(turn, to),
+    outcome: moveEffectWords(turn, to),
   };
 }
 
-function whatIsLost(turn: Turn, { to, step }: Delivery): Prediction {
-  const [{ log }, erased] = [turn.before.generals[to], erasedBy(turn, to)];
+function whatIsLost(turn: PlayedTurn, { to, step }: Delivery): Prediction {
+  const [{ log }, erased] = [turn.before.generals[to], entriesErasedBy(turn, to)];
   return {
     ...amongLogs(erased, [[], log.slice(step), log.slice(step - 1)]),
     question: afterMove(turn, m.raft_predict_loss({ who: NAMES[to] })),
-    outcome: sentences([outcomeFor(turn, to), erased.length === 0 ? m.raft_predicted_no_loss() : '']),
+    outcome: sentences([moveEffectWords(turn, to), erased.length === 0 ? m.raft_predicted_no_loss() : '']),
   };
 }
 
-const marches = ({ before, after }: Turn, id: Id): boolean =>
+const marches = ({ before, after }: PlayedTurn, id: Id): boolean =>
   after.generals[id].route.length > before.generals[id].route.length;
 
-function howFar(turn: Turn, id: Id): Prediction {
+function howFar(turn: PlayedTurn, id: Id): Prediction {
   const [waits, goes] = [m.raft_predict_waits(), m.raft_predict_goes()];
   return {
     question: afterMove(turn, m.raft_predict_order({ who: NAMES[id] })),
     options: [m.raft_predict_nothing(), waits, goes],
     answer: marches(turn, id) ? goes : waits,
-    outcome: outcomeFor(turn, id),
+    outcome: moveEffectWords(turn, id),
   };
 }
 
-function whetherMarches(turn: Turn, id: Id): Prediction {
+function whetherMarches(turn: PlayedTurn, id: Id): Prediction {
   const [yes, no] = [m.raft_predict_yes(), m.raft_predict_no()];
   return {
     question: afterMove(turn, m.raft_predict_march({ who: NAMES[id] })),
     options: [yes, no],
     answer: marches(turn, id) ? yes : no,
-    outcome: outcomeFor(turn, id),
+    outcome: moveEffectWords(turn, id),
   };
 }
 
-function whatIsForgotten(turn: Turn, id: Id): Prediction {
+function whatIsForgotten(turn: PlayedTurn, id: Id): Prediction {
   const [nothing, vote, entries] = [m.raft_predict_nothing(), m.raft_predict_its_vote(), m.raft_predict_its_entries()];
   const keepsVote = turn.before.generals[id].votedFor === turn.after.generals[id].votedFor;
-  const answer = !keepsVote ? vote : erasedBy(turn, id).length > 0 ? entries : nothing;
+  const answer = !keepsVote ? vote : entriesErasedBy(turn, id).length > 0 ? entries : nothing;
   return {
     question: afterMove(turn, m.raft_predict_loss({ who: NAMES[id] })),
     options: [vote, entries, nothing],
     answer,
-    outcome: answer === nothing ? m.raft_predicted_no_loss() : outcomeFor(turn, id),
+    outcome: answer === nothing ? m.raft_predicted_no_loss() : moveEffectWords(turn, id),
   };
 }
 
 /** Null if the faulty line doesn't affect this kind of move. */
-function questionOn(turn: Turn): Prediction | null {
+function questionOn(turn: PlayedTurn): Prediction | null {
   const { challenge, move } = turn;
   const line = faultyLine(challenge);
   if ('at' in move) {
@@ -185,7 +193,7 @@ export function predictionOf(
 ): Prediction | null {
   const turn = lastTurn(challenge, positions);
   if (turn === null || challenge.puzzle === undefined) return null;
-  if (!isTurningPoint && playsAlike(turn, puzzles.repaired(challenge, challenge.puzzle).plan)) return null;
+  if (!isTurningPoint && hasSameEffectUnder(turn, puzzles.repaired(challenge, challenge.puzzle).plan)) return null;
   const question = questionOn(turn);
   return question && { move: moveId(turn.move), ...question };
 }

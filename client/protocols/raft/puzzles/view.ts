@@ -11,7 +11,7 @@ import {
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { capitalised } from '../../../ui/words/text.ts';
 import type { BoardView, LetterBody, LetterView, ServerView } from '../board/view.ts';
-import { knowsCopies } from './plan.ts';
+import { knowsOfDuplicates } from './plan.ts';
 import { isRefusalMissed, moveWords } from './words.ts';
 
 /** A letter shows a field only if the plan has the rule that reads it. */
@@ -69,7 +69,7 @@ function lastIn({ last, refusal, alsoRefused }: Position): BoardView['last'] {
   return { at: last.to, answer: refusal === null ? 'accepted' : 'refused', alsoRefused };
 }
 
-export function viewOf(challenge: Challenge, positions: readonly Position[]): BoardView {
+export function boardViewOf(challenge: Challenge, positions: readonly Position[]): BoardView {
   const position = positions.at(-1) ?? game.opening(challenge);
   const moves = game.legalMoves(challenge, position);
   const servers = GENERALS.map((id): ServerView => {
@@ -94,7 +94,7 @@ export function viewOf(challenge: Challenge, positions: readonly Position[]): Bo
   return {
     servers,
     letters: [...letters, ...refusalsIn(position)],
-    hidesCopies: !knowsCopies(challenge),
+    hidesCopies: !knowsOfDuplicates(challenge),
     hasMap: true,
     turn: positions.length - 1,
     last: lastIn(position),

@@ -18,7 +18,7 @@ import { placeName } from '../board/places.ts';
 export const placesIn = (log: Log): string => listed(log.map(placeName));
 
 /** The log that a leader's letter was copied from. */
-export const logBehind = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
+export const letterSourceLog = ({ generals }: Position, { kind, from, term }: Delivery): Log =>
   kind === 'request' ? [] : findByTerm(generals[from].reigns, term).log;
 
 type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
@@ -27,9 +27,9 @@ type Facts = Pick<Delivery, 'kind' | 'term' | 'step'> &
     readonly entry: number;
   };
 
-export function factsOf(position: Position, letter: Delivery): Facts {
+export function letterTextParams(position: Position, letter: Delivery): Facts {
   const { from, to, step } = letter;
-  const log = logBehind(position, letter);
+  const log = letterSourceLog(position, letter);
   return {
     ...letter,
     from: NAMES[from],
@@ -43,37 +43,37 @@ export function factsOf(position: Position, letter: Delivery): Facts {
 export function moveWords(position: Position, move: Move): string {
   return 'at' in move
     ? m.raft_move_power({ kind: move.kind, who: NAMES[move.at] })
-    : m.raft_move_letter(factsOf(position, move));
+    : m.raft_move_letter(letterTextParams(position, move));
 }
 
-export interface Turn {
+export interface PlayedTurn {
   readonly challenge: Challenge;
   readonly before: Position;
   readonly after: Position;
   readonly move: Move;
 }
 
-export function lastTurn(challenge: Challenge, positions: readonly Position[]): Turn | null {
+export function lastTurn(challenge: Challenge, positions: readonly Position[]): PlayedTurn | null {
   const [before, after] = positions.slice(-2);
   return before === undefined || !after?.last ? null : { challenge, before, after, move: after.last };
 }
 
-export function erasedBy({ before, after }: Turn, id: Id): Log {
+export function entriesErasedBy({ before, after }: PlayedTurn, id: Id): Log {
   return before.generals[id].log.filter(({ place }, index) => after.generals[id].log[index]?.place !== place);
 }
 
 /** A check compares terms at one step, so a general can take a letter although its log isn't the sender's. */
-function unnoticed({ before, after, move }: Turn): string {
+function unnoticed({ before, after, move }: PlayedTurn): string {
   if ('at' in move || after.refusal !== null) return '';
-  const [sent, { log }] = [logBehind(before, move).slice(0, move.step), after.generals[move.to]];
+  const [sent, { log }] = [letterSourceLog(before, move).slice(0, move.step), after.generals[move.to]];
   const entry = sent.findLast(({ step, place }) => step <= log.length && log[step - 1]?.place !== place);
   if (entry === undefined) return '';
-  const facts = { ...factsOf(before, move), checked: entry.step };
+  const facts = { ...letterTextParams(before, move), checked: entry.step };
   return termAt(log, entry.step) === entry.term ? m.raft_turn_same_term(facts) : m.raft_turn_unchecked(facts);
 }
 
 /** A leader counts the copies of one entry, and any uncommitted entries before it commit along with that one. */
-function commitWords({ challenge: { plan }, before, after }: Turn, id: Id): string {
+function commitWords({ challenge: { plan }, before, after }: PlayedTurn, id: Id): string {
   const leader = after.generals[id];
   const entries = leader.route.slice(before.generals[id].route.length);
   const [counted, earlier] = [entries.slice(-1), entries.slice(0, -1)];
@@ -86,10 +86,10 @@ function commitWords({ challenge: { plan }, before, after }: Turn, id: Id): stri
 }
 
 /** Describes what a general has lost or achieved in this turn. */
-function changesTo(turn: Turn, id: Id): readonly string[] {
+function changesTo(turn: PlayedTurn, id: Id): readonly string[] {
   const { challenge, before, after, move } = turn;
   const [was, now, who] = [before.generals[id], after.generals[id], NAMES[id]];
-  const erased = erasedBy(turn, id);
+  const erased = entriesErasedBy(turn, id);
   const committed = after.generals.flatMap(({ route }) => route.map(({ place }) => place));
   const isHarmless =
     move.kind === 'append' && erased.every(({ term, place }) => term < move.term && !committed.includes(place));
@@ -113,7 +113,7 @@ function changesTo(turn: Turn, id: Id): readonly string[] {
 }
 
 /** Why a leader hasn't committed a step. */
-function waitWords({ challenge: { plan }, after }: Turn, id: Id, step: number): string {
+function waitWords({ challenge: { plan }, after }: PlayedTurn, id: Id, step: number): string {
   const [leader, who] = [after.generals[id], NAMES[id]];
   if (leader.route.length >= step) return '';
   const count = Number(plan.quorum) - holdersOf(leader, step);
@@ -124,8 +124,8 @@ function waitWords({ challenge: { plan }, after }: Turn, id: Id, step: number): 
   return plan.commit === 'or-all' ? m.raft_turn_needs_all(facts) : m.raft_turn_old_entry(facts);
 }
 
-function voteWords({ challenge: { plan }, before, after }: Turn, letter: Delivery): string {
-  const facts = factsOf(before, letter);
+function voteWords({ challenge: { plan }, before, after }: PlayedTurn, letter: Delivery): string {
+  const facts = letterTextParams(before, letter);
   const { votedFor, term, role, log, route } = before.generals[letter.to];
   const rival = term === letter.term && votedFor !== null && votedFor !== letter.from ? NAMES[votedFor] : null;
   if (after.refusal === 'voted') {
@@ -152,9 +152,9 @@ function voteWords({ challenge: { plan }, before, after }: Turn, letter: Deliver
 }
 
 /** Why a letter from an earlier term is refused. Every plan refuses such a vote request for its term alone. */
-function staleWords({ challenge: { plan }, before }: Turn, letter: Delivery): string {
+function staleWords({ challenge: { plan }, before }: PlayedTurn, letter: Delivery): string {
   const { term: own, log } = before.generals[letter.to];
-  const facts = { ...factsOf(before, letter), own, ownTerm: lastTermOf(log) };
+  const facts = { ...letterTextParams(before, letter), own, ownTerm: lastTermOf(log) };
   if (letter.kind === 'request' || plan.stale === 'refuse') return m.raft_turn_stale(facts);
   return plan.stale === 'by-log' ? m.raft_turn_stale_by_log(facts) : m.raft_turn_stale_to_leader(facts);
 }
@@ -164,19 +164,19 @@ export function isRefusalMissed({ generals }: Position, { from, to }: Delivery):
   return generals[from].role !== 'follower' && generals[from].term < generals[to].term;
 }
 
-function alsoRefusedWords({ after: { alsoRefused } }: Turn): string {
+function alsoRefusedWords({ after: { alsoRefused } }: PlayedTurn): string {
   return alsoRefused === undefined ? '' : m.raft_turn_also_refuses({ who: NAMES[alsoRefused] });
 }
 
 /** What the receiver does with a letter. */
-function answerWords(turn: Turn, letter: Delivery): string {
+function answerWords(turn: PlayedTurn, letter: Delivery): string {
   const { before, after } = turn;
-  const facts = factsOf(before, letter);
+  const facts = letterTextParams(before, letter);
   const { log, route } = before.generals[letter.to];
   if (after.refusal === 'stale')
     return sentences([staleWords(turn, letter), isRefusalMissed(after, letter) ? m.raft_turn_captured(facts) : '']);
   if (letter.kind === 'request') return voteWords(turn, letter);
-  const sent = logBehind(before, letter);
+  const sent = letterSourceLog(before, letter);
   const checked = letter.kind === 'march' ? letter.step : letter.step - 1;
   const check = { ...facts, checked, held: termAt(log, checked), stated: termAt(sent, checked) };
   if (after.refusal !== null) {
@@ -201,9 +201,9 @@ function answerWords(turn: Turn, letter: Delivery): string {
 }
 
 /** What the letter's term does to its receiver. */
-function termWords({ before, after }: Turn, letter: Delivery): string {
+function termWords({ before, after }: PlayedTurn, letter: Delivery): string {
   const [was, now] = [before.generals[letter.to], after.generals[letter.to]];
-  const facts = { ...factsOf(before, letter), own: was.term, role: was.role };
+  const facts = { ...letterTextParams(before, letter), own: was.term, role: was.role };
   // The board shows a follower's new term, which is news only if it refuses the letter.
   if (now.term > was.term) return was.role === 'follower' && after.refusal === null ? '' : m.raft_turn_adopts(facts);
   if (letter.term < was.term && after.refusal === null) return m.raft_turn_obeys(facts);
@@ -211,7 +211,7 @@ function termWords({ before, after }: Turn, letter: Delivery): string {
 }
 
 /** Explains why the reply to a letter didn't help the letter's sender. */
-function replyWords(turn: Turn, { kind, from, term, step }: Delivery): string {
+function replyWords(turn: PlayedTurn, { kind, from, term, step }: Delivery): string {
   const [was, now, who] = [turn.before.generals[from], turn.after.generals[from], NAMES[from]];
   if (turn.after.refusal !== null || kind === 'march') return '';
   if (kind === 'append')
@@ -228,7 +228,7 @@ function replyWords(turn: Turn, { kind, from, term, step }: Delivery): string {
   return now.role === 'candidate' ? m.raft_turn_needs_votes({ who }) : '';
 }
 
-function powerWords({ after }: Turn, { kind, at }: Exclude<Move, Delivery>): string {
+function powerWords({ after }: PlayedTurn, { kind, at }: Exclude<Move, Delivery>): string {
   const [{ term, log }, who] = [after.generals[at], NAMES[at]];
   if (kind === 'order') return m.raft_turn_order({ who, place: placesIn(log.slice(-1)), step: log.length });
   return kind === 'timeout' ? m.raft_turn_timeout({ who, term }) : m.raft_turn_raid({ who });
@@ -275,7 +275,7 @@ export function pileWords(challenge: Challenge, position: Position): string | nu
 }
 
 /** Describes an election, a march or a loss, if the last move caused one. */
-export function milestone(challenge: Challenge, positions: readonly Position[]): string | null {
+export function milestoneWords(challenge: Challenge, positions: readonly Position[]): string | null {
   const turn = lastTurn(challenge, positions);
   if (turn === null) return null;
   const { move } = turn;
@@ -285,16 +285,16 @@ export function milestone(challenge: Challenge, positions: readonly Position[]):
 /** The gist of the last move, unless it is routine. */
 export function highlight(challenge: Challenge, positions: readonly Position[]): string | null {
   const turn = lastTurn(challenge, positions);
-  if (turn === null || 'at' in turn.move) return milestone(challenge, positions);
+  if (turn === null || 'at' in turn.move) return milestoneWords(challenge, positions);
   const gist =
     turn.after.refusal === null
-      ? [unnoticed(turn), milestone(challenge, positions) ?? replyWords(turn, turn.move)]
+      ? [unnoticed(turn), milestoneWords(challenge, positions) ?? replyWords(turn, turn.move)]
       : [answerWords(turn, turn.move)];
   return sentences([...gist, alsoRefusedWords(turn)]) || null;
 }
 
 /** What the last move did for one general, which answers a prediction about that general. */
-export function outcomeFor(turn: Turn, id: Id): string {
+export function moveEffectWords(turn: PlayedTurn, id: Id): string {
   const { challenge, before, move, after } = turn;
   const [changes, whole] = [sentences(changesTo(turn, id)), turnWords(challenge, [before, after])];
   if ('at' in move) return changes || whole;

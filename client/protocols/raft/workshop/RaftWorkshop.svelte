@@ -3,13 +3,13 @@
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Workshop from '../../../learning/workshop/Workshop.svelte';
-  import { kit, task } from './kit.ts';
+  import { raftWorkshopKit, raftWorkshopTask } from './kit.ts';
 
   let { id, homework }: WorkshopProps = $props();
 </script>
 
 <div>
-  <Workshop {kit} {task} {id} {homework}>
+  <Workshop kit={raftWorkshopKit} task={raftWorkshopTask} {id} {homework}>
     {#snippet lead()}<a class="button primary main-button" href={withBase('/lab/raft')}>
         {m.raft_workshop_lab()}
       </a>{/snippet}

@@ -9,7 +9,7 @@ import { withGap, type PlanLine, type PlanSection } from '../../../ui/parts/plan
 import { messageFor } from '../../../ui/words/by-id.ts';
 import type { Task, WorkshopKit } from '../../../learning/workshop/kit.ts';
 import board from '../puzzles/kit.ts';
-import { SECTIONS } from '../puzzles/plan.ts';
+import { PLAN_SECTIONS } from '../puzzles/plan.ts';
 
 /** A design's lines don't repeat the puzzles' sentences, so that only their meaning tells the choices apart. */
 function wordsOf(line: string, choice: string | undefined): ReturnType<typeof withGap> {
@@ -26,7 +26,7 @@ function notes({ votes, store, commit }: AnyDesign): readonly string[] {
   ];
 }
 
-export const task: Task = {
+export const raftWorkshopTask: Task = {
   ...WORKSHOP_DEMANDS['raft-workshop'],
   // These lines are prefilled, because their puzzles come after the workshop.
   given: ['follow', 'store'],
@@ -51,10 +51,10 @@ function planOf(challenge: Challenge): readonly PlanSection[] {
   return board.planOf(challenge).map((section) => ({ ...section, lines: section.lines.map(reworded) }));
 }
 
-export const kit: WorkshopKit<Types, Design> = {
+export const raftWorkshopKit: WorkshopKit<Types, Design> = {
   ...workshop,
   board: { ...board, planOf },
-  lineIds: Object.fromEntries(SECTIONS.flatMap(([, ids]) => ids.map((id) => [id, id]))),
+  lineIds: Object.fromEntries(PLAN_SECTIONS.flatMap(([, ids]) => ids.map((id) => [id, id]))),
   reasonOf: (line, choice) => messageFor(`raft_flaw_${line}_${choice}`),
   words: {
     searched: () => m.raft_workshop_searched(ATTACK_LIMITS),

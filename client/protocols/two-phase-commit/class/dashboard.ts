@@ -2,10 +2,10 @@ import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import type { DashboardPart } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { listed } from '../../../ui/words/text.ts';
-import { newReader, type Reading, type Todo } from './room-reader.ts';
+import { newTwoPhaseReader, type TwoPhaseReading, type PendingAction } from './room-reader.ts';
 import { cast } from '../cast.ts';
 
-const OUTCOMES: Readonly<Record<Reading['result'], () => string>> = {
+const OUTCOMES: Readonly<Record<TwoPhaseReading['result'], () => string>> = {
   broken: m.tpc_board_broken,
   committed: m.tpc_board_committed,
   aborted: m.tpc_board_aborted,
@@ -13,7 +13,7 @@ const OUTCOMES: Readonly<Record<Reading['result'], () => string>> = {
   undecided: m.board_undecided,
 };
 
-const UNDONE: Readonly<Record<Todo, readonly [() => string, () => string]>> = {
+const UNDONE: Readonly<Record<PendingAction, readonly [() => string, () => string]>> = {
   letter: [m.people_short_letter, m.people_stuck_letter],
   question: [m.people_short_question, m.people_stuck_question],
   first: [m.people_short_first, m.people_stuck_first],
@@ -23,10 +23,10 @@ const UNDONE: Readonly<Record<Todo, readonly [() => string, () => string]>> = {
   ask: [m.tpc_people_short_ask, m.tpc_people_stuck_ask],
 };
 
-const dashboard: DashboardPart<Reading> = {
+const dashboard: DashboardPart<TwoPhaseReading> = {
   outcomes: OUTCOMES,
   rooms: {
-    newReader,
+    newReader: newTwoPhaseReader,
     outcomeWords: ({ result, inDoubt }) =>
       result === 'undecided' && inDoubt.length > 0
         ? m.tpc_board_in_doubt({ count: inDoubt.length })
@@ -49,7 +49,7 @@ const dashboard: DashboardPart<Reading> = {
 
 export default dashboard;
 
-function lineWords({ result, inDoubt, down, votes }: Reading, armies: number): string {
+function lineWords({ result, inDoubt, down, votes }: TwoPhaseReading, armies: number): string {
   const who = (seats: readonly Seat[]) => ({ who: listed(seats.map(cast.label)) });
   const facts = [
     ...(down.length === 0 ? [] : [m.tpc_board_line_down(who(down))]),

@@ -20,7 +20,7 @@ import type { GameReader, GameStatus, SeatTask } from '../../../class/model/prot
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { stateWords } from '../words.ts';
 
-export interface Reading extends GameStatus {
+export interface TwoPhaseReading extends GameStatus {
   readonly result: Outcome;
   readonly inDoubt: readonly Seat[];
   readonly down: readonly Seat[];
@@ -28,7 +28,7 @@ export interface Reading extends GameStatus {
   readonly votes: number | null;
 }
 
-export type Todo = 'letter' | 'question' | 'first' | 'decide' | 'tell' | 'ask' | 'write';
+export type PendingAction = 'letter' | 'question' | 'first' | 'decide' | 'tell' | 'ask' | 'write';
 
 const KINDS = {
   broken: 'broken',
@@ -38,7 +38,7 @@ const KINDS = {
   undecided: 'undecided',
 } as const;
 
-export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): GameReader {
+export function newTwoPhaseReader(game: WatchedGame, { scene }: Partial<RoomSettings>): GameReader {
   const referee = game.referee as Referee;
   const { armies, letters, down } = referee.messages;
   // Readiness changes a general's reply, but not whether one is due.
@@ -72,7 +72,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const doubt = seatsInDoubt(referee).some((one) => one === seat) ? [m.tpc_in_doubt()] : [];
       return { lines: state === undefined ? [] : [stateWords(state), ...doubt] };
     },
-    read(): Reading {
+    read(): TwoPhaseReading {
       const result = outcomeOf(referee);
       const voters = [...referee.seats.values()].filter(
         ({ seat, duty }) => seat !== OFFICER && (duty.promised || duty.decision !== null),
@@ -91,7 +91,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
 
 /** `isDirected`: a scene says whose turn it is. */
 function taskOf(view: PlayerView, isDirected: boolean, lastAct: number, now: number): SeatTask | null {
-  const task = (todo: Todo, since: number): SeatTask => ({ seat: view.seat, todo, since, begins: false });
+  const task = (todo: PendingAction, since: number): SeatTask => ({ seat: view.seat, todo, since, begins: false });
   const [letter] = unansweredLetters(view);
   if (letter !== undefined) return task('letter', view.received.get(letter.id)?.firstAt ?? view.at);
   if (view.cue?.task === 'ask') return task('question', view.at);
@@ -101,7 +101,7 @@ function taskOf(view: PlayerView, isDirected: boolean, lastAct: number, now: num
 }
 
 /** Null for sending a decision again, which nobody is waiting for. */
-function todoFor({ seat, sent, sentBeforeRaid }: PlayerView, move: PlayerCommand): Todo | null {
+function todoFor({ seat, sent, sentBeforeRaid }: PlayerView, move: PlayerCommand): PendingAction | null {
   if (move.type !== 'send') return seat === OFFICER ? 'decide' : 'write';
   if (move.kind === 'ask') return 'ask';
   if (move.kind === 'prepare') return sent.length === 0 ? 'first' : 'decide';

@@ -26,8 +26,16 @@
   import Row from '../../../game/seat/Row.svelte';
   import { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
   import HowToPlay from '../HowToPlay.svelte';
-  import words, { glossWords, kindWords, meansWords, stateWords } from '../words.ts';
-  import { addressable, adviceFor, isDue, stampsOf, stampsOfStep, taskOf, usualAddressees } from './turn.ts';
+  import words, { kindHintWords, kindWords, meansWords, stateWords } from '../words.ts';
+  import {
+    otherSeats,
+    adviceFor,
+    needsResponse,
+    deskChoices,
+    stampsOfStep,
+    deskTaskOf,
+    usualAddressees,
+  } from './turn.ts';
   import { answerPrompt, entryWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
   import { useSentHint } from '../../../ui/parts/sent-hint.ts';
@@ -51,9 +59,9 @@
     drafts,
     view: () => play.view,
     past: () => desk.past,
-    isDue: (one) => isDue(play.view, one),
+    isDue: (one) => needsResponse(play.view, one),
     displaces: ({ kind }): boolean =>
-      REPLIES[kind].length > 0 && (mayFinish || stampsOf(play.view, null, task, directed).kinds.length > 0),
+      REPLIES[kind].length > 0 && (mayFinish || deskChoices(play.view, null, task, directed).kinds.length > 0),
   });
   const submission = new MoveSubmitter({
     props: () => desk,
@@ -75,8 +83,8 @@
   const replies = $derived(letter === null ? [] : REPLIES[letter.kind]);
   /** True if a scene dictates whose turn it is. */
   const directed = $derived(Boolean(desk.lesson) && play.view.cue?.task !== 'play');
-  const task = $derived(taskOf(play.view, directed));
-  const allStamps = $derived(stampsOf(play.view, letter, task, directed));
+  const task = $derived(deskTaskOf(play.view, directed));
+  const allStamps = $derived(deskChoices(play.view, letter, task, directed));
   const stamps = $derived(directed ? stampsOfStep(play.view, letter, task, allStamps) : allStamps);
   const mayFinish = $derived(Boolean(desk.ondawn) && !directed && task === null && play.view.sent.length > 0);
   const situation = $derived([letter?.id, task, play.view.notebook.state, allStamps.states, allStamps.kinds].join(' '));
@@ -107,7 +115,7 @@
   const far = $derived.by(() => {
     const letters = [...play.view.sent, ...[...play.view.received.values()].map((one) => one.letter)];
     const hasNeighbours = letters.some(({ from, to }) => isAcceptor(from) && isAcceptor(to));
-    return addressable(play.view).filter((other) => !isGeneral || hasNeighbours || !isAcceptor(other));
+    return otherSeats(play.view).filter((other) => !isGeneral || hasNeighbours || !isAcceptor(other));
   });
 
   function pins(from: Seat): readonly PinnedCard[] {
@@ -225,7 +233,7 @@
           {#each directed ? replies : [...replies, null] as kind (kind)}
             <Stamp
               title={kind === null ? m.stamp_silence() : kindWords(kind)}
-              detail={kind === null ? '' : glossWords(kind)}
+              detail={kind === null ? '' : kindHintWords(kind)}
               hinted={shown?.type === 'answer' && (shown.reply?.kind ?? null) === kind}
               onpress={() => answer(letter, kind)}
             />

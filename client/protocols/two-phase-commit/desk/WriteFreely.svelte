@@ -18,7 +18,7 @@
   import type { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
   import Ticks from '../../../game/seat/Ticks.svelte';
   import { kindWords, stateWords } from '../words.ts';
-  import { addressable } from './turn.ts';
+  import { otherSeats } from './turn.ts';
 
   /** Any move that the protocol can express: any entry, any reply, and a letter to any of the seats. */
   let {
@@ -46,7 +46,7 @@
     untrack((): Form => ({
       kind: 'write',
       state: play.view.notebook.state,
-      to: [...addressable(play.view)],
+      to: [...otherSeats(play.view)],
       re: letters.at(-1)?.id ?? '',
       reply: null,
     })),
@@ -90,6 +90,6 @@
       </select>
     </label>
   {:else}
-    <Ticks legend={m.free_to()} options={addressable(play.view)} name={cast.label} bind:ticked={form.to} />
+    <Ticks legend={m.free_to()} options={otherSeats(play.view)} name={cast.label} bind:ticked={form.to} />
   {/if}
 </FreeForm>

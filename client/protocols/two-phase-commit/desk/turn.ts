@@ -19,19 +19,19 @@ import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/v
 export type Task = Exclude<Cue['task'], 'ask' | 'play'>;
 
 /** Whether a letter calls for an answer, or for an entry in the notebook. */
-export function isDue({ duty }: PlayerView, { kind }: Letter): boolean {
+export function needsResponse({ duty }: PlayerView, { kind }: Letter): boolean {
   return kind === 'prepare' || kind === 'ask' || (isDecision(kind) && duty.decision === null);
 }
 
 /** The move that the player can't put off. Null while they may wait. `directed`: a scene says whose turn it is. */
-export function taskOf(view: PlayerView, directed: boolean): Task | null {
+export function deskTaskOf(view: PlayerView, directed: boolean): Task | null {
   const cued = (view.cue as Cue | null)?.task;
   if (cued !== undefined && cued !== 'ask' && cued !== 'play') return cued;
   if (directed || isAcceptor(view.seat)) return null;
   if (view.duty.decision !== null) return untold(view).length > 0 ? 'tell' : null;
   if (view.sent.length === 0) return 'prepare';
   const lostVotes = view.sentBeforeRaid === view.sent.length;
-  return lostVotes || silent(view).length === 0 || voters(view, 'no').length > 0 ? 'decide' : null;
+  return lostVotes || generalsYetToVote(view).length === 0 || voters(view, 'no').length > 0 ? 'decide' : null;
 }
 
 /** The generals from whom the officer holds this vote. */
@@ -42,7 +42,7 @@ function voters({ received }: PlayerView, kind: 'yes' | 'no'): readonly Seat[] {
 }
 
 /** The generals from whom the officer holds no vote. */
-export function silent(view: PlayerView): readonly Seat[] {
+export function generalsYetToVote(view: PlayerView): readonly Seat[] {
   const voted = [...voters(view, 'yes'), ...voters(view, 'no')];
   return acceptorsOf(view.header.armies).filter((general) => !voted.includes(general));
 }
@@ -54,14 +54,14 @@ function untold(view: PlayerView): readonly Seat[] {
   return acceptorsOf(view.header.armies).filter((general) => !settled.includes(general));
 }
 
-export function addressable({ header, seat }: PlayerView): readonly Seat[] {
+export function otherSeats({ header, seat }: PlayerView): readonly Seat[] {
   return outline.seats(header.armies).filter((other) => other !== seat);
 }
 
 /** The recipients of a stamped letter. A repeated prepare goes to those who haven't voted. */
 export function usualAddressees(view: PlayerView, kind: SentKind): readonly Seat[] {
-  const unheard = kind === 'prepare' ? silent(view) : [];
-  return unheard.length > 0 ? unheard : addressable(view);
+  const unheard = kind === 'prepare' ? generalsYetToVote(view) : [];
+  return unheard.length > 0 ? unheard : otherSeats(view);
 }
 
 interface Stamps {
@@ -71,7 +71,7 @@ interface Stamps {
 }
 
 /** The moves that a player would weigh at this point, right or wrong. `letter` is the one on the desk. */
-export function stampsOf(view: PlayerView, letter: Letter | null, task: Task | null, directed: boolean): Stamps {
+export function deskChoices(view: PlayerView, letter: Letter | null, task: Task | null, directed: boolean): Stamps {
   const { seat, duty, sent, down } = view;
   const states = writableStates(seat).filter((state) => state !== 'working');
   if (letter !== null) return { states, kinds: [] };

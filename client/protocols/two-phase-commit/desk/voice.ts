@@ -7,7 +7,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
 import { listed } from '../../../ui/words/text.ts';
-import { silent, type Task } from './turn.ts';
+import { generalsYetToVote, type Task } from './turn.ts';
 
 export function answerPrompt({ header, duty }: PlayerView, { kind }: Letter): string {
   if (kind === 'ask') return m.tpc_prompt_asked();
@@ -39,7 +39,7 @@ export function knowledgeWords(
   if (isAcceptor(seat))
     return isInDoubt(duty) ? [[m.wait_known(), m.tpc_known_promised()], unknown(m.tpc_unknown_decision())] : [];
   if (duty.decision !== null) return [unknown(m.tpc_unknown_told())];
-  const unheard = sent.length === 0 ? [] : silent(view);
+  const unheard = sent.length === 0 ? [] : generalsYetToVote(view);
   return unheard.length === 0 ? [] : [unknown(m.tpc_unknown_votes({ who: listed(unheard.map(label)) }))];
 }
 

@@ -3,7 +3,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { puzzleWordsIn, type Kit } from '../../../learning/puzzles/kit.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { highlight, predictionOf } from './film.ts';
-import { remark, sceneOf } from './scene.ts';
+import { timeoutRemark, sceneOf } from './scene.ts';
 import { hints, lossWords, planOf, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
@@ -23,7 +23,7 @@ const kit: Kit<Types> = {
   powerWords: ({ powers }) => (powers.copy > 0 ? m.puzzle_power_copy({ count: powers.copy }) : m.tpc_puzzle_power()),
   turnWords,
   lossWords,
-  remark,
+  remark: timeoutRemark,
 };
 
 export default kit;

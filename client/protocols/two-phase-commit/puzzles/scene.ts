@@ -80,7 +80,7 @@ function needsTimeOut(challenge: Challenge, position: Position, camp: number): b
 }
 
 /** Gives the rule for a general's time-out when the first puzzle first offers one. */
-export function remark(challenge: Challenge, position: Position): string | null {
+export function timeoutRemark(challenge: Challenge, position: Position): string | null {
   const isOffered = generalsIn(position).some((general) => needsTimeOut(challenge, position, general));
   return isOffered && !isAboutDoubt(challenge) ? m.tpc_puzzle_new_time_out() : null;
 }

@@ -8,9 +8,9 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../../learning/questions/presenter.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { cast } from '../cast.ts';
-import { glossWords, kindWords, meansWords, stateWords } from '../words.ts';
+import { kindHintWords, kindWords, meansWords, stateWords } from '../words.ts';
 
-const faceOf = (kind: LetterKind) => ({ title: kindWords(kind), detail: glossWords(kind) });
+const faceOf = (kind: LetterKind) => ({ title: kindWords(kind), detail: kindHintWords(kind) });
 const notebookLines = (state: NotebookState) => [{ label: m.tpc_notebook_state(), entry: stateWords(state) }];
 
 export function pictureOf({ prompt, position }: PosedQuestion): Picture {

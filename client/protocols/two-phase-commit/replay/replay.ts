@@ -11,7 +11,7 @@ import type { ReplayPart, SeatCard } from '../../../replay/viewer/replay-part.ts
 import kit from '../puzzles/kit.ts';
 import { storyOf } from '../verdict/story.ts';
 import { standingOf } from '../standing.ts';
-import { phases, stops } from './stops.ts';
+import { replayPhases, replayStops } from './stops.ts';
 import { repairedGame } from '../../../../shared/protocols/two-phase-commit/blame.ts';
 
 function standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard | null {
@@ -26,9 +26,9 @@ function standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard |
 }
 
 export default {
-  stops,
+  stops: replayStops,
   puzzleFault: (id) => faultWords(kit, id),
-  phases,
+  phases: replayPhases,
   standings,
   account: accountOf,
   story: storyOf,

@@ -12,7 +12,7 @@ import { beatOf } from '../verdict/story.ts';
 import { kindWords, stateWords } from '../words.ts';
 
 /** The opening position, and then the account's turning points in dawn's words, each with why it matters. */
-export function stops({ header: { armies } }: SessionIndex, account: Account): readonly Stop[] {
+export function replayStops({ header: { armies } }: SessionIndex, account: Account): readonly Stop[] {
   // In a puzzle, everyone follows the plan, so its account has no mistakes.
   const points = account.points.filter(
     (one) => one.type !== 'fault' || one.fault.world === true || account.mistakes.length > 0,
@@ -57,7 +57,7 @@ function reasonOf(point: AccountPoint): string | null {
   }
 }
 
-export function phases({ seen }: SessionIndex, { decided }: Account): readonly TimelinePhase[] {
+export function replayPhases({ seen }: SessionIndex, { decided }: Account): readonly TimelinePhase[] {
   const decision = decided[OFFICER];
   const [told] = Object.entries(decided)
     .flatMap(([seat, one]) => (seat !== OFFICER && one && decision && one.seq > decision.seq ? one : []))

@@ -7,7 +7,7 @@ import AddUnit from '../../../../client/class/material/AddUnit.svelte';
 import LoadClass from '../../../../client/class/material/LoadClass.svelte';
 import { noteClass } from '../../../../client/platform/net/class-notes.ts';
 import { rememberOwnClass } from '../../../../client/platform/net/instructor-credentials.ts';
-import { LONG_LETTER } from '../../../../client/protocols/paxos/march/cast.ts';
+import { MULTI_PAXOS_NIGHT } from '../../../../client/protocols/paxos/march/cast.ts';
 import { materialSchema } from '../../../../shared/class/material/schema.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
@@ -114,7 +114,7 @@ test('one press adds the unit, whose third meeting begins at the long letter’s
   await press('Add the five-week unit');
   const { meetings, homework } = v.parse(materialSchema(ALL_PROTOCOLS, v.number()), taught[0].material);
   expect(meetings.map(({ protocol }) => protocol)).toEqual(['paxos', 'paxos', 'paxos', 'raft', 'two-phase-commit']);
-  expect(meetings[2].steps).toContainEqual(expect.objectContaining({ firstNight: LONG_LETTER }));
+  expect(meetings[2].steps).toContainEqual(expect.objectContaining({ firstNight: MULTI_PAXOS_NIGHT }));
   expect(homework.map(({ meeting }) => meeting)).toEqual([1, 2, 3, 4, 5]);
   await waitFor(() => expect(taught[1]).toEqual({ type: 'keep', days: 90 }));
 });

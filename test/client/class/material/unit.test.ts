@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, OFFERED, paxos, render, screen } from '../../support/render.ts';
+import { cleanup, fireEvent, OFFERED_PROTOCOLS, paxos, render, screen } from '../../support/render.ts';
 import * as v from 'valibot';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import StepFields from '../../../../client/class/dashboard/plan/StepFields.svelte';
@@ -15,7 +15,7 @@ import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { deskView } from '../../support/dashboard.ts';
 import { agenda } from '../../support/plan.ts';
 
-const PROTOCOLS = OFFERED.map(({ full }) => full.value);
+const PROTOCOLS = OFFERED_PROTOCOLS.map(({ full }) => full.value);
 
 afterEach(() => {
   cleanup();

@@ -8,7 +8,7 @@ import { ClassModel } from '../../../../client/class/model/class-model.svelte.ts
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
 import { deskView, seatedView, studentDiscussion, studentView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
-import { OFFERED } from '../../support/render.ts';
+import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';
 
 const PLACE = { code: 'CLASS2', token: 't'.repeat(32) };
@@ -19,7 +19,7 @@ let model = open();
 
 function open(): ClassModel {
   line = new FakeLine();
-  return new ClassModel(OFFERED, new Connection(line), PLACE);
+  return new ClassModel(OFFERED_PROTOCOLS, new Connection(line), PLACE);
 }
 
 async function online(): Promise<void> {

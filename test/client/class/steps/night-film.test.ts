@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
-import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import { openSession } from '../../../../client/replay/viewer/open-session.ts';
 import { storyExcerpt } from '../../../../client/class/steps/discuss/shots.ts';
 import {
@@ -26,7 +26,10 @@ const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
 test.each(EXAMPLES)(
   'the film of %s doesn’t give away the move under discussion before the answer is shown',
   async (name) => {
-    const opened = await openSession(OFFERED, { kind: 'record', text: readFileSync(`examples/${name}`, 'utf8') });
+    const opened = await openSession(OFFERED_PROTOCOLS, {
+      kind: 'record',
+      text: readFileSync(`examples/${name}`, 'utf8'),
+    });
     if (!opened.ok || opened.session.kind !== 'record') throw new Error(`${name} is no record`);
     const { record, index } = opened.session;
     const header = { ...headerFor('seed'), ...record.header };

@@ -12,7 +12,7 @@ import { AnyGame, headerOf, player, RED } from '../../../support/any-game.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { parseScene } from '../../../support/scene/parse.ts';
 import { playScene } from '../../../support/scene/play.ts';
-import { castOf, OFFERED, paxos } from '../../support/render.ts';
+import { castOf, OFFERED_PROTOCOLS, paxos } from '../../support/render.ts';
 
 beforeEach(() => language.choose('en'));
 
@@ -20,7 +20,10 @@ const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo',
 
 function tell(record, { names = NAMES, seat = null, red = null, isOpen = true, people = undefined } = {}) {
   const { header } = record;
-  const [part, protocol] = [replayPartOf(protocolIn(OFFERED, header).full.value), protocolIn(BUILT_IN, header)];
+  const [part, protocol] = [
+    replayPartOf(protocolIn(OFFERED_PROTOCOLS, header).full.value),
+    protocolIn(BUILT_IN, header),
+  ];
   const verdict = protocol.judge(record);
   const reader = {
     cast: namedCast(castOf(header), names),

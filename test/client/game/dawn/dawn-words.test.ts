@@ -38,7 +38,7 @@ function tell(
   const reader = { cast: namedCast(castOf(header), names), seat, people };
   const [dawn, telling, story] = [
     dawnSummaryOf(game, account, seat),
-    words.tellingFor(account, reader),
+    words.dawnNarrationFor(account, reader),
     storyOf(account, reader),
   ];
   const isOwn = (seq) => isOwnMove(account, { seat, seq });
@@ -47,10 +47,10 @@ function tell(
   const { whatIf } = part;
   return {
     ...{ story, part, table: dawn.table, headline: story.headline.words },
-    beats: words.beatsOf(dawn, telling).map((beat) => said(beat.words)),
-    rest: said(words.restingWords(dawn, part, story, telling)),
-    sources: dawn.armies.map((army) => words.sourceWords(army, telling).replaceAll('\u00a0', ' ')),
-    whatIf: whatIf && [words.questionWords(whatIf), words.answerWords(whatIf)].map(said),
+    beats: words.dawnCaptionsOf(dawn, telling).map((beat) => said(beat.words)),
+    rest: said(words.dawnTakeawayWords(dawn, part, story, telling)),
+    sources: dawn.armies.map((army) => words.orderSourceWords(army, telling).replaceAll('\u00a0', ' ')),
+    whatIf: whatIf && [words.questionWords(whatIf), words.whatIfAnswerWords(whatIf)].map(said),
   };
 }
 

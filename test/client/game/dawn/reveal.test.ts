@@ -3,8 +3,13 @@ import { beforeEach, expect, test } from 'vitest';
 import { BattleTable } from '../../../../bench/support/battle-table.ts';
 import { Commander } from '../../../../bench/support/commander.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { beatsOf, restingWords, sceneWords, tellingFor } from '../../../../client/protocols/paxos/judge/dawn-words.ts';
-import { revealOf } from '../../../../client/protocols/paxos/judge/reveal.ts';
+import {
+  dawnCaptionsOf,
+  dawnTakeawayWords,
+  revealSceneWords,
+  dawnNarrationFor,
+} from '../../../../client/protocols/paxos/judge/dawn-words.ts';
+import { revealTimelineOf } from '../../../../client/protocols/paxos/judge/reveal.ts';
 import { storyOf } from '../../../../client/protocols/paxos/judge/story.ts';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import { dawnSummaryOf } from '../../../../shared/protocols/paxos/account/dawn.ts';
@@ -19,10 +24,12 @@ function revealed(record, seat = null) {
   const [dawn, story, telling] = [
     dawnSummaryOf(game, account, seat),
     storyOf(account, reader),
-    tellingFor(account, reader),
+    dawnNarrationFor(account, reader),
   ];
-  const { scenes } = revealOf(dawn.table, story.battle);
-  const lines = scenes.map((one) => sceneWords(one, dawn, story.battle, false, telling).replaceAll('\u00a0', ' '));
+  const { scenes } = revealTimelineOf(dawn.table, story.battle);
+  const lines = scenes.map((one) =>
+    revealSceneWords(one, dawn, story.battle, false, telling).replaceAll('\u00a0', ' '),
+  );
   return { account, dawn, story, telling, scenes, lines };
 }
 
@@ -66,10 +73,10 @@ test.each(['captures', 'random'])(
     const record = await table.playVersus();
     const { account, dawn, story, telling } = revealed(record);
     const moves = record.events.filter(({ byRed }) => byRed).length;
-    const told = beatsOf(dawn, telling).filter(({ words }) => words.startsWith('Rosa '));
+    const told = dawnCaptionsOf(dawn, telling).filter(({ words }) => words.startsWith('Rosa '));
     expect([moves > 2, told.length, account.isStopped]).toEqual([true, moves, false]);
     expect(dawn.table.some(({ blow, cells }) => blow ?? cells.some((cell) => cell.blow))).toBe(true);
-    expect(restingWords(dawn, { mistake: null, move: null }, story, telling)).toMatch(
+    expect(dawnTakeawayWords(dawn, { mistake: null, move: null }, story, telling)).toMatch(
       /^Rosa .*couldn’t (stop|split) you/,
     );
     const { winner } = table.room.state.versus;

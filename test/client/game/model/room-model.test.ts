@@ -6,7 +6,7 @@ import type { LogFrame } from '../../../../shared/wire/wire.ts';
 import { Connection } from '../../../../client/platform/net/connection.svelte.ts';
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
-import { OFFERED } from '../../support/render.ts';
+import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';
 
 const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
@@ -26,7 +26,7 @@ let model = open();
 
 function open(): RoomModel {
   line = new FakeLine();
-  return new RoomModel(OFFERED, new Connection(line), PLACE);
+  return new RoomModel(OFFERED_PROTOCOLS, new Connection(line), PLACE);
 }
 
 /** As a reload does: another page, another line, the same storage. */

@@ -1,5 +1,5 @@
 import { lessonFromView } from '../../../../client/game/model/room-view.ts';
-import { cleanup, fireEvent, render, screen, within, OFFERED, paxos } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen, within, OFFERED_PROTOCOLS, paxos } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Point } from '../../../../client/ui/board/hill.ts';
@@ -78,7 +78,7 @@ describe('the room of whoever commands the red army', () => {
   test('the model builds the red army’s view from the log, and refetches the log when the role changes', async () => {
     localStorage.clear();
     const line = new FakeLine();
-    const model = new RoomModel(OFFERED, new Connection(line), { code: 'K7Q4MX', token: 't'.repeat(32) });
+    const model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), { code: 'K7Q4MX', token: 't'.repeat(32) });
     line.open();
     await settled();
     const events = [departed('L1', 'P1', 'A2'), departed('L2', 'P1', 'A3'), gone('captured', 'L2')];

@@ -2,7 +2,7 @@
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { cleanup, fireEvent, render, screen, within, castOf } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import { nightConductIn, type PlayerConduct } from '../../../../client/game/room/campaign/conduct.ts';
 import { honoursOf } from '../../../../client/game/room/campaign/honours.ts';
 import { teamRankOf } from '../../../../client/game/room/campaign/score.ts';
@@ -239,7 +239,7 @@ describe('honours', () => {
   });
   const lines = (...of: Parameters<typeof honoursOf>) =>
     honoursOf(...of).map(({ title, reason }) => `${title}: ${reason}`);
-  const read = (text: string) => nightConductIn(OFFERED, { kind: 'record', text });
+  const read = (text: string) => nightConductIn(OFFERED_PROTOCOLS, { kind: 'record', text });
 
   test('follow each player from seat to seat, and differ between players', () => {
     const nights = [

@@ -8,10 +8,10 @@ import {
   OPENING,
   overlapOf,
   QUORUM,
-  REACHED,
-  reportsOf,
+  ACCEPT_RECIPIENTS,
+  reportsFrom,
   withBallot,
-  type Row,
+  type BallotRow,
 } from '../../../../client/protocols/paxos/course/induction.ts';
 import WhyHighest from '../../../../client/protocols/paxos/course/WhyHighest.svelte';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
@@ -34,11 +34,11 @@ describe('the page on why the highest report must be followed', () => {
   const quorums = GENERALS.flatMap((a) => GENERALS.flatMap((b) => GENERALS.map((c) => [a, b, c] as const))).filter(
     ([a, b, c]) => a < b && b < c,
   );
-  const extended = (histories: readonly (readonly Row[])[]): readonly (readonly Row[])[] =>
+  const extended = (histories: readonly (readonly BallotRow[])[]): readonly (readonly BallotRow[])[] =>
     histories.flatMap((rows) => quorums.map((asked) => withBallot(rows, asked)));
 
   /** Plays the rows on the referee's acceptors, and checks each value against what their reports allow. */
-  function obeysRules(rows: readonly Row[]): boolean {
+  function obeysRules(rows: readonly BallotRow[]): boolean {
     const acceptors = GENERALS.map(newAcceptorState);
     return rows.every(({ n, value, asked, accepted }) => {
       const among = (generals: readonly number[]) => acceptors.filter((_, at) => generals.includes(at + 1));
@@ -50,7 +50,7 @@ describe('the page on why the highest report must be followed', () => {
   }
 
   test('every sequence of majorities obeys the rules, and fills every later row with the chosen time', () => {
-    const histories = REACHED.reduce(extended, [OPENING]);
+    const histories = ACCEPT_RECIPIENTS.reduce(extended, [OPENING]);
     expect(histories).toHaveLength(1000);
     expect(histories.filter((rows) => !obeysRules(rows))).toEqual([]);
     const later = histories.map((rows) =>
@@ -59,18 +59,18 @@ describe('the page on why the highest report must be followed', () => {
         .map(({ value }) => value)
         .join(),
     );
-    expect(new Set(later)).toEqual(new Set([REACHED.map(() => CHOSEN.value).join()]));
+    expect(new Set(later)).toEqual(new Set([ACCEPT_RECIPIENTS.map(() => CHOSEN.value).join()]));
   });
 
   test('when the majority asked overlaps least, the first and the most common report are both wrong', () => {
     const dodges = quorums.filter((asked) => overlapOf(asked).length < 2);
-    const reported = dodges.map((asked) => [...reportsOf(OPENING, asked).values()].map((report) => report?.value));
+    const reported = dodges.map((asked) => [...reportsFrom(OPENING, asked).values()].map((report) => report?.value));
     expect(reported).toEqual(CHOSEN.accepted.map(() => ['08:00', '08:00', '06:00']));
   });
 
   test('the last ballot’s highest report always comes from a ballot that was never chosen', () => {
     const highest = extended(extended([OPENING])).flatMap((rows) =>
-      quorums.map((asked) => rows[highestNumber(reportsOf(rows, asked)) - 1]?.accepted.length ?? QUORUM),
+      quorums.map((asked) => rows[highestNumber(reportsFrom(rows, asked)) - 1]?.accepted.length ?? QUORUM),
     );
     expect(Math.max(...highest)).toBeLessThan(QUORUM);
   });

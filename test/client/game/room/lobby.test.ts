@@ -1,5 +1,5 @@
 /** From the home page into a lobby, and to a seat. */
-import { cleanup, fireEvent, render, screen, OFFERED } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen, OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import * as navigation from '../../../../client/platform/browser/navigation.ts';
@@ -42,7 +42,7 @@ afterEach(() => {
 
 async function enter(view: RoomView) {
   const line = new FakeLine();
-  model = new RoomModel(OFFERED, new Connection(line), { code: CODE, token: TOKEN });
+  model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), { code: CODE, token: TOKEN });
   line.open();
   await settled();
   line.take('enter').answer({ ok: true, room: view, log: null, verdict: null });

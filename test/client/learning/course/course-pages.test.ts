@@ -5,21 +5,21 @@ import { tabStorage } from '../../../../client/platform/browser/storage.ts';
 import Opening from '../../../../client/learning/course/Opening.svelte';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import {
-  accept,
+  acceptSlot,
   chosenIn,
-  commit,
+  commitSlot,
   EMPTY_LOG,
   firstOpen,
   prepare,
-  REPLICAS,
+  LOG_REPLICAS,
   reportedIn,
 } from '../../../../client/protocols/paxos/course/log.ts';
 import ReplicatedLog from '../../../../client/protocols/paxos/course/ReplicatedLog.svelte';
 import {
-  deliver,
+  deliverLetterOf,
   NOTHING_DELIVERED,
-  sceneOf,
-  type Delivered,
+  whoKnowsScene,
+  type DeliveredLetters,
 } from '../../../../client/protocols/paxos/course/who-knows.ts';
 import WhoKnows from '../../../../client/protocols/paxos/course/WhoKnows.svelte';
 import WhyHighest from '../../../../client/protocols/paxos/course/WhyHighest.svelte';
@@ -163,11 +163,11 @@ describe('who knows', () => {
   });
 
   /** Every way to play on, as the seats that know after each move. */
-  function plays(delivered: Delivered): readonly (readonly string[])[] {
-    const { far, near, campOf, stops } = sceneOf(delivered);
+  function plays(delivered: DeliveredLetters): readonly (readonly string[])[] {
+    const { far, near, campOf, stops } = whoKnowsScene(delivered);
     const knowing = [...near, ...far].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
     const rests = stops.flatMap(({ letter }) =>
-      letter && !letter.isHeld ? plays(deliver(delivered, Number(letter.id))) : [],
+      letter && !letter.isHeld ? plays(deliverLetterOf(delivered, Number(letter.id))) : [],
     );
     return rests.length === 0 ? [[knowing]] : rests.map((rest) => [knowing, ...rest]);
   }
@@ -204,21 +204,24 @@ describe('who knows', () => {
 });
 
 describe('the replicated log', () => {
-  const leader = { n: 1, reach: REPLICAS };
+  const leader = { n: 1, reach: LOG_REPLICAS };
   const successor = { n: 2, reach: [2, 3] };
 
   test('a leader runs phase 1 only once for several slots', () => {
-    const log = [0, 1, 2].reduce((before, slot) => commit(before, leader, slot, 'a'), prepare(EMPTY_LOG, leader, 0));
+    const log = [0, 1, 2].reduce(
+      (before, slot) => commitSlot(before, leader, slot, 'a'),
+      prepare(EMPTY_LOG, leader, 0),
+    );
     expect(log.map(({ trips }) => trips)).toEqual([['onward', 2], [2], [2], [], []]);
     expect(log.at(-1)?.notebooks.map(({ promised }) => promised)).toEqual([1, 1, 1]);
   });
 
   test('a new leader finds a command that was chosen but never learned, and the old leader can’t choose another', () => {
-    const crashed = accept(prepare(EMPTY_LOG, leader, 0), { ...leader, reach: [1, 2] }, 0, 'a');
+    const crashed = acceptSlot(prepare(EMPTY_LOG, leader, 0), { ...leader, reach: [1, 2] }, 0, 'a');
     expect([crashed.map(chosenIn)[0], firstOpen(crashed)]).toEqual(['a', 0]);
     const elected = prepare(crashed, successor, 0);
     expect([0, 1].map((slot) => reportedIn(elected, successor, slot))).toEqual(['a', null]);
-    const stale = commit(elected, leader, 1, 'b');
+    const stale = commitSlot(elected, leader, 1, 'b');
     expect([stale.map(chosenIn)[1], stale[1]?.learned]).toEqual([null, [null, null, null]]);
   });
 
@@ -232,7 +235,7 @@ describe('the replicated log', () => {
     expect(screen.getByRole('rowheader', { name: 'Round trips' })).toBeTruthy();
     for (const [at, name] of ['March', 'Outbid with #4', 'Send March again'].entries()) {
       await press(name);
-      for (const general of REPLICAS) expect(row(general)).toContain(`Scout#${[2, 4, 5][at]}promisedempty`);
+      for (const general of LOG_REPLICAS) expect(row(general)).toContain(`Scout#${[2, 4, 5][at]}promisedempty`);
     }
     await press('Both wait at random', 'If I fall silent', 'prepare');
     const before = trips();
@@ -289,7 +292,9 @@ describe('the replicated log', () => {
 
   test('an order is marked as chosen before anyone knows, and a student who skips its page must still finish it', async () => {
     const page = (number: number): readonly string[] =>
-      REPLICAS.map((general) => screen.getAllByRole('row')[general].children[number].textContent.replaceAll(/\s/g, ''));
+      LOG_REPLICAS.map((general) =>
+        screen.getAllByRole('row')[general].children[number].textContent.replaceAll(/\s/g, ''),
+      );
     render(ReplicatedLog);
     await press(
       'Scout',

@@ -6,9 +6,14 @@ import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { recall, remember } from '../../../../client/platform/browser/storage.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { drawExam, examQuestions, itemTeaching, TAUGHT } from '../../../../client/protocols/paxos/course/exam.ts';
+import {
+  drawExam,
+  examQuestions,
+  itemToRevisit,
+  EXAM_COVERAGE,
+} from '../../../../client/protocols/paxos/course/exam.ts';
 import { attemptIn } from '../../../../client/learning/course/exam.ts';
-import { explanationWords, questionWords } from '../../../../client/protocols/paxos/questions/words.ts';
+import { explanationWords, questionHeading } from '../../../../client/protocols/paxos/questions/words.ts';
 import { COURSE_ITEMS } from '../../../../shared/learning/course/course.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Question } from '../../../../shared/protocols/paxos/questions/question.ts';
@@ -27,7 +32,7 @@ describe('the questions', () => {
   const reportsOf = (question: Question) => lettersOf(question, 'promise').flatMap(({ accepted }) => accepted ?? []);
 
   test('every form of question in the exam is taught by a core item before it', () => {
-    expect(new Set(all.map((question) => `${question.prompt.form}: ${itemTeaching(question)}`))).toEqual(
+    expect(new Set(all.map((question) => `${question.prompt.form}: ${itemToRevisit(question)}`))).toEqual(
       new Set([
         'promises-needed: one-reply',
         'overlap: one-reply',
@@ -40,14 +45,14 @@ describe('the questions', () => {
       ]),
     );
     const before = COURSE_ITEMS.slice(0, IDS.indexOf('exam')).flatMap(({ id, core }) => (core ? [id] : []));
-    for (const [form, { item, draw }] of Object.entries(TAUGHT)) {
+    for (const [form, { item, draw }] of Object.entries(EXAM_COVERAGE)) {
       expect(withForm(form).length > 0, form).toBe(draw !== null);
       expect(draw === null ? [...IDS, null] : before, form).toContain(item);
     }
   });
 
   test('every exam covers six ideas, and offers at least three options for each', () => {
-    expect(new Set(exams.map((exam) => exam.map(itemTeaching).join(' ')))).toEqual(
+    expect(new Set(exams.map((exam) => exam.map(itemToRevisit).join(' ')))).toEqual(
       new Set(['one-reply no-promise first-report same-number who-knows memory-only']),
     );
     expect(all.filter(({ options }) => options.length < 3)).toEqual([]);
@@ -158,7 +163,7 @@ describe('the page', () => {
     await open();
     const [first] = examQuestions(stored()?.seed ?? '');
     expect(text().trim()).toMatch(/^Question 1 of 6 · The Paxos exam/);
-    expect(questionWords(first)).toMatch(/^(You have promises|How many more promises)/);
+    expect(questionHeading(first)).toMatch(/^(You have promises|How many more promises)/);
   });
 
   test('waits after a right answer, explains it, and ignores a double tap', async () => {
@@ -176,7 +181,7 @@ describe('the page', () => {
     await open();
     const seed = stored()?.seed ?? '';
     for (const question of examQuestions(seed)) {
-      expect(screen.getByRole('heading').textContent).toBe(questionWords(question));
+      expect(screen.getByRole('heading').textContent).toBe(questionHeading(question));
       expect(`${text()} ${explanationWords(question)}`).not.toMatch(/\boks?\b|reject/i);
       await answerRight(question);
     }

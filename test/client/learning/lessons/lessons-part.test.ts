@@ -7,7 +7,7 @@ import { nextStepFor } from '../../../../client/protocols/paxos/lessons/next-ste
 import { LessonContext } from '../../../../client/protocols/paxos/lessons/lesson-context.svelte.ts';
 import { hasSeenEvent, timesSeen } from '../../../../shared/compat/lessons/questions.ts';
 import { scriptedCommand, scriptedStep } from '../../../../client/compat/lessons/script.ts';
-import { rulesOf } from '../../../../client/protocols/paxos/lessons/rule-cards.ts';
+import { cardRulesOf } from '../../../../client/protocols/paxos/lessons/rule-cards.ts';
 import type { ScriptCue } from '../../../../shared/compat/lessons/script.ts';
 import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
 import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
@@ -159,9 +159,9 @@ describe('actOf', () => {
 });
 
 describe('the rule card', () => {
-  const idsOf = (table: Parameters<typeof rulesOf>[0]) => rulesOf(table).flatMap(({ ids }) => ids);
+  const idsOf = (table: Parameters<typeof cardRulesOf>[0]) => cardRulesOf(table).flatMap(({ ids }) => ids);
   const met = ({ play: { view } }: SeatedGame) =>
-    rulesOf(view).flatMap(({ ids, isMet }) => (isMet(view) ? [ids[0]] : []));
+    cardRulesOf(view).flatMap(({ ids, isMet }) => (isMet(view) ? [ids[0]] : []));
 
   test('every rule that can be broken on purpose is on the card of a general or of an officer', () => {
     const { header } = paxos('A2').play;

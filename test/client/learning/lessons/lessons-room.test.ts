@@ -10,7 +10,7 @@ import type { RoomView } from '../../../../shared/wire/room-view.ts';
 import { canTap, page, prompt, tap } from '../../support/desk.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { lessonRoom, lessonView } from '../../support/lessons.ts';
-import { render, cleanup, fireEvent, screen, within, OFFERED } from '../../support/render.ts';
+import { render, cleanup, fireEvent, screen, within, OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import LessonQuestion from '../../../../client/compat/lessons/LessonQuestion.svelte';
@@ -58,7 +58,7 @@ const prepared: PlayerEvent = {
 
 describe('a seat’s screen in a lesson', () => {
   test('shows no loading note under the seat while the scene’s questions load', async () => {
-    const { full } = OFFERED[0];
+    const { full } = OFFERED_PROTOCOLS[0];
     const spies = [
       vi.spyOn(full, 'value', 'get').mockReturnValue(undefined),
       vi.spyOn(full, 'load').mockReturnValue(new Promise(() => undefined)),

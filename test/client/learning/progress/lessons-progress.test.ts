@@ -10,7 +10,7 @@ import {
 } from '../../../../client/learning/progress/stored-progress.ts';
 import { toPractise } from '../../../../client/learning/lessons/recommendation.ts';
 import { LearnerProgress, type Result } from '../../../../client/learning/progress/progress.svelte.ts';
-import { OFFERED } from '../../support/render.ts';
+import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -288,8 +288,8 @@ test('a finished `assemble` from an earlier release counts for the workshop', ()
 
 describe('what comes next', () => {
   test('the rule that was broken most is practised', () => {
-    expect(toPractise(OFFERED, {})).toBeNull();
-    const practise = toPractise(OFFERED, { L1: 1, O1: 3 });
+    expect(toPractise(OFFERED_PROTOCOLS, {})).toBeNull();
+    const practise = toPractise(OFFERED_PROTOCOLS, { L1: 1, O1: 3 });
     expect(practise?.rule).toBe('O1');
     expect(practise?.protocol.outline.id).toBe('paxos');
   });

@@ -1,5 +1,5 @@
 /** How a puzzle's game ends: the charge, the stars, the hint in a lost position, and the pace of a film. */
-import { cleanup, fireEvent, OFFERED, render, screen } from '../../support/render.ts';
+import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen } from '../../support/render.ts';
 import { createRawSnippet, flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
@@ -62,7 +62,8 @@ afterEach(() => {
 });
 
 describe('at dawn', () => {
-  const dawnOf = ({ kit: using, challenge, positions }: Attempt) => endingOf(OFFERED, using, challenge, positions);
+  const dawnOf = ({ kit: using, challenge, positions }: Attempt) =>
+    endingOf(OFFERED_PROTOCOLS, using, challenge, positions);
   const ordersOf = (attempt: Attempt) =>
     dawnOf(attempt).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
 
@@ -120,7 +121,7 @@ describe('at dawn', () => {
           repair,
         ).toEqual(positions.at(-1).chosen.map(({ value }) => value));
         if (repair === puzzle.flaw.right)
-          expect(endingOf(OFFERED, kit, challenge, positions), repair).toMatchObject({
+          expect(endingOf(OFFERED_PROTOCOLS, kit, challenge, positions), repair).toMatchObject({
             won: true,
             words: `${verdict.chosen[0].value} was chosen`,
           });

@@ -1,6 +1,6 @@
 /** Whatever a student does in a puzzle, the page has a sentence for it. */
 import { describe, expect, test } from 'vitest';
-import { hintWords, lossWords, turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
+import { puzzleHintWords, lossWords, turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import { hintsFor } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
 import { startPosition } from '../../../../shared/protocols/paxos/puzzles/challenge.ts';
@@ -24,7 +24,7 @@ const CHALLENGES = Object.entries(PUZZLES).flatMap(([id, puzzle]) => [
 test.each(CHALLENGES)('%s: every move, hint and loss is described in a full sentence', (_, challenge) => {
   const { plan } = challenge;
   for (const hint of hintsFor(challenge, startPosition(challenge), shortestWin(challenge)))
-    expect(hintWords(plan, hint)).toMatch(SENTENCE);
+    expect(puzzleHintWords(plan, hint)).toMatch(SENTENCE);
   for (const seed of seedsFrom(1, 20)) {
     const positions = positionsOf(challenge, randomMoves(challenge, seed, 12), startPosition(challenge));
     for (const [index, { last }] of positions.entries()) {

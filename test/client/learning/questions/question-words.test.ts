@@ -9,7 +9,7 @@ import {
   questionWords,
 } from '../../../../client/learning/questions/words.ts';
 import { pictureOf } from '../../../../client/protocols/paxos/questions/picture.ts';
-import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import { allConcepts } from '../../../../shared/learning/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../../../shared/learning/questions/question.ts';
 import { ALL_PROTOCOLS as PROTOCOLS } from '../../../../shared/protocols/registry.ts';
@@ -22,7 +22,7 @@ afterEach(() => {
 const QUESTIONS = allConcepts(PROTOCOLS).flatMap((concept) =>
   Array.from({ length: isLong ? 2000 : 200 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed))),
 );
-const textsOf = (question: Question): readonly string[] => optionFaces(OFFERED, question).map(faceWords);
+const textsOf = (question: Question): readonly string[] => optionFaces(OFFERED_PROTOCOLS, question).map(faceWords);
 
 /** A strategy rates each option. It guesses among the options that it rates highest. */
 const STRATEGIES: Readonly<Record<string, (option: { id: string; text: string; index: number }) => number>> = {
@@ -61,7 +61,11 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     language.choose(locale);
     const faulty = QUESTIONS.filter((question) => {
       const texts = textsOf(question);
-      const all = [questionWords(OFFERED, question), explanationWords(OFFERED, question), ...texts].join('|');
+      const all = [
+        questionWords(OFFERED_PROTOCOLS, question),
+        explanationWords(OFFERED_PROTOCOLS, question),
+        ...texts,
+      ].join('|');
       return new Set(texts).size < texts.length || /undefined|NaN|\[object|\(\)|（）| {2}/.test(all);
     });
     expect(faulty).toEqual([]);
@@ -71,7 +75,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     language.choose(locale);
     const question = generateQuestion(PROTOCOLS, 'promising', 'a seed');
     const explanation = { ...question.explanation, reason: { code, n: 2, promised: 0 } };
-    const words = explanationWords(OFFERED, { ...question, explanation });
+    const words = explanationWords(OFFERED_PROTOCOLS, { ...question, explanation });
     expect(words).toContain('#2');
     expect(words).not.toContain('#0');
   });
@@ -91,11 +95,11 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     language.choose(locale);
     const early = QUESTIONS.filter(({ concept }) => ['majorities', 'promising', 'accepting'].includes(concept));
     const texts = early.flatMap((question) => [
-      questionWords(OFFERED, question),
-      explanationWords(OFFERED, question),
+      questionWords(OFFERED_PROTOCOLS, question),
+      explanationWords(OFFERED_PROTOCOLS, question),
       ...pictureOf(question).setting,
       ...textsOf(question),
-      ...Object.values(question.explanation.misconceptions).map((one) => misconceptionWords(OFFERED, one)),
+      ...Object.values(question.explanation.misconceptions).map((one) => misconceptionWords(OFFERED_PROTOCOLS, one)),
     ]);
     expect(texts.filter((text) => /chosen|report|claim|announce|quorum|vote|选定|报告|声明|通告/i.test(text))).toEqual(
       [],

@@ -6,7 +6,7 @@ import { highlight } from '../../../../client/protocols/paxos/puzzles/film.ts';
 import { sceneOf } from '../../../../client/protocols/paxos/puzzles/scene.ts';
 import { turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
 import { planLines } from '../../../../client/protocols/paxos/words/plan.ts';
-import { kit, TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
+import { kit, WORKSHOP_TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/paxos/workshop/PaxosWorkshop.svelte';
 import { Bench } from '../../../../client/learning/workshop/bench.svelte.ts';
 import { faultWords } from '../../../../client/learning/workshop/kit.ts';
@@ -51,8 +51,8 @@ function battle(design, down) {
   return null;
 }
 
-const IDS = Object.keys(TASKS);
-const benchFor = (id, isDone = false) => new Bench(kit, id, TASKS[id], isDone);
+const IDS = Object.keys(WORKSHOP_TASKS);
+const benchFor = (id, isDone = false) => new Bench(kit, id, WORKSHOP_TASKS[id], isDone);
 
 function fill(bench, changes = {}) {
   for (const line of bench.blanks) bench.write(line, { ...TEXTBOOK, ...changes }[line]);
@@ -60,7 +60,7 @@ function fill(bench, changes = {}) {
 }
 
 test.each(IDS)('%s starts blank, and every model answer that its hints use wins', (id) => {
-  const { locked, answers, down } = TASKS[id];
+  const { locked, answers, down } = WORKSHOP_TASKS[id];
   expect(benchFor(id).blanks).toEqual(Object.keys(CHOICES).filter((line) => !(line in locked)));
   for (const changes of answers) expect(battle({ ...TEXTBOOK, ...locked, ...changes }, down)).toBeNull();
 });
@@ -74,7 +74,7 @@ test.each([
   ['trust-first', { ask: '3', report: 'nothing' }, ['report']],
 ])('in %s, a hint after each defeat repairs %o and leaves the sound lines alone', (id, changes, repaired) => {
   const bench = fill(benchFor(id), changes);
-  for (let fault; (fault = battle(bench.design, TASKS[id].down));) {
+  for (let fault; (fault = battle(bench.design, WORKSHOP_TASKS[id].down));) {
     bench.face();
     bench.lose(fault);
     bench.hint();

@@ -7,12 +7,12 @@ import { textbookWordings } from '../../../../client/platform/i18n/catalogues.ts
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import { terms } from '../../../../client/platform/i18n/terms.svelte.ts';
-import { TERMS } from '../../../../client/protocols/paxos/words/glossary.ts';
+import { GLOSSARY_TERMS } from '../../../../client/protocols/paxos/words/glossary.ts';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import HeaderBar from '../../../../client/ui/parts/HeaderBar.svelte';
 import { localized } from '../../../../client/ui/words/lesson-texts.ts';
 import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/moves.ts';
-import { linesAt } from '../../../../client/protocols/paxos/words/plan-steps.ts';
+import { planHighlightAt } from '../../../../client/protocols/paxos/words/plan-steps.ts';
 import { builtIn } from '../../support/lessons.ts';
 import { page, tap } from '../../support/desk.ts';
 import { exampleSession } from '../../support/replays.ts';
@@ -77,7 +77,7 @@ describe('the switch to textbook terms', () => {
 
 test('the glossary never translates a word of the game with the same word', () => {
   const wordsOf = (text: string): readonly string[] => text.match(/\w{3,}/g) ?? [];
-  const repeated = TERMS.flatMap(({ army, paxos }) =>
+  const repeated = GLOSSARY_TERMS.flatMap(({ army, paxos }) =>
     wordsOf(army()).filter((word) => wordsOf(paxos()).includes(word)),
   );
   expect(repeated).toEqual([]);
@@ -122,7 +122,7 @@ describe('pseudocode at the table', () => {
 describe('pseudocode in the replay', () => {
   function linesIn(example: string) {
     const session = exampleSession(example);
-    return session.index.seen.map(({ event }) => ({ event, ...linesAt(session.index, event.seq) }));
+    return session.index.seen.map(({ event }) => ({ event, ...planHighlightAt(session.index, event.seq) }));
   }
 
   test('a game that follows the rules runs through every line, and breaks none', () => {

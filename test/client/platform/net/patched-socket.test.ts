@@ -4,7 +4,7 @@ import { Connection } from '../../../../client/platform/net/connection.svelte.ts
 import { withPatches } from '../../../../client/platform/net/patched-socket.ts';
 import { deskView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
-import { OFFERED } from '../../support/render.ts';
+import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';
 
 const PLACE = { code: 'CLASS2', token: 't'.repeat(32) };
@@ -27,7 +27,7 @@ const shown = () => [model.view?.round, model.rooms.get('ROOM22')?.view?.frozen]
 
 beforeEach(async () => {
   line = new FakeLine();
-  model = new ClassModel(OFFERED, new Connection(withPatches(line)), PLACE);
+  model = new ClassModel(OFFERED_PROTOCOLS, new Connection(withPatches(line)), PLACE);
   line.open();
   await settled();
   await enter(1, false);

@@ -8,7 +8,7 @@ import NextMission from '../../../../client/game/room/campaign/NextMission.svelt
 import { deskView } from '../../support/classes.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
 import { friendsView } from '../../support/friends.ts';
-import { cleanup, OFFERED, render, screen } from '../../support/render.ts';
+import { cleanup, OFFERED_PROTOCOLS, render, screen } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';
 
 const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
@@ -26,7 +26,7 @@ afterEach(() => {
 
 async function open(Model: typeof RoomModel | typeof ClassModel) {
   line = new FakeLine();
-  model = new Model(OFFERED, new Connection(line), PLACE);
+  model = new Model(OFFERED_PROTOCOLS, new Connection(line), PLACE);
   line.open();
   await settled();
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
 import { isChosenWell, noteChoice } from '../../../../client/learning/lessons/choices.ts';
-import { rightWords } from '../../../../client/protocols/paxos/lessons/decision-words.ts';
+import { whyRightWords } from '../../../../client/protocols/paxos/lessons/decision-words.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { paxos, prepare, proposedTo } from '../../support/seated-game.ts';
 
@@ -11,13 +11,13 @@ test('an officer reads which number decided, or that none did', () => {
   seat.by('P1', { type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
   seat.answer('A1');
   seat.answer('A2');
-  expect(rightWords(accept(1), seat.play.view)).toBe('Correct: no time was reported, so you can pick your own.');
+  expect(whyRightWords(accept(1), seat.play.view)).toBe('Correct: no time was reported, so you can pick your own.');
   seat.by('P1', accept(1));
   seat.answer('A2');
   seat.by('P1', { type: 'prepare', to: ['A1', 'A2', 'A3'], n: 4 });
   seat.answer('A1');
   seat.answer('A2');
-  expect(rightWords(accept(4), seat.play.view)).toBe('Correct: 07:00 was reported under the highest number, #1.');
+  expect(whyRightWords(accept(4), seat.play.view)).toBe('Correct: 07:00 was reported under the highest number, #1.');
 });
 
 test('a general reads why a letter was refused, or a number promised', () => {
@@ -26,7 +26,7 @@ test('a general reads why a letter was refused, or a number promised', () => {
     .wait();
   const { view } = game.play;
   const answer = (reply) =>
-    rightWords({ type: 'answer', re: [...view.received.keys()].at(-1), entry: {}, reply }, view);
+    whyRightWords({ type: 'answer', re: [...view.received.keys()].at(-1), entry: {}, reply }, view);
   expect(answer({ kind: 'promise', accepted: null })).toBe('Correct: you haven’t promised a number higher than 2.');
   proposedTo(game.answer('A2'));
   expect(answer({ kind: 'reject', promised: 2 })).toBe('Correct: you’ve promised 2, so 1 is too low.');

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import { timeIn } from '../../../../client/protocols/paxos/words/typed-time.ts';
+import { parseTypedTime } from '../../../../client/protocols/paxos/words/typed-time.ts';
 import { letterLabel, letterWords } from '../../../../client/protocols/paxos/words/letters.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import { fromToWords } from '../../../../client/ui/words/named-cast.ts';
@@ -80,10 +80,10 @@ describe('a typed time', () => {
     [' 23:59 ', '23:59'],
     ['0.05', '00:05'],
   ])('%j is the time %s', (text, time) => {
-    expect(timeIn(text)).toBe(time);
+    expect(parseTypedTime(text)).toBe(time);
   });
 
   test.each(['', '24', '24:00', '06:60', '6:0', 'six', '06:00 pm', '12345'])('%j is rejected', (text) => {
-    expect(timeIn(text)).toBeNull();
+    expect(parseTypedTime(text)).toBeNull();
   });
 });

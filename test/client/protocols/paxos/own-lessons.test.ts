@@ -3,8 +3,8 @@ import type { KeyValueStorage } from '../../../../client/platform/browser/storag
 import { writeJson } from '../../../../client/learning/lessons/json-text.ts';
 import { idIn, OwnLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
-import { LessonIntake } from '../../../../client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
-import { nameOf, newText } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
+import { LessonImporter } from '../../../../client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
+import { nameOf, newLessonText } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
 import type { ScriptLesson } from '../../../../shared/compat/lessons/format.ts';
 import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
@@ -91,16 +91,16 @@ describe('new lessons', () => {
     'a copy of %s is valid, and has an id of its own',
     (_, lesson) => {
       const own = shelf();
-      const text = newText(own, lesson);
+      const text = newLessonText(own, lesson);
       own.add(text);
       expect(idIn(text)).toBe(`${lesson.id}-2`);
-      expect(idIn(newText(own, lesson))).toBe(`${lesson.id}-3`);
+      expect(idIn(newLessonText(own, lesson))).toBe(`${lesson.id}-3`);
       expect(parseLesson(text)).toEqual({ ok: true, lesson: { ...lesson, id: `${lesson.id}-2` } });
     },
   );
 
   test('an empty lesson’s only errors are its missing texts', () => {
-    const checked = parseLesson(newText(shelf()));
+    const checked = parseLesson(newLessonText(shelf()));
     const faults = checked.ok ? [] : checked.faults;
     expect(new Set(faults.map(({ code }) => code))).toEqual(new Set(['no-language']));
     expect(faults.map(({ path }) => path)).toEqual(['title', 'idea', 'before.0', 'after.0', 'cards.0.text']);
@@ -118,7 +118,7 @@ describe('importing lessons', () => {
 
   test('of several files, valid ones are stored verbatim, and invalid ones are refused with all their errors', async () => {
     const own = shelf();
-    const intake = new LessonIntake(own);
+    const intake = new LessonImporter(own);
     const faulty = writeJson({ ...crossingLesson, armies: 12, minutes: 0, level: 'easy', pace: 5, mood: 1 });
     await intake.take([file(`${OWN}\n`), file(faulty, 'b'), file('{', 'c')]);
     expect(intake.brought.map(({ fate }) => fate.state)).toEqual(['kept', 'faulty', 'faulty']);
@@ -130,7 +130,7 @@ describe('importing lessons', () => {
 
   test('a duplicate id offers replacing or keeping both, and an identical text is stored once', async () => {
     const own = shelf();
-    const intake = new LessonIntake(own);
+    const intake = new LessonImporter(own);
     const other = OWN.replace('"minutes": ', '"minutes": 1');
     expect(parseLesson(other).ok).toBe(true);
     await intake.take([file(OWN), file(OWN), file(other), file(other)]);
@@ -146,7 +146,7 @@ describe('importing lessons', () => {
 
   test('UTF-16 is decoded, and a legacy encoding is refused instead of stored garbled', async () => {
     const own = shelf();
-    const intake = new LessonIntake(own);
+    const intake = new LessonImporter(own);
     const [before = '', after = ''] = writeJson({ ...crossingLesson, id: 'gbk', title: { en: 'A', zh: '@@' } }).split(
       '@@',
     );
@@ -161,7 +161,7 @@ describe('importing lessons', () => {
   });
 
   test('a file over the limit is refused without being read', async () => {
-    const intake = new LessonIntake(shelf());
+    const intake = new LessonImporter(shelf());
     const large = file(OWN + ' '.repeat(1_000_000));
     const read = vi.spyOn(large.content, 'arrayBuffer');
     await intake.take([large]);
@@ -170,7 +170,7 @@ describe('importing lessons', () => {
   });
 
   test('a file that cannot be read is reported as failed', async () => {
-    const intake = new LessonIntake(shelf());
+    const intake = new LessonImporter(shelf());
     const content = new Blob(['x']);
     vi.spyOn(content, 'arrayBuffer').mockRejectedValue(new Error('gone'));
     await intake.take([{ name: 'x', content }]);

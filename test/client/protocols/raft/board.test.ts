@@ -2,7 +2,12 @@
 import { fireEvent } from '@testing-library/svelte';
 import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
-import { countryOf, foldLetters, partingIn, stepsShown } from '../../../../client/protocols/raft/board/layout.ts';
+import {
+  layOutMap,
+  foldLetters,
+  firstDivergentStep,
+  stepsShown,
+} from '../../../../client/protocols/raft/board/layout.ts';
 import RaftBoard from '../../../../client/protocols/raft/board/RaftBoard.svelte';
 import LogRepair from '../../../../client/protocols/raft/course/LogRepair.svelte';
 import { cleanup, render, screen } from '../../support/render.ts';
@@ -114,9 +119,9 @@ test('folding loses no letter, fits the slots, and never hides the hinted one', 
 test.each([1, 2, 7, 30])('logs that diverge at step %i visibly diverge, in the logs and on the map', (step) => {
   const logs = [logOf(30), logOf(30).with(step - 1, { term: 9, place: 99 }), []];
   const servers = serversOf(logs).map((server) => ({ ...server, route: server.log }));
-  expect(partingIn(servers)).toBe(step);
+  expect(firstDivergentStep(servers)).toBe(step);
   expect(stepsShown(servers, 5)).toContain(step);
-  const [one, other] = countryOf(servers, 360, 60).ways.map(({ marched }) =>
+  const [one, other] = layOutMap(servers, 360, 60).ways.map(({ marched }) =>
     marched.find((site) => site.step === step),
   );
   expect(Math.abs(one.y - other.y)).toBe(30);

@@ -5,12 +5,12 @@ import { progress } from '../../../../client/learning/progress/progress.svelte.t
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import LogRepair from '../../../../client/protocols/raft/course/LogRepair.svelte';
 import {
-  election,
-  isSplit,
+  electionMoves,
+  isSplitVote,
   leadersIn,
-  playedOnTime,
-  rolled,
-  ties,
+  playTimedMoves,
+  randomTimeouts,
+  tiedTermMoves,
 } from '../../../../client/protocols/raft/course/split-vote.ts';
 import SplitVote from '../../../../client/protocols/raft/course/SplitVote.svelte';
 import TwoEndings from '../../../../client/protocols/raft/course/TwoEndings.svelte';
@@ -138,12 +138,12 @@ test('Raft’s nextIndex backtracking repairs both logs, and the page doesn’t 
 describe('a split vote', () => {
   test('is predicted from the timers exactly when the rules elect nobody', () => {
     for (let roll = 0; roll < 300; roll += 1) {
-      const waits = rolled(roll);
-      const moves = [...ties(1), ...election(2, waits).map(({ move }) => move)];
-      const { positions, position } = playedOnTime(moves);
+      const waits = randomTimeouts(roll);
+      const moves = [...tiedTermMoves(1), ...electionMoves(2, waits).map(({ move }) => move)];
+      const { positions, position } = playTimedMoves(moves);
       expect(new Set(position.generals.map(({ term }) => term))).toEqual(new Set([2]));
       expect(positions).toHaveLength(moves.length + 1);
-      expect(leadersIn(position)).toEqual(isSplit(waits) ? [] : [waits.indexOf(Math.min(...waits))]);
+      expect(leadersIn(position)).toEqual(isSplitVote(waits) ? [] : [waits.indexOf(Math.min(...waits))]);
     }
   });
 

@@ -2,8 +2,8 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
-import { played } from '../../../../client/protocols/raft/course/played.ts';
-import { kit, task } from '../../../../client/protocols/raft/workshop/kit.ts';
+import { playMoves } from '../../../../client/protocols/raft/course/played.ts';
+import { raftWorkshopKit, raftWorkshopTask } from '../../../../client/protocols/raft/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/raft/workshop/RaftWorkshop.svelte';
 import { Bench } from '../../../../client/learning/workshop/bench.svelte.ts';
 import { faultWords } from '../../../../client/learning/workshop/kit.ts';
@@ -24,62 +24,68 @@ afterEach(() => {
 });
 
 const designOf = (choose) => Object.fromEntries(Object.entries(CHOICES).map(([line, all]) => [line, choose(all)]));
-const ANSWERS = task.answers.map((changes) => writeDesign(kit, { ...RAFT, ...changes }));
+const ANSWERS = raftWorkshopTask.answers.map((changes) => writeDesign(raftWorkshopKit, { ...RAFT, ...changes }));
 
 test('any design but an answer loses, for a stated reason, and the server refuses it too', () => {
   for (const seed of seedsFrom(1, 1000)) {
     const random = prngOf(seed);
     const design = { ...RAFT, ...designOf((all) => random.pickFrom([all[0], all[0], ...all])) };
-    const [text, attack] = [writeDesign(kit, design), kit.attackOn(design)];
-    const outage = kit.outageOf(attack, 1);
-    expect(runSearch(searchForWin(kit.model, outage)).kind, text).toBe(text.includes('=3') ? 'win' : 'none');
+    const [text, attack] = [writeDesign(raftWorkshopKit, design), raftWorkshopKit.attackOn(design)];
+    const outage = raftWorkshopKit.outageOf(attack, 1);
+    expect(runSearch(searchForWin(raftWorkshopKit.model, outage)).kind, text).toBe(
+      text.includes('=3') ? 'win' : 'none',
+    );
     if (ANSWERS.includes(text)) continue;
-    const win = kit.storedAttack(attack);
-    const line = kit.lineAtFault(design, win ? attack : outage, win ?? []);
-    expect(faultWords(kit, design, { line, goal: win ? 'split' : 'outage' }), text).toMatch(/\.$/);
-    expect(designPasses(kit, 'raft-workshop', text), text).toBe(false);
+    const win = raftWorkshopKit.storedAttack(attack);
+    const line = raftWorkshopKit.lineAtFault(design, win ? attack : outage, win ?? []);
+    expect(faultWords(raftWorkshopKit, design, { line, goal: win ? 'split' : 'outage' }), text).toMatch(/\.$/);
+    expect(designPasses(raftWorkshopKit, 'raft-workshop', text), text).toBe(false);
   }
 });
 
 test.each(isLong ? ANSWERS : ['commit=or-all'])('the answer "%s" passes within the page’s limit', (text) => {
-  expect(designPasses(kit, 'raft-workshop', text)).toBe(true);
+  expect(designPasses(raftWorkshopKit, 'raft-workshop', text)).toBe(true);
 });
 
-test.each(task.answers)('the winning design %j is told why each of its own lines is safe', async (changes) => {
-  const draft = { ...designOf(([first]) => first), ...changes };
-  progress.finish('raft-workshop');
-  localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft, isWon: true }));
-  render(Workshop, { id: 'raft-workshop' });
-  const { length } = Object.keys(changes);
-  screen.getByText(length === 0 ? 'You have built Raft' : /a Raft of your own/);
-  expect(screen.getByRole('link', { name: /in the lab/ }).getAttribute('href')).toBe('/lab/raft');
-  await fireEvent.click(screen.getByRole('button', { name: 'Your plan' }));
-  expect(screen.queryAllByText(/ is safe(, because| only with)/)).toHaveLength(length);
-  screen.getByText(/^While all keep the rules.*needs a majority/);
-});
+test.each(raftWorkshopTask.answers)(
+  'the winning design %j is told why each of its own lines is safe',
+  async (changes) => {
+    const draft = { ...designOf(([first]) => first), ...changes };
+    progress.finish('raft-workshop');
+    localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft, isWon: true }));
+    render(Workshop, { id: 'raft-workshop' });
+    const { length } = Object.keys(changes);
+    screen.getByText(length === 0 ? 'You have built Raft' : /a Raft of your own/);
+    expect(screen.getByRole('link', { name: /in the lab/ }).getAttribute('href')).toBe('/lab/raft');
+    await fireEvent.click(screen.getByRole('button', { name: 'Your plan' }));
+    expect(screen.queryAllByText(/ is safe(, because| only with)/)).toHaveLength(length);
+    screen.getByText(/^While all keep the rules.*needs a majority/);
+  },
+);
 
 test('each blank is a rule that the core path teaches, and the other lines are given but can be changed', async () => {
   const puzzles = trackWith('raft').items.filter(({ core, kind }) => core && kind === 'puzzle');
   // The first election, in `quiet-term`, teaches how many votes a leader needs.
-  const taught = new Set(['need', ...puzzles.map(({ id }) => kit.model.puzzle(id).flaw.line)]);
-  expect(new Set(new Bench(kit, 'raft-workshop', task, false).blanks)).toEqual(taught);
+  const taught = new Set(['need', ...puzzles.map(({ id }) => raftWorkshopKit.model.puzzle(id).flaw.line)]);
+  expect(new Set(new Bench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).blanks)).toEqual(taught);
   render(Workshop, { id: 'raft-workshop' });
   await tap(screen.getByRole('button', { name: /^Save to disk your term, vote and log.*Given/ }));
   await tap(screen.getByRole('button', { name: /^only your term and log/ }));
   expect(screen.getAllByText('Given')).toHaveLength(1);
-  expect(new Bench(kit, 'raft-workshop', task, false).design.store).toBe('lose-vote');
+  expect(new Bench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).design.store).toBe('lose-vote');
 });
 
 test('a hint after a defeat repairs a faulty line, and not a given one', () => {
-  const bench = new Bench(kit, 'raft-workshop', task, false);
+  const bench = new Bench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false);
   for (const line of bench.blanks) bench.write(line, { ...RAFT, write: 'cut' }[line]);
   bench.face();
   bench.lose({ line: 'write', goal: 'split' });
-  expect([bench.hint(), writeDesign(kit, bench.design)]).toEqual(['write', '']);
+  expect([bench.hint(), writeDesign(raftWorkshopKit, bench.design)]).toEqual(['write', '']);
 });
 
 test('the variant designs have the benefits and costs that the last screen claims', () => {
-  const after = (changes, moves) => played(moves.split(' '), kit.attackOn({ ...RAFT, ...changes })).position;
+  const after = (changes, moves) =>
+    playMoves(moves.split(' '), raftWorkshopKit.attackOn({ ...RAFT, ...changes })).position;
   // A enters term 2 by refusing B, so its vote is unused when C asks.
   const election = 'tA vAB1 oA aAC1-1 tB tC vBA2 vCA2';
   expect(after({}, election).generals[2].role).toBe('leader');
@@ -88,7 +94,7 @@ test('the variant designs have the benefits and costs that the last screen claim
   expect(marched({}, 'aAB2-1 aAC2-1')).toBe(0);
   expect(marched({ commit: 'or-all' }, 'aAB2-1')).toBe(0);
   expect(marched({ commit: 'or-all' }, 'aAB2-1 aAC2-1')).toBe(1);
-  expect(kit.storedAttack(kit.attackOn({ ...RAFT, store: 'lose-vote' }))).toBeDefined();
+  expect(raftWorkshopKit.storedAttack(raftWorkshopKit.attackOn({ ...RAFT, store: 'lose-vote' }))).toBeDefined();
 });
 
 test.each([
@@ -98,7 +104,7 @@ test.each([
   'a capped search with need=%s is undecided, and offers the next test only if that defeats the design',
   async (need, leadsOn) => {
     vi.spyOn(Search.prototype, 'start').mockImplementation(function (challenge) {
-      this.result = { found: runSearch(searchForWin(kit.model, challenge, undefined, 50)), undo: null };
+      this.result = { found: runSearch(searchForWin(raftWorkshopKit.model, challenge, undefined, 50)), undo: null };
     });
     const draft = { ...designOf(([first]) => first), need };
     localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft }));

@@ -10,7 +10,7 @@ import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
 import { gapOf } from '../../../../client/learning/workshop/kit.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
-import { kit as workshopKit, task } from '../../../../client/protocols/raft/workshop/kit.ts';
+import { raftWorkshopKit, raftWorkshopTask } from '../../../../client/protocols/raft/workshop/kit.ts';
 import { readMessages } from '../../../../messages/catalogue.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { trackWith } from '../../../../shared/learning/course/course.ts';
@@ -151,8 +151,8 @@ describe.each(['en', 'zh'])('in %s, the right option', (locale) => {
   const leadOf = ([right, ...wrong]) => right.length / Math.max(...wrong.map(({ length }) => length));
 
   test('of a workshop’s blank is never the longest by a clear margin', () => {
-    for (const [line, choices] of Object.entries(CHOICES).filter(([one]) => !task.given.includes(one))) {
-      const texts = choices.map((choice) => gapOf(workshopKit, { ...RAFT, [line]: choice }, line).words);
+    for (const [line, choices] of Object.entries(CHOICES).filter(([one]) => !raftWorkshopTask.given.includes(one))) {
+      const texts = choices.map((choice) => gapOf(raftWorkshopKit, { ...RAFT, [line]: choice }, line).words);
       expect(leadOf(texts), line).toBeLessThan(1.1);
     }
   });
@@ -187,7 +187,7 @@ test('a general’s march on a rival’s entry of the same term is explained, an
   const challenge = { plan: { ...RAFT, votes: 'many' }, start: [], terms: 1 };
   const { positions } = Attempt.after(kit, challenge, 'tA tB vAC1 vBC1 oA oB aBC1-1 aAC1-1 mAC1-1'.split(' '));
   expect(kit.highlight(challenge, positions)).toMatch(/C’s step 1 differs from A’s, but has the same term.*to Ford/);
-  const lines = workshopKit.board.planOf(challenge).flatMap((section) => section.lines);
+  const lines = raftWorkshopKit.board.planOf(challenge).flatMap((section) => section.lines);
   expect(lines.find(({ id }) => id === 'follow').text).toContain('term matches');
 });
 

@@ -1,6 +1,6 @@
 /** The dashboard and the library tell a finished game in the words of its dawn. */
 import { isMistake } from '../../../../shared/engine/game/verdict.ts';
-import { cleanup, OFFERED, render, screen, waitFor, within } from '../../support/render.ts';
+import { cleanup, OFFERED_PROTOCOLS, render, screen, waitFor, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { instructorReviewOf } from '../../../../client/class/rooms/review.ts';
 import RoomsBoard from '../../../../client/class/rooms/RoomsBoard.svelte';
@@ -43,7 +43,7 @@ function finished(name, change = (events) => events) {
   const all = change([...events, ...ending]).map((event, i) => ({ ...event, seq: i + 1 }));
   const text = writeRecord({ header, events: all });
   const session = sessionOf(text);
-  const { cast } = protocolIn(OFFERED, header);
+  const { cast } = protocolIn(OFFERED_PROTOCOLS, header);
   const { verdict, extent } = judgeText(PROTOCOLS, text);
   const story = gameOf(session).story(namedCast(cast));
   const protocol = { ...session.protocol, cast };
@@ -167,7 +167,7 @@ describe('a player’s own game', () => {
     const cards = ['break-o3', 'reject-wrong-number', 'value-unconventional'].map(
       (name) => keptBy(finished(name)).card,
     );
-    expect(cards.filter((card) => hasMistakes(OFFERED, card))).toEqual([cards[0]]);
+    expect(cards.filter((card) => hasMistakes(OFFERED_PROTOCOLS, card))).toEqual([cards[0]]);
   });
 });
 

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { playBattle } from '../../../../bench/support/battle-table.ts';
 import { openGame, openSelected } from '../../../../client/pages/board/open-link.ts';
 import { hasTable } from '../../../../client/protocol.ts';
-import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import { packFragment, unpackFragment } from '../../../../client/replay/library/packing.ts';
 import { anonymise } from '../../../../client/replay/library/share/anonymise.ts';
 import { lastingLinkTo, escapeLinkMarkup } from '../../../../client/replay/library/share/lasting-link.ts';
@@ -27,7 +27,7 @@ import { seedsFrom } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
 import { exampleSession } from '../../support/replays.ts';
 
-const PROTOCOLS = OFFERED.filter(hasTable);
+const PROTOCOLS = OFFERED_PROTOCOLS.filter(hasTable);
 const addressOf = (link) => new URL(`http://localhost/board${link}`);
 const unpacked = (link) => JSON.stringify(link.split('#')[1].split('~').map(unpackFragment));
 const lettersIn = ({ events }) => events.flatMap((event) => event.letter?.id ?? event.reply?.id ?? []);

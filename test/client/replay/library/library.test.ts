@@ -8,7 +8,7 @@ import { browserLibrary } from '../../../../client/replay/library/library.ts';
 import { withLessonTitle } from '../../../../client/replay/library/lesson-title.ts';
 import { findBuiltInLesson } from '../../../../shared/learning/lessons/built-in.ts';
 import { sessionTitle } from '../../../../client/replay/library/words.ts';
-import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { gameView } from '../../support/rooms.ts';
 
@@ -58,9 +58,11 @@ describe('storing games', () => {
     await storeOwnLog(shelf, ownLog('s1', { at: 9, type: 'ended' }), null, [], room);
     await keepText(shelf, record({ id: 's2' }, ASKED), room);
     await keepText(shelf, record({ id: 's3', lesson: 'duel' }, ASKED));
-    for (const card of await shelf.list()) await withLessonTitle(OFFERED, shelf, card);
+    for (const card of await shelf.list()) await withLessonTitle(OFFERED_PROTOCOLS, shelf, card);
     const title = findBuiltInLesson(PROTOCOLS, 'duel')?.title.en;
-    expect(Object.fromEntries((await shelf.list()).map((card) => [card.id, sessionTitle(OFFERED, card)]))).toEqual({
+    expect(
+      Object.fromEntries((await shelf.list()).map((card) => [card.id, sessionTitle(OFFERED_PROTOCOLS, card)])),
+    ).toEqual({
       s1: title,
       's1.P1': `${title}, as officer 1`,
       s2: 'Room ABC 234',

@@ -10,7 +10,7 @@ import { Connection } from '../../../../client/platform/net/connection.svelte.ts
 import { RoomModel } from '../../../../client/game/model/room-model.svelte.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { FakeLine, settled } from '../../support/fake-socket.ts';
-import { OFFERED } from '../../support/render.ts';
+import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { roomView } from '../../support/rooms.ts';
 
 const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
@@ -23,7 +23,7 @@ let model: RoomModel;
 beforeEach(async () => {
   for (const { id } of await library.list()) await library.remove(id);
   line = new FakeLine();
-  model = new RoomModel(OFFERED, new Connection(line), PLACE);
+  model = new RoomModel(OFFERED_PROTOCOLS, new Connection(line), PLACE);
   line.open();
   await settled();
 });

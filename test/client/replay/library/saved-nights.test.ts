@@ -1,5 +1,5 @@
 /** A campaign's nights are saved whole, and Past games lists them by campaign. */
-import { cleanup, fireEvent, render, screen, waitFor, within, OFFERED } from '../../support/render.ts';
+import { cleanup, fireEvent, render, screen, waitFor, within, OFFERED_PROTOCOLS } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
 import type { NightView, RoomView } from '../../../../shared/wire/room-view.ts';
@@ -86,7 +86,7 @@ async function enter(room: RoomView, events: readonly object[] = []): Promise<Ro
     take?.(reply);
     return Promise.resolve(reply as never);
   });
-  model = new RoomModel(OFFERED, connection, { ...PLACE, code: room.code });
+  model = new RoomModel(OFFERED_PROTOCOLS, connection, { ...PLACE, code: room.code });
   line.open();
   await settled();
   line.take('enter').answer({ ok: true, room, log: { session: room.game?.session, from: 0, events }, verdict: null });
@@ -230,7 +230,10 @@ describe('a single game', () => {
     await waitFor(async () => expect(await games()).toMatchObject([{ id: 'g1', place: 'P1', ownLogs: [{}] }]));
     await show(over({ record: true }));
     expect(fetched).toEqual(['g1']);
-    expect(await findFullestGame(OFFERED, 'g1.P1')).toMatchObject({ card: { id: 'g1' }, body: { kind: 'record' } });
+    expect(await findFullestGame(OFFERED_PROTOCOLS, 'g1.P1')).toMatchObject({
+      card: { id: 'g1' },
+      body: { kind: 'record' },
+    });
     expect(lines).toEqual([]);
   });
 
@@ -239,11 +242,11 @@ describe('a single game', () => {
     classCredentials.remember({ code: 'CLASS2', token: 's'.repeat(32) });
     const room = over({ class: 'CLASS2', code: 'ROOM22', record: false });
     await enter(room, ENDED);
-    const early = findFullestGame(OFFERED, 'g1.P1');
+    const early = findFullestGame(OFFERED_PROTOCOLS, 'g1.P1');
     await serve(0, { enter: { ok: true, room }, record: { ok: false, code: 'record-closed', params: {} } });
     expect(await early).toMatchObject({ body: { kind: 'own' }, lack: 'withheld' });
-    expect([fetched, await findFullestGame(OFFERED, 'g1')]).toEqual([[], null]);
-    const late = findFullestGame(OFFERED, 'g1.P1');
+    expect([fetched, await findFullestGame(OFFERED_PROTOCOLS, 'g1')]).toEqual([[], null]);
+    const late = findFullestGame(OFFERED_PROTOCOLS, 'g1.P1');
     await serve(1, { enter: { ok: true, room }, record: RECORD });
     expect(await late).toMatchObject({ card: { origin: 'class', place: 'P1' }, body: { kind: 'record' } });
     expect(await games()).toHaveLength(1);
@@ -252,11 +255,11 @@ describe('a single game', () => {
   test('shows nothing while it runs, and is fetched afterwards for a player who left', async () => {
     await enter(roomView({ session: 'g1' }));
     await Promise.all([
-      fetchAwaited(OFFERED),
+      fetchAwaited(OFFERED_PROTOCOLS),
       serve(0, { look: { ok: true, home: PLACE.code, room: { phase: 'playing' } } }),
     ]);
-    expect([fetched, await games(), await findFullestGame(OFFERED, 'g1.P1')]).toEqual([[], [], null]);
-    const later = fetchAwaited(OFFERED);
+    expect([fetched, await games(), await findFullestGame(OFFERED_PROTOCOLS, 'g1.P1')]).toEqual([[], [], null]);
+    const later = fetchAwaited(OFFERED_PROTOCOLS);
     await serve(1, { look: { ok: true, home: PLACE.code, room: { phase: 'over' } } });
     await serve(2, { enter: { ok: true, room: over({}) }, record: RECORD });
     await later;
@@ -268,7 +271,7 @@ describe('a single game', () => {
     for (let savedAt = 0; savedAt < OWN_LOG_LIMIT + 2; savedAt += 1) {
       const from = { origin: 'room', name: PLACE.code, codes: [], unopened: true, savedAt } as const;
       await storeRecord(library, '{}', { verdict: { ...verdict, record: `g${savedAt}` }, extent }, from);
-      if (savedAt === 0) await findFullestGame(OFFERED, 'g0');
+      if (savedAt === 0) await findFullestGame(OFFERED_PROTOCOLS, 'g0');
     }
     expect((await games()).slice(-2).map(({ id }) => id)).toEqual(['g2', 'g0']);
   });

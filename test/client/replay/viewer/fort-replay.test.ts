@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagramPartOf } from '../../../../client/ui/diagram/diagram-part.ts';
 import { letterTitle, markTitle } from '../../../../client/ui/diagram/picture-words.ts';
-import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import { fortNames, fortSession, fortEventOf, withFortName } from '../../../../client/replay/viewer/forts.ts';
 import { ReplayedGame } from '../../../../client/replay/viewer/game.svelte.ts';
 import { openRecord, openSession } from '../../../../client/replay/viewer/open-session.ts';
@@ -12,12 +12,12 @@ import { playedNight } from '../../../support/played-night.ts';
 
 const NAMES = { P1: 'Ann', P2: 'Bob', P3: 'Cem', A1: 'Dee', A2: 'Eve', A3: 'Fay' };
 const PERSON = new RegExp(`\\b(${Object.values(NAMES).join('|')}|bot)\\b`);
-const cast = namedCast(OFFERED[0].cast, new Map(Object.entries(NAMES)));
-await Promise.all(OFFERED.map(({ full }) => full.load()));
+const cast = namedCast(OFFERED_PROTOCOLS[0].cast, new Map(Object.entries(NAMES)));
+await Promise.all(OFFERED_PROTOCOLS.map(({ full }) => full.load()));
 
 async function fortsOf({ text }) {
-  const { session } = await openRecord(OFFERED, text);
-  const forts = await Promise.all(fortNames(session).map((_, i) => fortSession(OFFERED, session, i + 1)));
+  const { session } = await openRecord(OFFERED_PROTOCOLS, text);
+  const forts = await Promise.all(fortNames(session).map((_, i) => fortSession(OFFERED_PROTOCOLS, session, i + 1)));
   return forts.map((fort) => new ReplayedGame(fort, fort.protocol.judge(fort.record)));
 }
 
@@ -97,7 +97,11 @@ test('a player’s own log of a fort is what View as shows', async () => {
   const [, , crow] = await fortsOf(night);
   for (const seat of ['P3', 'A1']) {
     const log = { header: night.views[seat].header, seat, events: night.logs[seat] };
-    const own = await fortSession(OFFERED, (await openSession(OFFERED, { kind: 'own', log })).session, 3);
+    const own = await fortSession(
+      OFFERED_PROTOCOLS,
+      (await openSession(OFFERED_PROTOCOLS, { kind: 'own', log })).session,
+      3,
+    );
     const letters = ({ events }) => events.filter(({ type }) => ['sent', 'delivered', 'answered'].includes(type));
     expect(letters(own.log)).toEqual(letters(crow.track(seat).log));
     expect(withFortName('Storm', own)).toBe('Crow · Storm');
@@ -110,7 +114,7 @@ test('a player’s own list of moves names the vanguard for its moves', async ()
   for (const seat of night.seats) {
     const log = { header: night.views[seat].header, seat, events: night.logs[seat] };
     const game = new ReplayedGame(
-      await fortSession(OFFERED, (await openSession(OFFERED, { kind: 'own', log })).session, 1),
+      await fortSession(OFFERED_PROTOCOLS, (await openSession(OFFERED_PROTOCOLS, { kind: 'own', log })).session, 1),
     );
     lines.push(...game.lines(seat).map((line) => game.words(line, seat, cast)));
   }
@@ -126,10 +130,10 @@ test('the list of moves marks the pages of a long letter', async () => {
 });
 
 test('an event of the night is found in its fort', async () => {
-  const { session } = await openRecord(OFFERED, playedNight('road').text);
+  const { session } = await openRecord(OFFERED_PROTOCOLS, playedNight('road').text);
   const claim = session.record.events.findLast(({ type }) => type === 'claimed');
   const { fort, seq } = fortEventOf(session, claim.seq);
-  expect((await fortSession(OFFERED, session, fort)).record.events[seq - 1]).toEqual({ ...claim, seq });
+  expect((await fortSession(OFFERED_PROTOCOLS, session, fort)).record.events[seq - 1]).toEqual({ ...claim, seq });
   expect(fortEventOf(session, session.record.events.length)).toBeNull();
-  expect(await fortSession(OFFERED, session, 13)).toBeNull();
+  expect(await fortSession(OFFERED_PROTOCOLS, session, 13)).toBeNull();
 });

@@ -1,5 +1,5 @@
 /** The replay and the library card of a game in which everyone follows a plan. */
-import { cleanup, fireEvent, OFFERED, render, screen } from '../../support/render.ts';
+import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { library } from '../../../../client/replay/library/library.ts';
 import { storyOfGame } from '../../../../client/replay/viewer/story-of-game.ts';
@@ -56,7 +56,7 @@ test.each([
     expect(document.body.textContent).not.toMatch(BLAME);
     await fireEvent.keyDown(window, { key: 'ArrowRight' });
   }
-  const story = (await storyOfGame(OFFERED, await library.find(card.id))).story?.();
+  const story = (await storyOfGame(OFFERED_PROTOCOLS, await library.find(card.id))).story?.();
   expect(story?.charges).toEqual([]);
   expect(story?.headline.words).toBe(document.querySelector('.result h2')?.textContent);
 });

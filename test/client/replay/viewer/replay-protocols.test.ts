@@ -5,7 +5,7 @@ import { replayPartOf } from '../../../../client/replay/viewer/replay-part.ts';
 import { cleanup, fireEvent, render, screen, within, castOf } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { library } from '../../../../client/replay/library/library.ts';
-import { OFFERED } from '../../../../client/protocols/registry.ts';
+import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import SideBySide from '../../../../client/replay/viewer/SideBySide.svelte';
 import { seatsIn } from '../../../../client/replay/viewer/open-session.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
@@ -34,7 +34,7 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
   });
 
   test('its turning points are in chronological order', () => {
-    const part = replayPartOf(protocolIn(OFFERED, session.record.header).full.value);
+    const part = replayPartOf(protocolIn(OFFERED_PROTOCOLS, session.record.header).full.value);
     const account = part.account(judged(session).verdict, session.index);
     const seqs = part.stops(session.index, account).map(({ seq }) => seq);
     expect(seqs.length).toBeGreaterThan(3);

@@ -8,7 +8,7 @@ import PlanEditor from '../../../../client/class/dashboard/plan/PlanEditor.svelt
 import JoinForm from '../../../../client/pages/home/JoinForm.svelte';
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '../../../../client/learning/lessons/form/PlainField.svelte';
-import { timeIn } from '../../../../client/protocols/paxos/words/typed-time.ts';
+import { parseTypedTime } from '../../../../client/protocols/paxos/words/typed-time.ts';
 import { findJoinCode } from '../../../../shared/wire/altered-links.ts';
 import { shortcutOf } from '../../../../client/replay/viewer/keys.ts';
 import { readScript } from '../../../../client/game/room/settings/script-text.ts';
@@ -52,7 +52,7 @@ describe('full-width characters and the digits of other scripts', () => {
     const change = vi.fn();
     render(WishFields, { draft: { settings: ROOM_DEFAULTS, change, changeValley: vi.fn() } });
     await fireEvent.change(screen.getByRole('textbox', { name: /1/ }), { target: { value: typed } });
-    expect(timeIn(typed)).toBe('06:30');
+    expect(parseTypedTime(typed)).toBe('06:30');
     expect(change).toHaveBeenCalledWith({ wishes: ['06:30', ...ROOM_DEFAULTS.wishes.slice(1)] });
   });
 

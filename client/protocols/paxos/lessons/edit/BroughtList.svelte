@@ -5,14 +5,14 @@
   import Icon from '../../../../ui/parts/Icon.svelte';
   import { fileFaultWords } from '../../../../ui/words/files.ts';
   import FaultList from '../../../../learning/lessons/form/FaultList.svelte';
-  import type { Brought, LessonIntake } from './lesson-intake.svelte.ts';
+  import type { ImportedFile, LessonImporter } from './lesson-intake.svelte.ts';
 
   /** Lists the result for each file of the last import. */
-  let { intake }: { intake: LessonIntake } = $props();
+  let { intake }: { intake: LessonImporter } = $props();
 
   const about = (what: string, name: string): string => m.own_lesson_about({ what, name });
 
-  async function mend(one: Brought): Promise<void> {
+  async function mend(one: ImportedFile): Promise<void> {
     const key = intake.mend(one);
     if (key !== null) await goToOwnLesson(key);
   }

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Icon from '../../../../ui/parts/Icon.svelte';
-  import type { LessonIntake } from './lesson-intake.svelte.ts';
+  import type { LessonImporter } from './lesson-intake.svelte.ts';
 
-  let { intake }: { intake: LessonIntake } = $props();
+  let { intake }: { intake: LessonImporter } = $props();
 
   let over = $state(false);
   let text = $state('');

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Goal } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
   import { RULES } from '../../../../../shared/protocols/paxos/rules.ts';
-  import { timeIn } from '../../words/typed-time.ts';
+  import { parseTypedTime } from '../../words/typed-time.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { lessonGoalWords } from '../../../../ui/words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
@@ -53,7 +53,7 @@
       onchoose={(next: Goal['kind']) => editing.set(path, fresh(next))}
     />
     {#if kind === 'chosen'}
-      <PlainField {editing} path="{path}.value" label={m.own_goal_time()} parse={timeIn} />
+      <PlainField {editing} path="{path}.value" label={m.own_goal_time()} parse={parseTypedTime} />
     {:else if kind === 'break'}
       <PickField {editing} path="{path}.rule" label={m.own_goal_rule()} options={RULE_OPTIONS} />
     {:else if kind === 'delay'}

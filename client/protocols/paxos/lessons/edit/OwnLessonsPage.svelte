@@ -12,14 +12,14 @@
   import { goToOwnLesson } from '../../../../platform/browser/navigation.ts';
   import { localized } from '../../../../ui/words/lesson-texts.ts';
   import BroughtList from './BroughtList.svelte';
-  import { LessonIntake, parseLesson } from './lesson-intake.svelte.ts';
-  import { nameOf, newText } from './new-lesson.ts';
+  import { LessonImporter, parseLesson } from './lesson-intake.svelte.ts';
+  import { nameOf, newLessonText } from './new-lesson.ts';
   import { exportLesson, ownLessons, type OwnLesson } from '../../../../learning/lessons/own-lessons.svelte.ts';
   import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
 
   const own = ownLessons;
   own.look();
-  const intake = new LessonIntake(own);
+  const intake = new LessonImporter(own);
 
   let model = $state(PAXOS_LESSONS[0]?.id ?? '');
   let said = $state.raw<() => string>(() => '');
@@ -34,7 +34,7 @@
   }
 
   async function write(lesson?: Lesson): Promise<void> {
-    await goToOwnLesson(own.add(newText(own, lesson)));
+    await goToOwnLesson(own.add(newLessonText(own, lesson)));
   }
 
   async function remove(lesson: OwnLesson): Promise<void> {

@@ -8,7 +8,7 @@
   import FlagField from '../../../../learning/lessons/form/FlagField.svelte';
   import { focusField } from '../../../../learning/lessons/form/focus-field.ts';
   import ListOf from '../../../../learning/lessons/form/ListOf.svelte';
-  import { anyLetter, anySeat, seatOptions, stepOptions, topicOptions } from './options.ts';
+  import { anyLetter, seatOptionsWithAny, seatOptions, stepOptions, topicOptions } from './options.ts';
   import PickField from '../../../../learning/lessons/form/PickField.svelte';
   import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
   import TextPair from '../../../../learning/lessons/form/TextPair.svelte';
@@ -118,8 +118,18 @@
               label={m.own_step_rule({ number: i + 1 })}
               options={anyLetter()}
             />
-            <PickField {editing} path="{rule}.match.from" label={m.own_moment_from()} options={anySeat(armies)} />
-            <PickField {editing} path="{rule}.match.to" label={m.own_moment_to()} options={anySeat(armies)} />
+            <PickField
+              {editing}
+              path="{rule}.match.from"
+              label={m.own_moment_from()}
+              options={seatOptionsWithAny(armies)}
+            />
+            <PickField
+              {editing}
+              path="{rule}.match.to"
+              label={m.own_moment_to()}
+              options={seatOptionsWithAny(armies)}
+            />
             <PickField
               {editing}
               path="{rule}.do"

@@ -14,7 +14,7 @@ export interface LessonFile {
   readonly content: Blob | string;
 }
 
-export type Fate =
+export type ImportOutcome =
   | { readonly state: 'kept'; readonly key: string }
   | { readonly state: 'faulty'; readonly text: string; readonly faults: readonly LessonFault[] }
   /** Another lesson has the same id. */
@@ -22,14 +22,14 @@ export type Fate =
   /** It was refused for this fault, or the browser could not read it. */
   | { readonly state: 'failed'; readonly fault: FileFault | null };
 
-export interface Brought {
+export interface ImportedFile {
   readonly number: number;
   readonly name: string;
-  readonly fate: Fate;
+  readonly fate: ImportOutcome;
 }
 
-export class LessonIntake {
-  brought = $state.raw<readonly Brought[]>([]);
+export class LessonImporter {
+  brought = $state.raw<readonly ImportedFile[]>([]);
   readonly #own: OwnLessons;
   #last = 0;
 
@@ -38,10 +38,10 @@ export class LessonIntake {
   }
 
   async take(submissions: readonly LessonFile[]): Promise<void> {
-    const brought: Brought[] = [];
+    const brought: ImportedFile[] = [];
     for (const { name, content } of submissions) {
       const file = await readText(content, 'lesson').catch(() => null);
-      const fate: Fate = file?.ok ? this.#fateOf(file.text) : { state: 'failed', fault: file?.flaw ?? null };
+      const fate: ImportOutcome = file?.ok ? this.#fateOf(file.text) : { state: 'failed', fault: file?.flaw ?? null };
       this.#last += 1;
       brought.push({ number: this.#last, name, fate });
     }
@@ -49,7 +49,7 @@ export class LessonIntake {
   }
 
   /** Replaces the stored lesson that has the same id. */
-  replace({ number, fate }: Brought): void {
+  replace({ number, fate }: ImportedFile): void {
     if (fate.state !== 'known') return;
     const key = this.#own.withId(fate.id)?.key ?? this.#own.add(fate.text);
     this.#own.change(key, fate.text);
@@ -57,20 +57,20 @@ export class LessonIntake {
   }
 
   /** Keeps the stored lesson, and adds the imported one under a free id. */
-  keepBoth({ number, fate }: Brought): void {
+  keepBoth({ number, fate }: ImportedFile): void {
     if (fate.state !== 'known') return;
     this.#settle(number, { state: 'kept', key: this.#own.add(withFreeId(fate.text, this.#own)) });
   }
 
   /** Stores a faulty file as a draft, and returns its key. */
-  mend({ number, fate }: Brought): string | null {
+  mend({ number, fate }: ImportedFile): string | null {
     if (fate.state !== 'faulty') return null;
     const key = this.#own.add(fate.text);
     this.#settle(number, { state: 'kept', key });
     return key;
   }
 
-  #fateOf(text: string): Fate {
+  #fateOf(text: string): ImportOutcome {
     const checked = parseLesson(text);
     if (!checked.ok) return { state: 'faulty', text, faults: checked.faults };
     const { id } = checked.lesson;
@@ -79,7 +79,7 @@ export class LessonIntake {
     return here.text === text ? { state: 'kept', key: here.key } : { state: 'known', text, id };
   }
 
-  #settle(number: number, fate: Fate): void {
+  #settle(number: number, fate: ImportOutcome): void {
     this.brought = this.brought.map((one) => (one.number === number ? { ...one, fate } : one));
   }
 }

@@ -43,7 +43,7 @@ const FRAME: Lesson = {
   expect: { outcome: ['consensus'] },
 };
 
-export function newText(own: OwnLessons, lesson = FRAME): string {
+export function newLessonText(own: OwnLessons, lesson = FRAME): string {
   return withFreeId(writeJson(lesson), own);
 }
 

@@ -15,7 +15,7 @@ export function seatOptions(seats: readonly Seat[]): Options {
   return seats.map((seat) => [seat, seatLabel(seat)]);
 }
 
-export function anySeat(armies: number): Options {
+export function seatOptionsWithAny(armies: number): Options {
   return [['', m.own_moment_anyone()], ...seatOptions(seatsOf(armies))];
 }
 

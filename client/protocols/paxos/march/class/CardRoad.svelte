@@ -3,9 +3,9 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { watchedTiles } from '../tiles.ts';
   import Road from '../Road.svelte';
-  import type { Reading } from './room-reader.ts';
+  import type { MarchReading } from './room-reader.ts';
 
-  let { reading }: { reading: Reading } = $props();
+  let { reading }: { reading: MarchReading } = $props();
 
   const { statuses, attackers } = $derived(reading);
 </script>

@@ -7,15 +7,16 @@ import { listed } from '../../../../ui/words/text.ts';
 import paxos from '../../class/dashboard.ts';
 import { fortName } from '../../words/forts.ts';
 import picture from './CardRoad.svelte';
-import { newReader, type Reading } from './room-reader.ts';
+import { newMarchReader, type MarchReading } from './room-reader.ts';
 import score from './ScoreRoad.svelte';
 
-const scoreWords = ({ statuses }: Reading): string => m.board_forts({ taken: runOf(statuses), of: statuses.length });
+const scoreWords = ({ statuses }: MarchReading): string =>
+  m.board_forts({ taken: runOf(statuses), of: statuses.length });
 
-const dashboard: DashboardPart<Reading> = {
+const dashboard: DashboardPart<MarchReading> = {
   ...paxos,
   rooms: {
-    newReader,
+    newReader: newMarchReader,
     picture,
     score,
     undone: paxos.rooms.undone,

@@ -28,7 +28,7 @@ import { isTooLate, newView, viewEvent, type MarchView } from '../../../../../sh
 import type { GameReader, GameStatus, SeatTask } from '../../../../class/model/protocol-parts.ts';
 import { attackersIn } from '../tiles.ts';
 
-export interface Reading extends GameStatus, MarchSetup {
+export interface MarchReading extends GameStatus, MarchSetup {
   readonly statuses: readonly FortStatus[];
   readonly attackers: readonly number[];
   /** The game time at which the army reached the fort where it waits. */
@@ -38,7 +38,7 @@ export interface Reading extends GameStatus, MarchSetup {
 /** At the brisk pace, an army that has waited this long at one fort may need help. */
 const STALLED_MS = 120_000;
 
-export function newReader(game: WatchedGame): GameReader {
+export function newMarchReader(game: WatchedGame): GameReader {
   const referee = game.referee as MarchReferee;
   const header = game.setting as PlayerHeader;
   const { armies, march } = header;
@@ -67,7 +67,7 @@ export function newReader(game: WatchedGame): GameReader {
       const isYetToBegin = !isAcceptor(seat) && hasMoved.get(seat) === false;
       return isYetToBegin ? { seat, todo: 'first', since: lastAct, begins: false } : taskOf(view, lastAct, now);
     },
-    read({ on, now }): Reading {
+    read({ on, now }): MarchReading {
       const statuses = fortStatuses(referee, !on);
       const run = runOf(statuses);
       const since = Math.max(0, ...orderedAt.slice(0, run));

@@ -8,9 +8,9 @@
   import { useCast } from '../../../../ui/parts/cast.ts';
   import { PolledValue } from '../../../../ui/parts/ticking.svelte.ts';
   import Road from '../Road.svelte';
-  import { withStars, type Tile } from '../tiles.ts';
+  import { withStars, type FortTile } from '../tiles.ts';
   import type { NightStory } from './story.ts';
-  import { frameAt } from './timeline.ts';
+  import { nightFrameAt } from './timeline.ts';
   import { sentences } from '../../../../ui/words/text.ts';
 
   /** The army takes fort after fort, and stops at the gap. Then the turncoat is unmasked. */
@@ -27,7 +27,7 @@
   const clock = new PolledValue(() => performance.now() - began, FILM_TICK_MS);
 
   const { treason } = $derived(story);
-  const { scene, run } = $derived(frameAt(clock.now, story.taken, treason !== null));
+  const { scene, run } = $derived(nightFrameAt(clock.now, story.taken, treason !== null));
   $effect(() => {
     if (scene === 'over') untrack(onend);
   });
@@ -35,7 +35,7 @@
   const halted = $derived(scene !== 'fog' && scene !== 'march');
   const unmasking = $derived(scene === 'suspense' || scene === 'reveal');
   const tiles = $derived(
-    story.forts.map(({ tile }, i): Tile =>
+    story.forts.map(({ tile }, i): FortTile =>
       halted || i < run ? tile : { name: tile.name, note: '', label: '', look: 'standing', army: 0 },
     ),
   );

@@ -6,7 +6,7 @@ import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Reader } from '../../../../replay/viewer/story.ts';
 import { moverNameAt } from '../../../../replay/viewer/voice.ts';
 import { listed, sentences } from '../../../../ui/words/text.ts';
-import { mistakeWords, tellingOf } from '../../judge/point-words.ts';
+import { mistakeWords, narrationContextOf } from '../../judge/point-words.ts';
 import { pairSign } from '../../words/letters.ts';
 
 export interface NearMissStory {
@@ -61,7 +61,7 @@ export function nearMissStory({ account, nearMiss }: FortAccount, fort: string, 
   return {
     title: m.march_near_title({ fort }),
     isOwn: moverNameAt(account, reader, mistake.by, mistake.seq).isOwn,
-    mistake: sentence(mistakeWords(mistake, tellingOf(account, reader))),
+    mistake: sentence(mistakeWords(mistake, narrationContextOf(account, reader))),
     generals: acceptorsOf(account.armies.length),
     steps,
     ending: m.march_near_split({ fort, values: listed(steps.flatMap((step) => step.chosen ?? [])) }),

@@ -9,7 +9,7 @@ import type { RuleCharge, PlayerCredit, Reader, Story } from '../../../../replay
 import { moverNameAt } from '../../../../replay/viewer/voice.ts';
 import { messageFor } from '../../../../ui/words/by-id.ts';
 import { storyOf as paxosStoryOf } from '../../judge/story.ts';
-import { tileOf, type Tile } from '../tiles.ts';
+import { tileOf, type FortTile } from '../tiles.ts';
 import { longLetterStory, type LongLetterStory } from './long-letter-story.ts';
 import { nearMissStory, type NearMissStory } from './near-miss-story.ts';
 import { nightVoice, type NightVoice } from './night-voice.ts';
@@ -17,7 +17,7 @@ import { treasonStory, type TreasonStory } from './treason-story.ts';
 import { listed, sentences } from '../../../../ui/words/text.ts';
 
 export interface FortStory {
-  readonly tile: Tile;
+  readonly tile: FortTile;
   readonly story: Story;
   /** Who took it. Null if it stands. */
   readonly fall: string | null;
@@ -46,7 +46,7 @@ export interface NightStory extends Story, Pick<NightAccount, 'taken' | 'goals' 
   readonly treason: TreasonStory | null;
 }
 
-export function storyOf(account: NightAccount, reader: Reader): NightStory {
+export function nightStoryOf(account: NightAccount, reader: Reader): NightStory {
   const { taken, goals, armies, gap, citadel, stars, mistakes, cutShort } = account;
   const { cast } = reader;
   const voice = nightVoice(account, reader);

@@ -9,7 +9,7 @@ interface Frame {
   readonly run: number;
 }
 
-export function frameAt(elapsed: number, taken: number, hasTurncoat: boolean): Frame {
+export function nightFrameAt(elapsed: number, taken: number, hasTurncoat: boolean): Frame {
   if (elapsed < FOG) return { scene: 'fog', run: 0 };
   const step = Math.min(STEP, MARCH / taken);
   const halted = elapsed - FOG - taken * step;

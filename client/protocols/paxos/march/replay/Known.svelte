@@ -6,7 +6,7 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import { useCast } from '../../../../ui/parts/cast.ts';
   import Road from '../Road.svelte';
-  import { fallenTile, runIn, withStars, type Tile } from '../tiles.ts';
+  import { fallenTile, fortsPassed, withStars, type FortTile } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';
   import { sentenceGap } from '../../../../ui/words/text.ts';
 
@@ -23,9 +23,9 @@
     for (const event of log.events) viewEvent(folded, event);
     return folded;
   });
-  const run = $derived(runIn(view));
+  const run = $derived(fortsPassed(view));
 
-  function tileOf({ fort, order }: FortView): Tile {
+  function tileOf({ fort, order }: FortView): FortTile {
     const name = fortName(log.header.march, fort);
     if (order !== null) return fallenTile(name, order, cast.seat(order.by));
     return { name, note: '', label: m.fort_unheard(), look: 'standing', army: 0 };

@@ -5,7 +5,7 @@
   import type { SessionIndex } from '../../../../../shared/engine/replay/session-index.ts';
   import { useCast } from '../../../../ui/parts/cast.ts';
   import Ending from '../dawn/Ending.svelte';
-  import { storyOf } from '../dawn/story.ts';
+  import { nightStoryOf } from '../dawn/story.ts';
 
   /** Shows a stored night's result in the same way as at its dawn. */
   interface Props {
@@ -18,4 +18,4 @@
   const account = $derived(nightAccountOf(judgeNight(night.record), night.index));
 </script>
 
-<Ending story={storyOf(account, { cast })} {onopen} within />
+<Ending story={nightStoryOf(account, { cast })} {onopen} within />

@@ -5,11 +5,11 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Badge from '../../../../ui/parts/Badge.svelte';
   import { useCast } from '../../../../ui/parts/cast.ts';
-  import type { AtDesk } from './at-desk.svelte.ts';
+  import type { MarchDeskState } from './at-desk.svelte.ts';
   import { requestsFrom } from './reading.ts';
 
   /** The suspects, each with what a general saw them do. `rule` says what it takes to accuse, and what is at stake. */
-  let { at, rule }: { at: AtDesk; rule: string } = $props();
+  let { at, rule }: { at: MarchDeskState; rule: string } = $props();
 
   const { play, submission, now } = $derived(at);
   const cast = useCast();

@@ -3,10 +3,10 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Obstacle from '../../../../game/seat/Obstacle.svelte';
   import Accusation from './Accusation.svelte';
-  import type { AtDesk } from './at-desk.svelte.ts';
+  import type { MarchDeskState } from './at-desk.svelte.ts';
 
   /** The closing vote, which takes the place of the board. `news` is the latest vote or its result. */
-  let { at, news, road }: { at: AtDesk; news: string; road: Snippet } = $props();
+  let { at, news, road }: { at: MarchDeskState; news: string; road: Snippet } = $props();
 </script>
 
 <div class="council">

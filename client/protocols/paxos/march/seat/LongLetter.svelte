@@ -13,11 +13,11 @@
   import Row from '../../../../game/seat/Row.svelte';
   import { ballotLabel, kindWords, pairSign } from '../../words/letters.ts';
   import { fortName } from '../../words/forts.ts';
-  import type { AtDesk } from './at-desk.svelte.ts';
+  import type { MarchDeskState } from './at-desk.svelte.ts';
 
   /** A long letter on a general's desk. Its number is written once, and each page's report is picked by hand. */
   interface Props {
-    at: AtDesk;
+    at: MarchDeskState;
     /** Its first page. */
     letter: Request;
     pages: readonly PendingRequest[];

@@ -4,7 +4,7 @@
   import { heldUntilChange } from '../../../../game/seat/places.svelte.ts';
   import Stamps from '../../../../game/seat/Stamps.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import { proofsIn, timesIn } from '../../desk/letters.ts';
+  import { chosenEvidenceIn, timeOptionsIn } from '../../desk/letters.ts';
   import { ballotLabel } from '../../words/letters.ts';
   import type { MarchOfficer } from './officer.svelte.ts';
   import type { OfficerStep } from './open-step.svelte.ts';
@@ -51,13 +51,13 @@
     const { ballot, view } = page;
     const proposal = ballot?.value ? { n: ballot.n, value: ballot.value } : null;
     if (step === 'attack')
-      return proofsIn(officer.replies, proposal).map((proof) => ({
+      return chosenEvidenceIn(officer.replies, proposal).map((proof) => ({
         key: `prove ${proof.value}`,
         title: m.desk_attack(proof),
         onpress: () => officer.attack(proof),
       }));
     if (ballot === null) return [];
-    return (proposal ? [proposal.value] : timesIn(view, officer.replies)).map((time) => ({
+    return (proposal ? [proposal.value] : timeOptionsIn(view, officer.replies)).map((time) => ({
       key: `propose ${time}`,
       title: m.desk_propose_label({ time }),
       detail: proposal ? m.desk_resend() : time === view.header.wish ? m.desk_yours() : '',

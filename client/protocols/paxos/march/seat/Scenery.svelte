@@ -4,11 +4,11 @@
   import { floodedGeneral, messengersHome } from '../../../../../shared/protocols/paxos/march/view.ts';
   import Weather from '../../../../ui/board/Weather.svelte';
   import { m } from '../../../../platform/i18n/generated/messages.js';
-  import type { AtDesk } from './at-desk.svelte.ts';
-  import type { News } from './reading.ts';
+  import type { MarchDeskState } from './at-desk.svelte.ts';
+  import type { NightNews } from './reading.ts';
 
   /** What a night adds to the valley: its weather, the messengers in camp, and the flare or star of good news. */
-  let { at, news }: { at: AtDesk; news: News | undefined } = $props();
+  let { at, news }: { at: MarchDeskState; news: NightNews | undefined } = $props();
 
   const { play, now } = $derived(at);
   const home = $derived(messengersHome(play.view, now));

@@ -2,13 +2,13 @@
   import { TURNCOAT_TOLD_AT_MS } from '../../../../../shared/protocols/paxos/march/nights.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Icon from '../../../../ui/parts/Icon.svelte';
-  import type { AtDesk } from './at-desk.svelte.ts';
+  import type { MarchDeskState } from './at-desk.svelte.ts';
 
   /**
    * An officer's secret order. Every officer gets one, and they look alike, so that a glance at a neighbour's screen
    * tells nothing.
    */
-  let { at, onread }: { at: AtDesk; onread?: () => void } = $props();
+  let { at, onread }: { at: MarchDeskState; onread?: () => void } = $props();
 
   let isOpen = $state(false);
   const order = $derived(at.play.view.isTurncoat ? m.march_secret_turncoat : m.march_secret_loyal);

@@ -30,15 +30,15 @@
   import { nightBriefing } from '../../../../ui/words/nights.ts';
   import GeneralDesk from '../../desk/GeneralDesk.svelte';
   import OfficerDesk from './OfficerDesk.svelte';
-  import { generalProgress } from '../../desk/general.ts';
-  import { faceOf } from '../../words/letters.ts';
+  import { replyProgressOf } from '../../desk/general.ts';
+  import { letterFaceOf } from '../../words/letters.ts';
   import HowToPlay from '../HowToPlay.svelte';
   import Road from '../Road.svelte';
-  import { runIn, withStars } from '../tiles.ts';
+  import { fortsPassed, withStars } from '../tiles.ts';
   import { fortName } from '../../words/forts.ts';
   import Accusation from './Accusation.svelte';
-  import { AtDesk } from './at-desk.svelte.ts';
-  import { coachGeneral, coachOfficer, GENERALS_OPENINGS, hasSentLong } from './coaching.ts';
+  import { MarchDeskState } from './at-desk.svelte.ts';
+  import { coachGeneral, coachOfficer, GENERAL_OPENING_TIPS, hasSentLongLetter } from './coaching.ts';
   import Council from './Council.svelte';
   import { MarchGeneral } from './general.svelte.ts';
   import Horse from './Horse.svelte';
@@ -48,7 +48,7 @@
   import Scenery from './Scenery.svelte';
   import SealedOrder from './SealedOrder.svelte';
   import Signals from './Signals.svelte';
-  import { standInsOf } from './stand-ins.ts';
+  import { standInNamer } from './stand-ins.ts';
   import { sentenceGap, sentences, uncapitalised } from '../../../../ui/words/text.ts';
 
   /** A seat on the march: the usual board and desk at one fort, under the road as this player knows it. */
@@ -67,7 +67,7 @@
   const far = (isAcceptor(play.seat) ? proposersOf : acceptorsOf)(armies);
   /** Events from before the page opened are neither animated nor announced. */
   const openedAt = play.view.at;
-  const standIn = standInsOf(() => desk.room?.view, play.seat, openedAt, cast);
+  const standIn = standInNamer(() => desk.room?.view, play.seat, openedAt, cast);
 
   const submission: MoveSubmitter<MarchView, MarchMove> = new MoveSubmitter({
     props: () => desk,
@@ -89,7 +89,7 @@
         at.fort = nextFort(play.view, desk.now());
     },
   });
-  const at = new AtDesk(play, submission, () => desk.now());
+  const at = new MarchDeskState(play, submission, () => desk.now());
   const drafts = new MoveDrafts(play, true);
   const general = isAcceptor(play.seat) ? new MarchGeneral(at) : null;
   const officer = general === null ? new MarchOfficer(at) : null;
@@ -101,7 +101,7 @@
   const isLong = $derived((general?.pages.length ?? 0) > 1);
   const isAmbusher = $derived(isOlder && play.view.isTurncoat);
   const mayVote = $derived(mayAccuse(play.view, at.now));
-  const tiles = $derived(withStars(tilesOf(play.view, at.now, cast, standIn), march.goals, runIn(play.view)));
+  const tiles = $derived(withStars(tilesOf(play.view, at.now, cast, standIn), march.goals, fortsPassed(play.view)));
   const hasMoved = $derived(play.view.lastSentAt > 0 || submission.made > 0);
   const isAwaited = $derived(play.view.pending.some((one) => !isVanguards(one.letter.id)));
   const isDawn = $derived(isTooLate(play.view, at.now));
@@ -168,7 +168,7 @@
   );
   /** Whether the referee warns this player of mistakes. The desk shows this, so it mustn't depend on who the turncoat is. */
   const isWatched: boolean = $derived(
-    isNew || isFirstOfKind || (isLong && (march.night === 'raids' || !hasSentLong(play.view))),
+    isNew || isFirstOfKind || (isLong && (march.night === 'raids' || !hasSentLongLetter(play.view))),
   );
   const wasWatched = isNewToRole || march.night === 'road';
   /** The horse protects a reply, and none can be lost before the night of the storm. */
@@ -179,7 +179,7 @@
   const isInCouncil = $derived(at.now >= (play.view.councilAt ?? Infinity) + ANNOUNCE_GRACE_MS);
   const briefing = $derived(isOlder && !isFirstNight ? m.march_first_edition() : nightBriefing(cast, mission));
   const guide = $derived.by(() => {
-    const opening = general === null || isOlder ? undefined : GENERALS_OPENINGS[march.night];
+    const opening = general === null || isOlder ? undefined : GENERAL_OPENING_TIPS[march.night];
     if (!hasMoved && letter === null && opening) return opening();
     if (!hasMoved && letter === null && (isFirstNight || at.now < BRIEFING_MS))
       return isFirstNight ? m.march_guide_first() : briefing;
@@ -280,7 +280,7 @@
   <Road
     label={m.march_road()}
     {tiles}
-    run={runIn(play.view)}
+    run={fortsPassed(play.view)}
     selected={at.fort}
     onselect={select}
     terse={!laptop.current}
@@ -361,7 +361,7 @@
         {drafts}
         offersSilence={!isFirstNight}
         shown={null}
-        progress={isNew ? generalProgress(page.view, letter, drafts) : null}
+        progress={isNew ? replyProgressOf(page.view, letter, drafts) : null}
         onaside={(re: string) => general.answer({ type: 'answer', re, entry: {}, reply: null })}
         post={hasHorse ? horse : undefined}
       >
@@ -375,7 +375,7 @@
             {#if hasHorse}{@render horse()}{/if}
             <Stamp
               title={m.desk_resend()}
-              detail={faceOf(last).title}
+              detail={letterFaceOf(last).title}
               aria-keyshortcuts="1"
               onpress={() => general.repeat(last)}
             />

@@ -6,11 +6,11 @@
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import Row from '../../../../game/seat/Row.svelte';
   import { fortName } from '../../words/forts.ts';
-  import { sayWords } from '../words.ts';
-  import type { AtDesk } from './at-desk.svelte.ts';
+  import { signalWords } from '../words.ts';
+  import type { MarchDeskState } from './at-desk.svelte.ts';
 
   /** The signals that a player can send about a fort: the one that was selected when they opened this panel. */
-  let { at }: { at: AtDesk } = $props();
+  let { at }: { at: MarchDeskState } = $props();
 
   const { play, submission, now } = $derived(at);
   const fort = untrack(() => at.fort);
@@ -21,7 +21,7 @@
 <Row {label} bare>
   {#each isAcceptor(play.seat) ? (['help'] as const) : SIGNALS as say (say)}
     <Stamp
-      title="“{sayWords(say)}”"
+      title="“{signalWords(say)}”"
       disabled={now < play.view.signalAt}
       onpress={() => submission.submit({ type: 'signal', fort, say })}
     />

@@ -6,7 +6,7 @@ import { PolledValue } from '../../../../ui/parts/ticking.svelte.ts';
 import { nextFort } from './reading.ts';
 
 /** The state that the components of a seat on the march share. */
-export class AtDesk {
+export class MarchDeskState {
   readonly play: PlayerGame<MarchView, MarchMove>;
   readonly submission: MoveSubmitter<MarchView, MarchMove>;
   /** The open fort. */
@@ -14,7 +14,7 @@ export class AtDesk {
   /** The game time. The whole screen depends on it, so between events it advances in whole seconds. */
   readonly now: number;
 
-  constructor(play: AtDesk['play'], submission: AtDesk['submission'], now: () => number) {
+  constructor(play: MarchDeskState['play'], submission: MarchDeskState['submission'], now: () => number) {
     const clock = new PolledValue(() => 1000 * Math.floor(now() / 1000));
     this.play = play;
     this.submission = submission;

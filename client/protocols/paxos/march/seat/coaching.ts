@@ -16,13 +16,13 @@ const STEPS = {
 };
 
 /** What a general reads until the first letter comes, where the night's briefing speaks only to officers. */
-export const GENERALS_OPENINGS: Partial<Record<NightId, () => string>> = {
+export const GENERAL_OPENING_TIPS: Partial<Record<NightId, () => string>> = {
   road: m.march_guide_inherited,
   raids: m.march_guide_long_soon,
   turncoat: m.march_guide_witness,
 };
 
-export const hasSentLong = ({ sent }: MarchView): boolean => sent.some((letter) => 'envelope' in letter);
+export const hasSentLongLetter = ({ sent }: MarchView): boolean => sent.some((letter) => 'envelope' in letter);
 
 /** `isNew`: this is the player's first fort in the role. */
 export function coachOfficer(
@@ -43,11 +43,11 @@ export function coachOfficer(
   if (raidedAt !== null && stage === 'ask' && page.ballot !== null) return m.march_guide_burnt();
   if (stage === 'silent' && raidedAt !== null && (page.ballot?.at ?? 0) <= raidedAt) return m.march_guide_burnt_votes();
   if (isAsking && !isOwn && page.ballot === null) return m.march_guide_take_over();
-  if (night === 'raids' && isAsking && !hasSentLong(view)) return m.march_guide_long();
+  if (night === 'raids' && isAsking && !hasSentLongLetter(view)) return m.march_guide_long();
   const isLeading = pages.some((one) => one.ballot?.envelope === page.ballot?.envelope && one.ballot?.value);
   if (night === 'raids' && stage === 'propose' && isLeading && !isNew) return m.march_guide_leader();
   if (stage === 'wait' && !pages.some(({ order }) => order?.by === seat))
-    return hasSentLong(view) && !page.ballot?.value ? m.march_guide_long_out() : m.march_guide_meanwhile();
+    return hasSentLongLetter(view) && !page.ballot?.value ? m.march_guide_long_out() : m.march_guide_meanwhile();
   if (isAsking && !hasLongLetters(header.march) && (isNew || view.lastSentAt === 0))
     return m.march_guide_whom({ count });
   return isNew || stage === 'silent' ? STEPS[stage]({ count }) : null;

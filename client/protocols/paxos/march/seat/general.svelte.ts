@@ -23,8 +23,8 @@ import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Cast } from '../../../../ui/words/protocol-words.ts';
 import { fortName } from '../../words/forts.ts';
 import { ballotLabel, kindWords } from '../../words/letters.ts';
-import type { AtDesk } from './at-desk.svelte.ts';
-import { letterLine, subjectOf } from './reading.ts';
+import type { MarchDeskState } from './at-desk.svelte.ts';
+import { letterSummaryWords, letterSubjectWords } from './reading.ts';
 
 /** After news has interrupted the general, letters open by themselves again once the gate has been empty for this long. */
 const PAUSE_MS = 3000;
@@ -53,7 +53,7 @@ export class MarchGeneral {
   /** True if the general has selected a fort with no letter, perhaps to resend. A new letter then doesn't open by itself. */
   isBrowsing = $state(false);
   isSaddled = $state(false);
-  readonly #at: AtDesk;
+  readonly #at: MarchDeskState;
   #pausedUntil = 0;
 
   /** The seconds until the horse is back. */
@@ -68,7 +68,7 @@ export class MarchGeneral {
   });
 
   /** Create it during component initialisation. */
-  constructor(at: AtDesk) {
+  constructor(at: MarchDeskState) {
     this.#at = at;
     // The most urgent letter opens by itself, unless it has a rival, or a tap that was meant for another could land on it.
     $effect.pre(() => {
@@ -112,12 +112,12 @@ export class MarchGeneral {
         );
         return {
           key: envelopeOf(letter),
-          title: subjectOf(view, one),
+          title: letterSubjectWords(view, one),
           detail: `${kindWords(letter.kind)} ${ballotLabel(letter.n)}`,
           label:
             'envelope' in letter
               ? m.march_long_from({ n: letter.n, who: cast.label(from) })
-              : letterLine(view, letter, cast),
+              : letterSummaryWords(view, letter, cast),
           icon: isLate(one) ? 'moon' : hasRival ? 'duel' : undefined,
           look: isLate(one) ? 'old' : hasRival ? 'rival' : 'letter',
           isOpen: this.pages.includes(one),

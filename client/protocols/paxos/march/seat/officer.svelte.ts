@@ -13,12 +13,12 @@ import {
 } from '../../../../../shared/protocols/paxos/march/view.ts';
 import type { PinnedCard } from '../../../../ui/board/pieces.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
-import { pinOf, type Proof } from '../../desk/letters.ts';
+import { letterCardOf, type ChosenEvidence } from '../../desk/letters.ts';
 import { letterLabel } from '../../words/letters.ts';
-import { OpenStep, type OfficerStep } from './open-step.svelte.ts';
+import { OpenOfficerStep, type OfficerStep } from './open-step.svelte.ts';
 import { fortName } from '../../words/forts.ts';
-import type { AtDesk } from './at-desk.svelte.ts';
-import { stageAt, type Stage } from './reading.ts';
+import type { MarchDeskState } from './at-desk.svelte.ts';
+import { fortStageAt, type FortStage } from './reading.ts';
 import { sentences } from '../../../../ui/words/text.ts';
 
 /** The forts that one prepare may cover, besides the open one. */
@@ -27,7 +27,7 @@ interface Reach {
   readonly covers: (page: FortView) => boolean;
 }
 
-const DUE: Readonly<Record<Stage, OfficerStep | null>> = {
+const DUE: Readonly<Record<FortStage, OfficerStep | null>> = {
   ask: 'ask',
   wait: null,
   silent: null,
@@ -37,13 +37,13 @@ const DUE: Readonly<Record<Stage, OfficerStep | null>> = {
 };
 
 export class MarchOfficer {
-  readonly turn: OpenStep;
-  readonly #at: AtDesk;
+  readonly turn: OpenOfficerStep;
+  readonly #at: MarchDeskState;
   #reminder: object | null = null;
   /** The recipients of the next prepare. */
   #to = $state.raw<readonly Acceptor[]>([]);
 
-  readonly stage = $derived.by(() => stageAt(this.#at.play.view, this.#page, this.#at.now));
+  readonly stage = $derived.by(() => fortStageAt(this.#at.play.view, this.#page, this.#at.now));
   readonly due = $derived(DUE[this.stage]);
   readonly home = $derived.by(() => messengersHome(this.#at.play.view, this.#at.now));
 
@@ -58,13 +58,13 @@ export class MarchOfficer {
     return this.#isPlain || isLong ? [n] : [n, n + header.armies, n + 3 * header.armies];
   });
 
-  constructor(at: AtDesk) {
+  constructor(at: MarchDeskState) {
     this.#at = at;
     const { seat } = at.play;
     const { armies } = at.play.header;
     // Each officer starts with a different majority, which spreads the work.
     this.#to = acceptorsOf(armies).filter((one) => (armyOf(one) + armies - armyOf(seat)) % armies < quorumOf(armies));
-    this.turn = new OpenStep(
+    this.turn = new OpenOfficerStep(
       () => [at.fort, this.#page.ballot?.n, this.#page.ballot?.value].join(' '),
       () => this.due ?? (this.#page.ballot?.value ? 'attack' : 'propose'),
     );
@@ -105,7 +105,7 @@ export class MarchOfficer {
     const { play, fort, now } = this.#at;
     const { ballot, view } = this.#page;
     const letter = this.replies.find(({ from }) => from === general);
-    const reply = letter && pinOf(letter, who);
+    const reply = letter && letterCardOf(letter, who);
     if (this.turn.step === 'ask' && !this.#isPlain && !isClosed) {
       const picked = this.#to.includes(general);
       const { title, detail } = reply ?? { title: picked ? m.march_asked() : m.march_skip(), detail: '' };
@@ -151,7 +151,7 @@ export class MarchOfficer {
 
   /** False while the round is going well, since a new number would end it. */
   #isStuck(page: FortView): boolean {
-    const stage = stageAt(this.#at.play.view, page, this.#at.now);
+    const stage = fortStageAt(this.#at.play.view, page, this.#at.now);
     return stage === 'refused' || (!page.ballot?.value && stage !== 'propose');
   }
 
@@ -187,7 +187,7 @@ export class MarchOfficer {
     if (ballot.value !== null || !this.#holdsBack(move, willing.length, m.march_need_promises)) this.#send(move);
   }
 
-  attack(proof: Proof): void {
+  attack(proof: ChosenEvidence): void {
     const { submission, fort } = this.#at;
     const missing = this.#page.ballot?.value ? m.march_need_acceptances : m.march_need_proposal;
     const move = { type: 'attack', fort, ...proof } as const;

@@ -3,7 +3,7 @@ import { heldUntilChange } from '../../../../game/seat/places.svelte.ts';
 
 export type OfficerStep = 'ask' | 'propose' | 'attack';
 
-export class OpenStep {
+export class OpenOfficerStep {
   readonly step: OfficerStep;
   /** Changes whenever the stamps may be laid out afresh. */
   readonly layout: string;

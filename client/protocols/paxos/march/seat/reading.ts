@@ -27,15 +27,15 @@ import type { Cast } from '../../../../ui/words/protocol-words.ts';
 import { uncapitalised } from '../../../../ui/words/text.ts';
 import type { OfficerStep } from './open-step.svelte.ts';
 import { ballotLabel, letterLabel } from '../../words/letters.ts';
-import { fallenTile, runIn, type Tile } from '../tiles.ts';
+import { fallenTile, fortsPassed, type FortTile } from '../tiles.ts';
 import { fortName } from '../../words/forts.ts';
-import { sayWords } from '../words.ts';
-import type { StandIn } from './stand-ins.ts';
+import { signalWords } from '../words.ts';
+import type { StandInNamer } from './stand-ins.ts';
 
 /** Where an officer stands at a fort. It counts replies, and leaves reading them to the player. */
-export type Stage = 'ask' | 'wait' | 'silent' | 'refused' | 'propose' | 'attack';
+export type FortStage = 'ask' | 'wait' | 'silent' | 'refused' | 'propose' | 'attack';
 
-export function stageAt(view: MarchView, page: FortView, now: number): Stage {
+export function fortStageAt(view: MarchView, page: FortView, now: number): FortStage {
   const { ballot, fort } = page;
   if (ballot === null) return 'ask';
   const missing = quorumOf(view.header.armies) - whoSaid(page, ballot.value === null ? 'promise' : 'accepted').length;
@@ -51,7 +51,7 @@ export function stageAt(view: MarchView, page: FortView, now: number): Stage {
 /** How long a signal stays on the road, in milliseconds. */
 const SPEECH_MS = 20_000;
 
-type Face = Pick<Tile, 'note' | 'icon'> & { readonly ready: boolean; readonly label?: string };
+type Face = Pick<FortTile, 'note' | 'icon'> & { readonly ready: boolean; readonly label?: string };
 
 function faceOf(view: MarchView, page: FortView, holder: Seat | null, now: number): Face {
   const { seat, pending } = view;
@@ -61,7 +61,7 @@ function faceOf(view: MarchView, page: FortView, holder: Seat | null, now: numbe
     const { promised } = page.view.notebook;
     return { note: promised === 0 ? '' : ballotLabel(promised), ready: false };
   }
-  const stage = stageAt(view, page, now);
+  const stage = fortStageAt(view, page, now);
   if (stage === 'ask')
     return { note: holder === null ? m.march_tile_race() : holder === seat ? m.march_tile_yours() : '', ready: false };
   const notes = {
@@ -94,12 +94,14 @@ export function nextFort(view: MarchView, now: number): number {
     (page) =>
       page.order === null && (page.ballot !== null || (fortOwner(view.header, page.fort) ?? view.seat) === view.seat),
   );
-  const first = isAcceptor(view.seat) ? undefined : (own.find((page) => stageAt(view, page, now) !== 'wait') ?? own[0]);
+  const first = isAcceptor(view.seat)
+    ? undefined
+    : (own.find((page) => fortStageAt(view, page, now) !== 'wait') ?? own[0]);
   return (first ?? firstOpenFort(view))?.fort ?? view.pages.length;
 }
 
 /** The question on an officer's desk. */
-export function promptAt({ header }: MarchView, page: FortView, stage: Stage, step: OfficerStep): string {
+export function promptAt({ header }: MarchView, page: FortView, stage: FortStage, step: OfficerStep): string {
   const { ballot, view } = page;
   const need = quorumOf(view.header.armies);
   if (ballot === null) return m.march_prompt_ask();
@@ -116,7 +118,7 @@ export function promptAt({ header }: MarchView, page: FortView, stage: Stage, st
 }
 
 /** The fort that a letter is about, or how many forts a long letter covers. */
-export function subjectOf(view: MarchView, letter: PendingRequest): string {
+export function letterSubjectWords(view: MarchView, letter: PendingRequest): string {
   const count = pagesInEnvelope(view, letter).length;
   return count > 1 ? m.march_forts({ count }) : fortName(view.header.march, letter.fort);
 }
@@ -129,7 +131,7 @@ export function walkersOf(view: MarchView, now: number, since: number): readonly
   if (!isAcceptor(view.seat))
     return messengersAway(view, now).map((errand) => {
       const { letter, at } = errand;
-      const label = subjectOf(view, errand) + (now - at > USUAL_TRIP_MS ? '?' : '');
+      const label = letterSubjectWords(view, errand) + (now - at > USUAL_TRIP_MS ? '?' : '');
       return { key: envelopeOf(letter), seat: letter.to, way: 'errand', label };
     });
   const reply = view.sent.at(-1);
@@ -137,7 +139,7 @@ export function walkersOf(view: MarchView, now: number, since: number): readonly
   return [{ key: reply.id, seat: reply.to, way: view.horseAt - HORSE_REST_MS === view.lastSentAt ? 'horse' : 'out' }];
 }
 
-export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: StandIn): readonly Tile[] {
+export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: StandInNamer): readonly FortTile[] {
   return view.pages.map((page) => {
     const { fort, order, signal } = page;
     const name = fortName(view.header.march, fort);
@@ -145,7 +147,7 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: 
     const holder = signal?.say === 'mine' ? signal.by : fortOwner(view.header, fort);
     const face = faceOf(view, page, holder, now);
     const said =
-      signal && (signal.say === 'mine' && signal.by !== view.seat ? m.march_say_claimed() : sayWords(signal.say));
+      signal && (signal.say === 'mine' && signal.by !== view.seat ? m.march_say_claimed() : signalWords(signal.say));
     const speech = said && now - signal.at < SPEECH_MS ? said : undefined;
     const whose = holder !== null && holder !== view.seat && m.march_owner({ who: label(holder) });
     return {
@@ -160,12 +162,12 @@ export function tilesOf(view: MarchView, now: number, { label }: Cast, standIn: 
 const senderOf = ({ id, from }: Letter, { label }: Cast): string =>
   isVanguards(id) ? uncapitalised(m.march_vanguard()) : label(from);
 
-export function letterLine({ header }: MarchView, letter: Letter, cast: Cast): string {
+export function letterSummaryWords({ header }: MarchView, letter: Letter, cast: Cast): string {
   const fort = fortName(header.march, fortOfLetter(letter.id) ?? 0);
   return m.march_letter({ fort, letter: letterLabel(letter), who: senderOf(letter, cast) });
 }
 
-export interface News {
+export interface NightNews {
   readonly at: number;
   readonly words: string;
   /** True if the news is only for screen readers, because the screen shows it elsewhere. */
@@ -184,21 +186,22 @@ export function newsOf(
   view: MarchView,
   { mayVote, isOverdue }: Record<'mayVote' | 'isOverdue', boolean>,
   cast: Cast,
-  standIn: StandIn,
-): readonly News[] {
+  standIn: StandInNamer,
+): readonly NightNews[] {
   const { header, seat, pages, accusation, raidedAt } = view;
   const { label } = cast;
-  const news: News[] = [];
+  const news: NightNews[] = [];
   for (const { fort: number, order, signal, view: own } of pages) {
     const fort = fortName(header.march, number);
     for (const { letter, firstAt: at } of own.received.values()) {
-      if (at > 0 && letter.kind !== 'announce') news.push({ at, words: letterLine(view, letter, cast), spoken: true });
+      if (at > 0 && letter.kind !== 'announce')
+        news.push({ at, words: letterSummaryWords(view, letter, cast), spoken: true });
     }
     if (signal !== null) {
       const about = {
         who: standIn(signal.by, signal.at) ?? label(signal.by),
         fort,
-        say: sayWords(signal.say),
+        say: signalWords(signal.say),
         need: quorumOf(header.armies),
       };
       const words = signal.say === 'unproven' ? m.march_news_unproven : m.march_news_signal;
@@ -219,7 +222,7 @@ export function newsOf(
           : heard({ fort, value, who: other ?? label(by) }),
     });
   }
-  for (const count of header.march.goals.filter((goal) => goal <= runIn(view))) {
+  for (const count of header.march.goals.filter((goal) => goal <= fortsPassed(view))) {
     const at = Math.max(...pages.slice(0, count).map(({ order }) => order?.at ?? 0));
     news.push({ at, cheer: 'star', words: m.march_news_star({ count }) });
   }

@@ -5,17 +5,17 @@ import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { NamedCast } from '../../../../ui/words/named-cast.ts';
 
 /** What to call the author of a move that was heard of at this game time. Null if it was the seat's usual player. */
-export type StandIn = (by: Seat, at: number) => string | null;
+export type StandInNamer = (by: Seat, at: number) => string | null;
 
 type Author = 'player' | 'bot' | 'unknown';
 
 /** The room shows only who plays now, so each move's author is settled when it is first heard of. */
-export function standInsOf(
+export function standInNamer(
   room: () => RoomView | null | undefined,
   own: Seat,
   openedAt: number,
   cast: NamedCast,
-): StandIn {
+): StandInNamer {
   const authors = new Map<string, Author>();
 
   function authorOf(by: Seat, at: number): Author {

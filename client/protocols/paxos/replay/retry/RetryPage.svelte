@@ -11,7 +11,7 @@
   import WithProtocol from '../../../../ui/parts/WithProtocol.svelte';
   import { ruleWords } from '../../../../ui/words/by-id.ts';
   import RetrySeat from './RetrySeat.svelte';
-  import { isSolved, noteSolved, ownTasks, tasksIn, type Task } from './tasks.ts';
+  import { isSolved, noteSolved, ownRetryTasks, tasksIn, type Task } from './tasks.ts';
 
   /** The mistakes of one game, one at a time. Without an id, those of every game that this browser has played. */
   const protocols = playableProtocols();
@@ -35,7 +35,7 @@
 
   /** False if there is no such game. */
   async function open(game: string | undefined, as: string): Promise<boolean> {
-    const listed = await (game === undefined ? ownTasks(protocols) : tasksIn(protocols, game, as));
+    const listed = await (game === undefined ? ownRetryTasks(protocols) : tasksIn(protocols, game, as));
     [all, rule] = [listed ?? [], 'any'];
     for (const one of all.filter(isSolved)) solved.add(one);
     return listed !== null;

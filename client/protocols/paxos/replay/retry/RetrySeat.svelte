@@ -19,7 +19,7 @@
   import { hintWords, ruleWords } from '../../../../ui/words/by-id.ts';
   import { sentences } from '../../../../ui/words/text.ts';
   import Desk from '../../desk/Desk.svelte';
-  import { helpWords, rightWords } from '../../lessons/decision-words.ts';
+  import { helpWords, whyRightWords } from '../../lessons/decision-words.ts';
   import type { PlayerGame } from '../../player-game.ts';
   import { adviceWords } from '../../words/advice.ts';
   import { letterWords } from '../../words/letters.ts';
@@ -76,7 +76,7 @@
     }
     onsolved();
     const reason = (): string => sentences([m.retry_right(), remarks[0] && ruleWords(remarks[0].rule, 'why')]);
-    finish(move, () => (move !== 'nothing' && rightWords(move, view)) || reason());
+    finish(move, () => (move !== 'nothing' && whyRightWords(move, view)) || reason());
   }
 
   function finish(move: RetryAttempt, words: () => string): void {

@@ -16,7 +16,7 @@ import { dashboardCredential } from '../../../../replay/library/way-back.ts';
 import { fortBody, fortNames } from '../../../../replay/viewer/forts.ts';
 import { openSession, type ReplayProtocols } from '../../../../replay/viewer/open-session.ts';
 import type { Names } from '../../../../ui/words/named-cast.ts';
-import { logOf } from '../../replayed-session.ts';
+import { paxosLogOf } from '../../replayed-session.ts';
 
 export interface Task {
   /** The id under which results are stored. */
@@ -29,7 +29,7 @@ export interface Task {
 }
 
 /** The mistakes in every game that this browser has played, newest first. */
-export async function ownTasks(protocols: ReplayProtocols): Promise<readonly Task[]> {
+export async function ownRetryTasks(protocols: ReplayProtocols): Promise<readonly Task[]> {
   const tasks: Task[] = [];
   for (const { id, about } of ownLogsIn(await library.list()))
     if (about?.rules.length !== 0) tasks.push(...((await tasksIn(protocols, id, '')) ?? []));
@@ -57,7 +57,7 @@ export async function tasksIn(protocols: ReplayProtocols, id: string, as: string
     if (game.protocol.outline.canRetry !== true) return [];
     if (game.kind === 'own') return tasksOf(session, game.log as PlayerLog, names);
     const seat = seatsOf(game.index.header.armies).find((one) => one === as);
-    return seat === undefined ? null : tasksOf(`${session}.${seat}`, logOf(game, seat), names);
+    return seat === undefined ? null : tasksOf(`${session}.${seat}`, paxosLogOf(game, seat), names);
   }
   return read(id, kept.body);
 }

@@ -15,7 +15,7 @@
   import { letterLabel } from '../../words/letters.ts';
   import words from '../../words/words.ts';
   import MoveForm from './MoveForm.svelte';
-  import { insteadOf, letterRows, seatRows, type Row } from './rows.ts';
+  import { rowInsteadOf, letterRows, seatRows, type WhatIfRow } from './rows.ts';
 
   /** What can happen at the playhead. The likely moves take one press, and a form writes any other. */
   let { analysis, position }: { analysis: GameAnalysis; position: ReplayPosition } = $props();
@@ -38,7 +38,7 @@
     if (second?.type === 'delivered') return undefined;
     return (first ?? record.events[position.seq - 1]) as GameEvent | undefined;
   });
-  const instead = $derived(event && insteadOf(record, event));
+  const instead = $derived(event && rowInsteadOf(record, event));
 
   let root = $state<HTMLElement>();
 
@@ -56,7 +56,7 @@
   });
 </script>
 
-{#snippet row({ key, seat, letter, copies, choices }: Row, after?: number)}
+{#snippet row({ key, seat, letter, copies, choices }: WhatIfRow, after?: number)}
   {@const label = `${id}-${encodeURIComponent(key)}`}
   <div class="row" class:arrived={letter?.to === seat} role="group" aria-labelledby={label}>
     <Badge {seat} />

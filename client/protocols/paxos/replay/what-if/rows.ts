@@ -20,7 +20,7 @@ interface Choice {
   readonly breaks?: RuleId | null;
 }
 
-export interface Row {
+export interface WhatIfRow {
   readonly key: string;
   readonly seat: Seat;
   readonly letter?: Letter;
@@ -59,11 +59,11 @@ const fatesOf = (letter: string): readonly Choice[] => [
 ];
 
 /** A request, its answer and the reply take the same place in turn, so that the list doesn't jump. */
-export function letterRows(board: Board): readonly Row[] {
+export function letterRows(board: Board): readonly WhatIfRow[] {
   const { header, messengers, referee } = board.state;
   const { letters } = referee.messages;
   const walking = [...messengers.values()].map(({ letter }) => letter);
-  const underWay = [...new Set(walking)].flatMap((id): Row[] => {
+  const underWay = [...new Set(walking)].flatMap((id): WhatIfRow[] => {
     const [letter, copies] = [letters.get(id), walking.filter((one) => one === id).length];
     return letter ? [{ key: id, seat: letter.from, letter, copies, choices: fatesOf(id) }] : [];
   });
@@ -73,20 +73,21 @@ export function letterRows(board: Board): readonly Row[] {
     // A copy that the reader delivers may be answered again.
     else if (event.type === 'delivered' && event.byHand) answers.delete(event.letter);
   const arrived = acceptorsOf(header.armies).flatMap((seat) =>
-    [...viewAt(board, seat).received.values()].flatMap(({ letter }): Row[] =>
+    [...viewAt(board, seat).received.values()].flatMap(({ letter }): WhatIfRow[] =>
       isRequest(letter) && !answers.has(letter.id)
         ? [{ key: `${letter.id} arrived`, seat, letter, choices: choicesOf(board, seat, answersTo(board, letter)) }]
         : [],
     ),
   );
   const ids = [...letters.keys()];
-  const placeOf = ({ letter }: Row): number => ids.indexOf(letter && 're' in letter ? letter.re : (letter?.id ?? ''));
+  const placeOf = ({ letter }: WhatIfRow): number =>
+    ids.indexOf(letter && 're' in letter ? letter.re : (letter?.id ?? ''));
   return [...arrived, ...underWay].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
 /** The officers, and any seat that a raid has taken down. */
-export function seatRows(board: Board, seats: readonly Seat[]): readonly Row[] {
-  return seats.flatMap((seat): Row[] => {
+export function seatRows(board: Board, seats: readonly Seat[]): readonly WhatIfRow[] {
+  return seats.flatMap((seat): WhatIfRow[] => {
     if (viewAt(board, seat).down)
       return [{ key: seat, seat, choices: [{ label: m.if_recover(), action: { type: 'recover', seat } }] }];
     return isProposer(seat) ? [{ key: seat, seat, choices: choicesOf(board, seat, officerMoves(board, seat)) }] : [];
@@ -94,7 +95,7 @@ export function seatRows(board: Board, seats: readonly Seat[]): readonly Row[] {
 }
 
 /** What could have happened in place of an event. Its choices are made just before that event. */
-export function insteadOf(record: SessionRecord, event: GameEvent): Row | null {
+export function rowInsteadOf(record: SessionRecord, event: GameEvent): WhatIfRow | null {
   const board = boardAfter(record, event.seq - 1);
   const key = 'instead';
   if (event.type === 'sent') {
@@ -121,7 +122,7 @@ export function insteadOf(record: SessionRecord, event: GameEvent): Row | null {
 export function alternativesTo(record: SessionRecord, move: readonly GameEvent[]): readonly Alternative[] {
   const [first] = move;
   if (first === undefined) return [];
-  const [fate, ...others] = insteadOf(record, first)?.choices ?? [];
+  const [fate, ...others] = rowInsteadOf(record, first)?.choices ?? [];
   const instead = [...others, fate].flatMap((one) => (one ? { after: first.seq - 1, action: one.action } : []));
   const fates = move.flatMap((event): readonly Alternative[] => {
     const letter = letterSentBy(event);

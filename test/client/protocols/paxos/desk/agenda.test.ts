@@ -1,10 +1,10 @@
 /** The desk's line and its stamps, without a page. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { agendaOf, stepFor } from '../../../../../client/protocols/paxos/desk/agenda.ts';
-import { Asides } from '../../../../../client/protocols/paxos/desk/asides.svelte.ts';
+import { deskPromptOf, deskNextStep } from '../../../../../client/protocols/paxos/desk/agenda.ts';
+import { LocalDeskActions } from '../../../../../client/protocols/paxos/desk/asides.svelte.ts';
 import { replyOffers } from '../../../../../client/protocols/paxos/desk/general.ts';
-import { lineOf } from '../../../../../client/protocols/paxos/desk/line.ts';
+import { statusLineOf } from '../../../../../client/protocols/paxos/desk/line.ts';
 import { orderOffers } from '../../../../../client/protocols/paxos/desk/offers.ts';
 import { NO_LESSON } from '../../../../../client/protocols/paxos/lessons/lesson-context.svelte.ts';
 import { hintWords } from '../../../../../client/ui/words/by-id.ts';
@@ -40,10 +40,13 @@ const STATE = {
 
 /** `line` is the desk's own, and `aside` takes its place. `taps` has the moves of each stamp that sends any. */
 function deskAt(view, { isSilenceNew = false, ...state } = {}) {
-  const agenda = agendaOf({ ...STATE, view, ...state });
+  const agenda = deskPromptOf({ ...STATE, view, ...state });
   const letter = agenda.isUrgent ? null : (unansweredRequests(view)[0] ?? null);
-  const asides = new Asides(() => agenda);
-  const [line, aside] = [lineOf(agenda, { letter, progress: null, praise: '', isSilenceNew }), asides.line(false)];
+  const asides = new LocalDeskActions(() => agenda);
+  const [line, aside] = [
+    statusLineOf(agenda, { letter, progress: null, praise: '', isSilenceNew }),
+    asides.line(false),
+  ];
   const taps = [];
   const sender = { paused: false, submit: (...moves) => taps.push(moves) };
   const orders = agenda.offersOrders ? orderOffers(agenda, null, sender) : asides.answers;
@@ -51,7 +54,7 @@ function deskAt(view, { isSilenceNew = false, ...state } = {}) {
   const offers = isAcceptor(view.seat) ? replies : asides.officersOffers(null, sender);
   for (const { onpress } of offers) onpress();
   localStorage.clear();
-  const hints = stepFor(agenda, letter).help ?? [];
+  const hints = deskNextStep(agenda, letter).help ?? [];
   return { line, aside, hints, answer: asides.line(false), stamps: offers.map(({ title }) => title), taps };
 }
 

@@ -1,6 +1,6 @@
 /** What dawn says about a night of the march. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { storyOf } from '../../../../../client/protocols/paxos/march/dawn/story.ts';
+import { nightStoryOf } from '../../../../../client/protocols/paxos/march/dawn/story.ts';
 import { countMistakes } from '../../../../../client/replay/viewer/story.ts';
 import { namedCast } from '../../../../../client/ui/words/named-cast.ts';
 import { ScriptedNight } from '../../../../shared/protocols/paxos/march/scripted-night.ts';
@@ -19,7 +19,7 @@ const [LEFT, RIGHT] = [
 const FIRST_EDITION = { rules: { edition: undefined } };
 
 const nightAt = (fort, ...options) => Object.assign(new ScriptedNight(...options), { fort });
-const storyAt = (night) => storyOf(night.dawn(), { cast });
+const storyAt = (night) => nightStoryOf(night.dawn(), { cast });
 const pageOf = (night) =>
   render(march.road.Ending, { story: storyAt(night) }, march).container.textContent.replaceAll(/\s+/g, ' ');
 
@@ -131,7 +131,7 @@ test('players are credited for forts beyond the first untaken one, and bots get 
   night.take('P2', 11);
   const account = night.dawn();
   const seatings = account.seatings.map((one) => (one.seat === 'P2' ? one : { ...one, player: null }));
-  expect(storyOf({ ...account, seatings }, { cast }).credits).toMatchObject([{ who: 'Bob', words: 'took Birch' }]);
+  expect(nightStoryOf({ ...account, seatings }, { cast }).credits).toMatchObject([{ who: 'Bob', words: 'took Birch' }]);
 });
 
 test.each([
