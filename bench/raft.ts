@@ -6,7 +6,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
-import { blankWork } from '../client/learning/workshop/stored-work.ts';
+import { blankSavedWork } from '../client/learning/workshop/stored-work.ts';
 import { Dice } from '../shared/engine/game/dice.ts';
 import { CHOICES } from '../shared/protocols/raft/design.ts';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
@@ -51,7 +51,9 @@ async function battle(
   choose: (choices: readonly string[]) => string | undefined,
 ): Promise<{ ms: number; falls: boolean }> {
   const draft = Object.fromEntries(Object.entries(CHOICES).map(([line, choices]) => [line, choose(choices)]));
-  await page.evaluate(`localStorage.setItem('workshop:raft-workshop', '${JSON.stringify({ ...blankWork(), draft })}')`);
+  await page.evaluate(
+    `localStorage.setItem('workshop:raft-workshop', '${JSON.stringify({ ...blankSavedWork(), draft })}')`,
+  );
   await page.reload();
   await page.getByRole('button', { name: 'Face the red army' }).focus();
   return throttled(async () => {

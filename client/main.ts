@@ -18,7 +18,7 @@ import { language } from './platform/i18n/language.svelte.ts';
 import { terms } from './platform/i18n/terms.svelte.ts';
 import { notedDetour } from './platform/net/detour-note.ts';
 import { followOtherTabs } from './platform/net/other-tabs.ts';
-import { fetchAhead } from './pages/ahead.ts';
+import { prefetchNextPages } from './pages/ahead.ts';
 import { SVG_SYMBOLS } from './ui/parts/symbols.ts';
 import { PAGES, PAGES_WITHOUT_SERVER } from './pages/pages.ts';
 import { rootContext } from './protocol.ts';
@@ -74,7 +74,7 @@ if (!('tooOld' in document.documentElement.dataset)) {
   if (!IS_EMBEDDED) {
     noteHowOpened();
     followOtherTabs();
-    startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
+    startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, prefetchNextPages);
   }
   followTranslation(document);
   void begin();

@@ -17,7 +17,7 @@ import type { SessionIndex } from '../shared/engine/replay/session-index.ts';
 import type { Lazy } from './platform/browser/lazy.svelte.ts';
 import type { ClassWords, DashboardPart, Lecture } from './class/model/protocol-parts.ts';
 import type { DiagramPart } from './ui/diagram/diagram-part.ts';
-import type { Kit } from './learning/puzzles/kit.ts';
+import type { PuzzleKit } from './learning/puzzles/kit.ts';
 import type { Presenter } from './learning/questions/presenter.ts';
 import type { ReplayPanels } from './replay/viewer/replay-panels.ts';
 import type { ReplayPart } from './replay/viewer/replay-part.ts';
@@ -66,7 +66,7 @@ interface BaseParts {
   /** For a protocol with `questions`. */
   readonly presenter?: Presenter;
   /** For a protocol with `puzzles`. */
-  readonly puzzleKit?: Kit;
+  readonly puzzleKit?: PuzzleKit;
   /** For a protocol with a `workshop`. It loads when it is shown. */
   readonly workshopScreen?: () => Promise<{ readonly default: Component<WorkshopProps> }>;
   /** For a protocol that a meeting can be about. */
@@ -107,7 +107,7 @@ export type PuzzleParts = Pick<BaseParts, 'puzzleKit'>;
 export type PageProtocol = FullProtocol & TableParts & PageParts;
 
 /** Any protocol on the page, whether or not rooms can play it. */
-export type BasePage = BaseProtocol & Partial<PageProtocol>;
+export type BasePageProtocol = BaseProtocol & Partial<PageProtocol>;
 
 /** These parts may differ from the page's types, so only their members are checked here. */
 type Erased<Parts, Name extends keyof Parts> = Omit<Parts, Name> & {
@@ -141,7 +141,10 @@ export function definePage<V, R, Settings>(
   return { ...protocol, ...table, ...(parts as PageParts) };
 }
 
-export function defineBasePage(protocol: BaseProtocol, parts: Erased<BaseParts, 'presenter' | 'puzzleKit'>): BasePage {
+export function defineBasePageProtocol(
+  protocol: BaseProtocol,
+  parts: Erased<BaseParts, 'presenter' | 'puzzleKit'>,
+): BasePageProtocol {
   return { ...protocol, ...(parts as BaseParts) };
 }
 
@@ -151,7 +154,7 @@ export interface Offered {
   readonly cast: Cast;
   /** A separate download, so that a first puzzle doesn't wait for the rest. A small protocol needs none. */
   readonly puzzleParts?: Lazy<PuzzleParts>;
-  readonly full: Lazy<BasePage>;
+  readonly full: Lazy<BasePageProtocol>;
 }
 
 /** A protocol that rooms can play. */
@@ -163,7 +166,7 @@ export interface Playable extends Offered {
   readonly full: Lazy<PageProtocol>;
 }
 
-export const hasTable = (offered: Offered): offered is Playable => 'table' in offered;
+export const isPlayableProtocol = (offered: Offered): offered is Playable => 'table' in offered;
 
 const OFFERED = Symbol('offered protocols');
 const TABLE = Symbol('table protocol');
@@ -180,14 +183,14 @@ export function rootContext(offered: readonly Offered[], protocol?: PageProtocol
   ]);
 }
 
-export interface Bundles {
+export interface ProtocolBundles {
   readonly table?: TableProtocol;
   readonly viewer?: ViewerProtocol | undefined;
   readonly full?: PageProtocol | undefined;
 }
 
 /** Hands a protocol to the components below. */
-export function provideProtocol({ table, full, viewer = table }: Bundles): void {
+export function provideProtocol({ table, full, viewer = table }: ProtocolBundles): void {
   setContext(VIEWER, viewer);
   setContext(TABLE, table);
   setContext(FULL, full);
@@ -200,7 +203,7 @@ function provided<Value>(key: symbol): Value {
 }
 
 export const offeredProtocols = (): readonly Offered[] => provided(OFFERED);
-export const playableProtocols = (): readonly Playable[] => offeredProtocols().filter(hasTable);
+export const playableProtocols = (): readonly Playable[] => offeredProtocols().filter(isPlayableProtocol);
 /** The protocol of the nearest `WithProtocol`. */
 export const tableProtocol = (): TableProtocol => provided(TABLE);
 /** The protocol of the nearest `WithViewer` or `WithProtocol`. */

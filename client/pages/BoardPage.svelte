@@ -4,17 +4,17 @@
   import { playableProtocols } from '../protocol.ts';
   import ReplayNote from '../replay/viewer/ReplayNote.svelte';
   import LinkedGame from './LinkedGame.svelte';
-  import { armiesIn, openGame, refusalText } from './board/open-link.ts';
+  import { armyCountInQuery, openLinkedGame, refusalText } from './board/open-link.ts';
 
   /** Shows the game in the URL fragment, or else an empty board. */
   const protocols = playableProtocols();
 
-  let armies = armiesIn(location.search);
-  let opening = $state.raw(openGame(protocols, location));
+  let armies = armyCountInQuery(location.search);
+  let opening = $state.raw(openLinkedGame(protocols, location));
 
   function reopen(): void {
-    armies = armiesIn(location.search);
-    opening = openGame(protocols, location);
+    armies = armyCountInQuery(location.search);
+    opening = openLinkedGame(protocols, location);
   }
 
   /** The browser's Back button returns to the board as it was. */
@@ -24,7 +24,7 @@
   }
 </script>
 
-<svelte:window onhashchange={reopen} onpopstate={() => armies !== armiesIn(location.search) && reopen()} />
+<svelte:window onhashchange={reopen} onpopstate={() => armies !== armyCountInQuery(location.search) && reopen()} />
 
 {#snippet refusal(text: string)}
   <ReplayNote title={m.analysis_board_title()}>

@@ -8,7 +8,7 @@
   import StudentIdentity, { type IdentityControls } from '../class/student/StudentIdentity.svelte';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { inClass, prefetchAfterJoining } from './after-joining.ts';
+  import { lazyClassPage, prefetchAfterJoining } from './after-joining.ts';
   import Joined from './Joined.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
@@ -33,7 +33,7 @@
             {/snippet}
           </EnterByCode>
         {:else}
-          <Joined title={m.class_title({ code: formatCode(code) })} screen={inClass} {prefetch}>
+          <Joined title={m.class_title({ code: formatCode(code) })} screen={lazyClassPage} {prefetch}>
             {#snippet children(InClass)}
               <InClass {place} onsignout={signOut} onswitch={release} />
             {/snippet}

@@ -7,18 +7,18 @@
   import { settingOf } from '../replay/viewer/open-session.ts';
   import WithViewer from '../ui/parts/WithViewer.svelte';
   import EmbeddedGame from './board/EmbeddedGame.svelte';
-  import { openSelected, refusalText } from './board/open-link.ts';
+  import { openLinkedSelection, refusalText } from './board/open-link.ts';
 
   /** Shows the game of a permanent link, read-only. Inside a frame, a server shows only this page, whatever the address. */
   const protocols = playableProtocols();
   const path = location.pathname.slice(BASE_PATH.length);
 
-  let opening = $state.raw(openSelected(protocols, location));
+  let opening = $state.raw(openLinkedSelection(protocols, location));
   let fort = $state<number | null>(null);
   let isBlocked = $state(false);
 
   function reopen(): void {
-    [opening, fort] = [openSelected(protocols, location), null];
+    [opening, fort] = [openLinkedSelection(protocols, location), null];
   }
 
   function boardAt(search: string): string {

@@ -20,7 +20,7 @@
   import Page from '../ui/parts/Page.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { chapterTitle, trackTitle, trackWords } from '../ui/words/course.ts';
-  import { toPractise } from '../learning/lessons/recommendation.ts';
+  import { ruleToPractise } from '../learning/lessons/recommendation.ts';
   import { progress } from '../learning/progress/progress.svelte.ts';
   import ProgressFile from '../learning/progress/ProgressFile.svelte';
   import Said from '../ui/parts/Said.svelte';
@@ -32,7 +32,7 @@
   const { next, done, count } = $derived(trackProgressOf(track, (id) => progress.isDone(id)));
   const { best, goals } = $derived(progress.finished('exam') ?? {});
   const protocols = playableProtocols();
-  const practise = $derived(toPractise(protocols, progress.kept.mistakes));
+  const practise = $derived(ruleToPractise(protocols, progress.kept.mistakes));
   const table = $derived(practise?.protocol.table.value);
   /** The first lesson about the rule to practise. */
   const lesson = $derived(

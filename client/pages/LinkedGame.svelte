@@ -5,7 +5,7 @@
   import DownloadButton from '../replay/viewer/DownloadButton.svelte';
   import type { FullSession } from '../replay/viewer/open-session.ts';
   import OpenSession from './OpenSession.svelte';
-  import { ARMIES } from './board/open-link.ts';
+  import { ARMY_COUNTS } from './board/open-link.ts';
 
   /** `onstart` asks for an empty board with this many armies. */
   let { session, onstart }: { session: FullSession; onstart: (armies: number) => void } = $props();
@@ -23,7 +23,7 @@
     {#if isEmpty}
       <label class="spread">
         {m.analysis_board_armies()}<select class="select" bind:value={() => record.header.armies, onstart}>
-          {#each ARMIES as count (count)}<option value={count}>{m.analysis_board_count({ count })}</option>{/each}
+          {#each ARMY_COUNTS as count (count)}<option value={count}>{m.analysis_board_count({ count })}</option>{/each}
         </select>
       </label>
     {/if}

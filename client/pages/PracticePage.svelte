@@ -10,11 +10,17 @@
   import Icon from '../ui/parts/Icon.svelte';
   import Page from '../ui/parts/Page.svelte';
   import PracticeSet from '../learning/practice/PracticeSet.svelte';
-  import { nextSet, SET_SIZE, SOLID_STREAK, standingsOf, type Level } from '../learning/practice/standing.ts';
+  import {
+    nextSet,
+    PRACTICE_SET_SIZE,
+    SOLID_STREAK,
+    masteryByConcept,
+    type MasteryLevel,
+  } from '../learning/practice/standing.ts';
   import { offeredProtocols, type Offered } from '../protocol.ts';
   import { conceptWords } from '../ui/words/by-id.ts';
 
-  const LEVEL_WORDS: Readonly<Record<Level, () => string>> = {
+  const LEVEL_WORDS: Readonly<Record<MasteryLevel, () => string>> = {
     weak: m.practice_weak,
     new: m.practice_new,
     improving: m.practice_improving,
@@ -38,7 +44,7 @@
     const protocol = await offered.full.load().catch(() => null);
     failed = protocol === null;
     if (protocol === null) return scrollTo(0, 0);
-    const concepts = nextSet(standingsOf(offered.outline, progress.kept)).map((concept) => only ?? concept);
+    const concepts = nextSet(masteryByConcept(offered.outline, progress.kept)).map((concept) => only ?? concept);
     questions = concepts.map((concept) => newQuestion([protocol], concept, String(Math.random())));
     [latest, answers] = [offered, []];
   }
@@ -79,7 +85,7 @@
         </p>
         <p>
           <button class="button primary" onclick={() => void start(latest)}>
-            {(results.length === 0 ? m.practice_start : m.practice_again)({ count: SET_SIZE })}
+            {(results.length === 0 ? m.practice_start : m.practice_again)({ count: PRACTICE_SET_SIZE })}
           </button>
         </p>
         {#if failed}<p class="fault-text" role="alert">{m.part_lost()}</p>{/if}
@@ -90,7 +96,7 @@
           {@const { outline, cast } = protocol}
           <h3 class="heading-3" id="concepts-{outline.id}">{cast.title()}</h3>
           <ul class="stack-2" aria-labelledby="concepts-{outline.id}">
-            {#each standingsOf(outline, progress.kept) as { concept, level, right, wrong, mistakes } (concept)}
+            {#each masteryByConcept(outline, progress.kept) as { concept, level, right, wrong, mistakes } (concept)}
               <li>
                 <button class="button" onclick={() => void start(protocol, concept)}>
                   <span>
@@ -111,7 +117,7 @@
           {#if protocol !== latest}
             <p>
               <button class="button" onclick={() => void start(protocol)}>
-                {m.practice_mixed({ count: SET_SIZE, protocol: cast.title() })}
+                {m.practice_mixed({ count: PRACTICE_SET_SIZE, protocol: cast.title() })}
               </button>
             </p>
           {/if}

@@ -14,7 +14,7 @@
   import { isSoloCode } from '../platform/net/alone-room-code.ts';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
-  import { inRoom, prefetchAfterJoining } from './after-joining.ts';
+  import { lazyRoomPage, prefetchAfterJoining } from './after-joining.ts';
   import Joined from './Joined.svelte';
   import NeedsServerPage from './NeedsServerPage.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
@@ -56,7 +56,7 @@
 {:else}
   <Joined
     title={isSoloCode(code) ? m.library_solo() : m.room_title({ code: formatCode(code) })}
-    screen={inRoom}
+    screen={lazyRoomPage}
     {prefetch}
   >
     {#snippet children(InRoom)}

@@ -5,7 +5,7 @@
   import { showNewScreen } from '../platform/browser/keep-focus.ts';
   import { tabStorage } from '../platform/browser/storage.ts';
   import { m } from '../platform/i18n/generated/messages.js';
-  import { hasTable, offeredProtocols } from '../protocol.ts';
+  import { isPlayableProtocol, offeredProtocols } from '../protocol.ts';
   import Phone from '../class/steps/Phone.svelte';
   import { formatCode } from '../platform/net/credentials.ts';
   import { provideSentHint } from '../ui/parts/sent-hint.ts';
@@ -91,7 +91,7 @@
   });
 
   const placed = $derived.by(() => {
-    if (view.place === null) return hasTable(protocolIn(protocols, view)) ? m.class_placed_nowhere() : '';
+    if (view.place === null) return isPlayableProtocol(protocolIn(protocols, view)) ? m.class_placed_nowhere() : '';
     const { seat, role } = view.place;
     const number = view.roomNumber ?? 0;
     if (role === 'red') return m.class_placed_red({ number });

@@ -3,11 +3,11 @@ import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import type { Playable } from '../protocol.ts';
 import { Lazy } from '../platform/browser/lazy.svelte.ts';
 
-export const inRoom = new Lazy(() => import('./InRoom.svelte'));
-export const inClass = new Lazy(() => import('./InClass.svelte'));
+export const lazyRoomPage = new Lazy(() => import('./InRoom.svelte'));
+export const lazyClassPage = new Lazy(() => import('./InClass.svelte'));
 const studentPages = new Lazy(() => import('./StudentPages.svelte'));
 
-const PARTS = { room: [inRoom], class: [inClass, studentPages] };
+const PARTS = { room: [lazyRoomPage], class: [lazyClassPage, studentPages] };
 
 /** The server names the protocol only later, so this takes the usual one. */
 export function prefetchAfterJoining(of: 'room' | 'class', protocols: readonly Playable[]): void {

@@ -17,7 +17,7 @@ async function fetchAll(): Promise<void> {
   if (HAS_SERVER) await Promise.allSettled([import('socket.io-client')]);
 }
 
-export function fetchAhead(pathname: string): void {
+export function prefetchNextPages(pathname: string): void {
   clearTimeout(waiting);
   // The course's opening page leads to a puzzle.
   if (pathname === '/course/replicas') waiting = setTimeout(preloadPuzzlePage, SETTLES_MS);

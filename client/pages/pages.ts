@@ -3,13 +3,13 @@ import { BASE_PATH, HAS_SIGN_IN } from '../platform/browser/base.ts';
 import { loadWithRetry } from '../platform/browser/late-page.svelte.ts';
 import type { Lazy } from '../platform/browser/lazy.svelte.ts';
 import type { Pages } from '../platform/browser/navigation.ts';
-import { hasTable } from '../protocol.ts';
+import { isPlayableProtocol } from '../protocol.ts';
 import { OFFERED_PROTOCOLS } from '../protocols/registry.ts';
-import { inClass, inRoom, prefetchAfterJoining } from './after-joining.ts';
+import { lazyClassPage, lazyRoomPage, prefetchAfterJoining } from './after-joining.ts';
 
 type Code = Pages['*'];
 
-const PLAYABLE = OFFERED_PROTOCOLS.filter(hasTable);
+const PLAYABLE = OFFERED_PROTOCOLS.filter(isPlayableProtocol);
 
 /** Loads a page, and the protocols that it can't be shown without. */
 function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code> {
@@ -60,11 +60,11 @@ export const PAGES: Pages = {
   '/replay/:id': () => pageExpecting('viewer', () => import('./ReplayPage.svelte')),
   '/replay/:id/retry': () => page(() => import('../protocols/paxos/replay/retry/RetryPage.svelte')),
   '/retry': () => page(() => import('../protocols/paxos/replay/retry/RetryPage.svelte')),
-  '/room/:code': () => pageToJoin('room', inRoom, () => import('./RoomPage.svelte')),
+  '/room/:code': () => pageToJoin('room', lazyRoomPage, () => import('./RoomPage.svelte')),
   '/desk': () => page(() => import('./OwnClassesPage.svelte')),
   '/desk/:code': () => page(() => import('./DashboardPage.svelte'), ...ALL),
   '/desk/:code/wall': () => page(() => import('./WallPage.svelte'), ...ALL),
-  '/class/:code': () => pageToJoin('class', inClass, () => import('./ClassPage.svelte')),
+  '/class/:code': () => pageToJoin('class', lazyClassPage, () => import('./ClassPage.svelte')),
   '/class/:code/assignment/:number': () => page(() => import('./AssignmentPage.svelte')),
   '/sign-in': HAS_SIGN_IN ? () => page(() => import('./SignInPage.svelte')) : NOT_FOUND,
   '*': NOT_FOUND,

@@ -4,7 +4,7 @@ import { recallPlace } from '../platform/net/credentials.ts';
 import { notedDetour } from '../platform/net/detour-note.ts';
 import { connectTo } from '../platform/net/kept-connections.ts';
 import { classCredentials } from '../platform/net/student-credentials.ts';
-import { hasTable, type Offered } from '../protocol.ts';
+import { isPlayableProtocol, type Offered } from '../protocol.ts';
 import { beginDetour } from './detour.svelte.ts';
 
 /** Enters the room or class again, after a reload during a detour. */
@@ -13,5 +13,5 @@ export function resumeDetour(protocols: readonly Offered[]): void {
   if (from === null) return;
   const place = from.kind === 'class' ? classCredentials.recall(from.code) : recallPlace(from.code);
   const Model = from.kind === 'class' ? ClassModel : RoomModel;
-  if (place !== null) beginDetour(place, new Model(protocols.filter(hasTable), connectTo(place.code), place));
+  if (place !== null) beginDetour(place, new Model(protocols.filter(isPlayableProtocol), connectTo(place.code), place));
 }

@@ -5,7 +5,7 @@ import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { sheetsCsv } from '../../client/compat/dashboard/sheets-csv.ts';
-import { merged, NO_PROGRESS, progressIn } from '../../client/learning/progress/stored-progress.ts';
+import { mergeProgress, NO_PROGRESS, parseProgress } from '../../client/learning/progress/stored-progress.ts';
 import { configFrom } from '../../server/config.ts';
 import { restoreBackup } from '../../server/store/backup.ts';
 import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';
@@ -222,14 +222,14 @@ describe.each(RELEASES.map((one) => [numberOf(one.name), one] as const))('releas
   }
 
   test("a learner's stored progress is read with nothing lost", () => {
-    const found = differences(JSON.parse(release.progress), progressIn(release.progress), 'progress');
+    const found = differences(JSON.parse(release.progress), parseProgress(release.progress), 'progress');
     expect(unexplained(name, 'progress', found)).toEqual([]);
   });
 
   if (existsSync(fixture('progress-file.json'))) {
     test('its progress file is imported with nothing lost', () => {
       const text = readFileSync(fixture('progress-file.json'), 'utf8');
-      const imported = merged(NO_PROGRESS, progressIn(text) ?? NO_PROGRESS);
+      const imported = mergeProgress(NO_PROGRESS, parseProgress(text) ?? NO_PROGRESS);
       expect(differences(JSON.parse(text), imported, 'progress')).toEqual([]);
     });
   }

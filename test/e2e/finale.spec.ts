@@ -1,6 +1,6 @@
 /** The proof, the exam and the workshop, by keyboard alone. */
 import type { Locator, Page } from '@playwright/test';
-import { blankWork } from '../../client/learning/workshop/stored-work.ts';
+import { blankSavedWork } from '../../client/learning/workshop/stored-work.ts';
 import { examQuestions } from '../../client/protocols/paxos/course/exam.ts';
 import { CHOICES } from '../../shared/protocols/paxos/puzzles/design.ts';
 import { expect, test } from './fixtures.ts';
@@ -66,7 +66,7 @@ test('on a small phone, an attack stops at its decisive move, on a board that ha
   await page.setViewportSize({ width: 360, height: 640 });
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   const draft = { ...Object.fromEntries(Object.entries(CHOICES).map(([line, [right]]) => [line, right])), raise: 'no' };
-  const work = JSON.stringify({ ...blankWork(), draft });
+  const work = JSON.stringify({ ...blankSavedWork(), draft });
   await page.addInitScript((text) => localStorage.setItem('workshop:workshop', text), work);
   await page.goto('/course/workshop');
   await page.getByRole('button', { name: 'Face the red army' }).click();

@@ -3,16 +3,16 @@ import { defineBaseProtocol } from '../../../shared/full-protocol.ts';
 import { selectableProtocols } from '../../../shared/engine/game/outline.ts';
 import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
 import {
-  hasTable,
+  isPlayableProtocol,
   offeredProtocols,
   playableProtocols,
-  type BasePage,
+  type BasePageProtocol,
   type Offered,
   type PageProtocol,
 } from '../../protocol.ts';
 
 /** A protocol as a class's pages see it. Its optional parts are missing until it has loaded. */
-export type ClassProtocol = BasePage & Pick<Offered, 'cast' | 'full'>;
+export type ClassProtocol = BasePageProtocol & Pick<Offered, 'cast' | 'full'>;
 export type ClassPageProtocols = readonly ClassProtocol[];
 
 export type DashboardProtocol = ClassProtocol & PageProtocol & Required<Pick<PageProtocol, 'teaching' | 'dashboard'>>;
@@ -21,7 +21,7 @@ export type DashboardProtocols = readonly DashboardProtocol[];
 /** The protocols that a meeting or homework can be about. */
 export function classProtocols(): ClassPageProtocols {
   const unplayed = offeredProtocols()
-    .filter((one) => !hasTable(one))
+    .filter((one) => !isPlayableProtocol(one))
     .map((one) => ({ ...one, ...defineBaseProtocol(one.outline, {}) }));
   return [...selectableProtocols(dashboardProtocols()), ...unplayed];
 }

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { SLIDES, type StepView } from '../../../shared/class/model/plan.ts';
-  import type { BasePage } from '../../protocol.ts';
+  import type { BasePageProtocol } from '../../protocol.ts';
   import { slidesIn } from '../model/protocol-parts.ts';
 
   /** A slide of a protocol's briefing. It fills a `SlideCanvas`, or runs down a phone's page in one column. */
   interface Props {
-    protocol: BasePage;
+    protocol: BasePageProtocol;
     place: NonNullable<StepView['briefing']>;
     phone?: boolean;
   }

@@ -5,14 +5,14 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import Later from '../../ui/parts/Later.svelte';
-  import type { BasePage } from '../../protocol.ts';
+  import type { BasePageProtocol } from '../../protocol.ts';
   import { itemTitle } from '../../ui/words/course.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
   /** A task of the workshop whose winning design goes to the server, which checks it again. */
   interface Props {
     item: Extract<Item, { kind: 'workshop' }>;
-    workshopScreen: BasePage['workshopScreen'];
+    workshopScreen: BasePageProtocol['workshopScreen'];
     owner: string;
     /** The server has passed a design. */
     solved: boolean;

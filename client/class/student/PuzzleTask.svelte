@@ -6,11 +6,11 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import AttackScreen from '../../learning/puzzles/AttackScreen.svelte';
-  import { Attempt } from '../../learning/puzzles/attempt.svelte.ts';
-  import { ruleOf, type Kit } from '../../learning/puzzles/kit.ts';
+  import { PuzzleAttack } from '../../learning/puzzles/attempt.svelte.ts';
+  import { attackedLineOf, type PuzzleKit } from '../../learning/puzzles/kit.ts';
   import Note from '../../learning/puzzles/Note.svelte';
   import Screen from '../../learning/puzzles/Screen.svelte';
-  import { Search } from '../../learning/puzzles/search.svelte.ts';
+  import { PuzzleSearch } from '../../learning/puzzles/search.svelte.ts';
   import { useSentHint } from '../../ui/parts/sent-hint.ts';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import { scoreWords } from '../../ui/words/puzzles.ts';
@@ -20,7 +20,7 @@
 
   /** A puzzle whose solution goes to the server, as a warm-up or homework. A different puzzle creates a new component. */
   interface Props {
-    kit: Kit;
+    kit: PuzzleKit;
     id: PuzzleId;
     /** Says whose puzzle this is, so that a reload restores the right moves. */
     owner: string;
@@ -41,8 +41,8 @@
   const puzzle = untrack(() => kit.model.puzzle(id));
   const key = untrack(() => `puzzle/${owner}/${id}`);
   const saved = tabStorage.recall(key)?.split('.') ?? [];
-  const attempt = untrack(() => Attempt.after(kit, puzzle, saved));
-  const search = new Search(attempt.kit);
+  const attempt = untrack(() => PuzzleAttack.after(kit, puzzle, saved));
+  const search = new PuzzleSearch(attempt.kit);
 
   let begun = $state(attempt.moves.length > 0);
   let refusal = $state.raw<Refusal | null>(null);
@@ -90,7 +90,7 @@
 {#if begun}
   <AttackScreen
     {attempt}
-    rule={ruleOf(kit, puzzle)}
+    rule={attackedLineOf(kit, puzzle)}
     task={kit.taskWords(id, attempt.position)}
     intro={kit.howWords()}
     firstHint={words.hint}

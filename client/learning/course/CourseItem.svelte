@@ -6,7 +6,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../progress/progress.svelte.ts';
   import Said from '../../ui/parts/Said.svelte';
-  import { starsOf } from '../progress/stored-progress.ts';
+  import { earnedStarsOf } from '../progress/stored-progress.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
   import Stars from '../puzzles/Stars.svelte';
@@ -33,7 +33,7 @@
 
   const climbed = $derived(item.kind === 'lesson' ? progress.climbed(item.id) : null);
   const { best, goals } = $derived(progress.finished(item.id) ?? {});
-  const stars = $derived(starsOf(progress.finished(item.id) ?? {}));
+  const stars = $derived(earnedStarsOf(progress.finished(item.id) ?? {}));
 </script>
 
 <li

@@ -19,7 +19,7 @@
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { pageProtocol } from '../../protocol.ts';
   import { replayPartOf } from '../../replay/viewer/replay-part.ts';
-  import { isHalfOfRaid, keepRaid } from './one-raid.ts';
+  import { isComparedLesson, rememberRaidRecord } from './one-raid.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
@@ -28,7 +28,7 @@
   import { goalResultWords } from '../../ui/words/lesson-result.ts';
   import { withLang } from '../../ui/words/lesson-texts.ts';
   import type { Headline } from '../../ui/words/protocol-words.ts';
-  import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
+  import { areDecisionsRight, sceneAnswers, lessonMistakesIn } from '../lessons/choices.ts';
   import DecideAgain from '../lessons/DecideAgain.svelte';
   import { definitionName, isDefinition } from '../../ui/words/definitions.ts';
   import { isOnlyPlayer } from '../../game/model/room-view.ts';
@@ -97,9 +97,9 @@
   const item = $derived(view.lesson?.own === null ? lesson.id : null);
   const decisions = $derived(lesson.decisions ?? []);
   const readNotes = () => ({
-    slips: lessons === undefined ? [] : slipsIn(lessons, decisions, session),
+    slips: lessons === undefined ? [] : lessonMistakesIn(lessons, decisions, session),
     asked: sceneAnswers.of(session),
-    decided: hasDecidedWell(session),
+    decided: areDecisionsRight(session),
   });
   /**
    * The player's noted results. They are in browser storage, so they are reread after the questions and after each
@@ -166,7 +166,7 @@
   });
 
   /** The first half of a two-part lesson links to the second, even in an assignment. */
-  const sequel = $derived(isHalfOfRaid(item) ? nextInCourse(item, () => false).next : null);
+  const sequel = $derived(isComparedLesson(item) ? nextInCourse(item, () => false).next : null);
   const isCompared = $derived(sequel !== null && role !== null && isTold && view.record);
   $effect(() => {
     if (isCompared) void untrack(keepRecord);
@@ -175,7 +175,7 @@
   async function keepRecord(): Promise<void> {
     const { id } = lesson;
     const reply = await model.record();
-    if (reply.ok) keepRaid(id, reply.text);
+    if (reply.ok) rememberRaidRecord(id, reply.text);
   }
 </script>
 

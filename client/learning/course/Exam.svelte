@@ -4,14 +4,14 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../progress/progress.svelte.ts';
   import PracticeSet from '../practice/PracticeSet.svelte';
-  import { attemptIn, newAttempt, type Attempt, type DrawExam } from './exam.ts';
+  import { parseExamAttempt, newExamAttempt, type ExamAttempt, type DrawExam } from './exam.ts';
   import ExamResult from './ExamResult.svelte';
 
   let { draw }: { draw: DrawExam } = $props();
 
   const KEY = 'exam';
 
-  const restore = (): Attempt => attemptIn(draw, recall(KEY)) ?? newAttempt();
+  const restore = (): ExamAttempt => parseExamAttempt(draw, recall(KEY)) ?? newExamAttempt();
   /** The stored attempt when the page opened. */
   let opened = $state.raw(restore());
   let attempt = $derived(opened);
@@ -26,7 +26,7 @@
   });
 
   /** A complete attempt counts towards the student's progress, once. */
-  function save(changed: Attempt): void {
+  function save(changed: ExamAttempt): void {
     attempt = changed;
     if (!changed.submitted && changed.answers.length === entries.length) {
       const results = entries.map(({ question: { concept, key } }, at) => ({
@@ -41,7 +41,7 @@
   }
 
   function restart(): void {
-    opened = newAttempt();
+    opened = newExamAttempt();
     save(opened);
   }
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Point } from '../../ui/board/hill.ts';
-  import { CLIENTS, REPLICAS, valueAt, type Message } from './opening-messages.ts';
+  import { OPENING_CLIENTS, REPLICAS, replicaValue, type Message } from './opening-messages.ts';
 
   /** Three replicas and two clients on a network. They stand where the board has its generals and officers. */
   let { messages, ondeliver }: { messages: readonly Message[]; ondeliver?: ((message: Message) => void) | undefined } =
@@ -15,7 +15,10 @@
 
   const description = $derived(
     REPLICAS.map((number) =>
-      m.replicas_holds({ who: m.replicas_replica({ number }), value: valueAt(number, messages) ?? m.replicas_empty() }),
+      m.replicas_holds({
+        who: m.replicas_replica({ number }),
+        value: replicaValue(number, messages) ?? m.replicas_empty(),
+      }),
     ).join(m.list_comma()),
   );
 
@@ -28,7 +31,7 @@
 <div class="frame">
   <svg viewBox="0 0 {WIDTH} {HEIGHT}" role="img" aria-label={description}>
     <rect class="ground" y="110" width={WIDTH} height="140" />
-    {#each CLIENTS as number (number)}
+    {#each OPENING_CLIENTS as number (number)}
       {#each REPLICAS as to (to)}
         {@const points = [clientAt(number), queueAt(number, to), replicaAt(to)]}
         <polyline class="wire" points={points.map(({ x, y }) => `${x},${y}`).join(' ')} />
@@ -40,7 +43,7 @@
     {/each}
     <text class="note" x="56" y="200">{m.replicas_network()}</text>
     {#each REPLICAS as number (number)}
-      {@const value = valueAt(number, messages)}
+      {@const value = replicaValue(number, messages)}
       <g transform="translate({replicaAt(number).x} 0)">
         <text y="20">{m.replicas_replica({ number })}</text>
         <path class="machine" d="M-42 40v56a42 9 0 0 0 84 0v-56a42 9 0 0 0 -84 0a42 9 0 0 0 84 0" />

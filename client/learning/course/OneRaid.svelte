@@ -10,7 +10,7 @@
   import { playableProtocols } from '../../protocol.ts';
   import SideBySide from '../../replay/viewer/SideBySide.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
-  import { keptRaid } from './one-raid.ts';
+  import { recallRaidRecord } from './one-raid.ts';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 
   /** Ends the lesson "One raid, two protocols" with what makes the difference, and both replays. */
@@ -32,7 +32,7 @@
   }
 
   async function gameOf(id: string): Promise<Game> {
-    const kept = keptRaid(id);
+    const kept = recallRaidRecord(id);
     if (kept !== null) return { text: kept, own: true };
     const protocol = await protocolIn(protocols, protocolOfLesson(id)).full.load();
     const lesson = findBuiltInLesson([protocol], id);

@@ -6,10 +6,10 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import PuzzleBoard from '../puzzles/PuzzleBoard.svelte';
   import Explorable from './Explorable.svelte';
-  import { keepPlace } from './keep-place.svelte.ts';
+  import { keepPageState } from './keep-place.svelte.ts';
   import NetworkPicture from './NetworkPicture.svelte';
   import NextInCourse from '../lessons/NextInCourse.svelte';
-  import { broadcast, inValley, REPLICAS, valueAt, type Message } from './opening-messages.ts';
+  import { broadcast, valleySceneOf, REPLICAS, replicaValue, type Message } from './opening-messages.ts';
 
   /**
    * A track's first page. The student makes three replicas disagree. On Paxos's track, the picture then turns into
@@ -36,7 +36,7 @@
   /** The generals who have accepted the proposal. */
   let accepted = $state.raw<readonly number[]>([]);
   const isOver = $derived(step === (id === 'replicas' ? 'chosen' : 'disagree'));
-  keepPlace(
+  keepPageState(
     untrack(() => id),
     {
       read: () => ({ step, arrived, accepted }),
@@ -70,12 +70,12 @@
     const number = step === 'race' ? arrived.at(-1)?.to : undefined;
     if (number === undefined) return CAPTIONS[step].words();
     const isLate = arrived.filter(({ to }) => to === number).length > 1;
-    return (isLate ? m.replicas_late : m.replicas_sold)({ number, name: valueAt(number, messages) ?? '' });
+    return (isLate ? m.replicas_late : m.replicas_sold)({ number, name: replicaValue(number, messages) ?? '' });
   });
 
   function book({ from, to }: Message): void {
     arrived = [...arrived, { from, to }];
-    const buyers = REPLICAS.flatMap((replica) => valueAt(replica, messages) ?? []);
+    const buyers = REPLICAS.flatMap((replica) => replicaValue(replica, messages) ?? []);
     if (buyers.some((buyer) => buyer !== buyers[0])) step = 'disagree';
     else if (buyers.length === REPLICAS.length) step = 'agree';
   }
@@ -96,7 +96,7 @@
 
 <Explorable heading={CAPTIONS[step].heading({ value: FIRST })} {words}>
   {#if valley}
-    <PuzzleBoard scene={inValley(messages, m.replicas_red())} onmove={step === 'chosen' ? undefined : deliver} />
+    <PuzzleBoard scene={valleySceneOf(messages, m.replicas_red())} onmove={step === 'chosen' ? undefined : deliver} />
   {:else}<NetworkPicture {messages} ondeliver={step === 'race' ? book : undefined} />{/if}
   {#snippet action()}
     {#if step === 'write'}{@render onward(m.replicas_write_button(), race)}

@@ -11,7 +11,7 @@ export interface ExamEntry {
 /** The same arguments must always give the same questions, because an attempt stores nothing else about them. */
 export type DrawExam = (seed: string, short: boolean) => readonly ExamEntry[];
 
-export interface Attempt {
+export interface ExamAttempt {
   readonly seed: string;
   /** False for an attempt at the longer exam of earlier releases, which had a question on every concept. */
   readonly short: boolean;
@@ -21,14 +21,14 @@ export interface Attempt {
   readonly submitted: boolean;
 }
 
-export function newAttempt(): Attempt {
+export function newExamAttempt(): ExamAttempt {
   return { seed: String(Math.random()), short: true, answers: [], submitted: false };
 }
 
 /** Null if the text is not an attempt, or if its answers don't fit the questions that its seed gives today. */
-export function attemptIn(draw: DrawExam, text: string | null): Attempt | null {
+export function parseExamAttempt(draw: DrawExam, text: string | null): ExamAttempt | null {
   try {
-    const { seed, short, answers, submitted } = JSON.parse(text ?? '') as Record<keyof Attempt, unknown>;
+    const { seed, short, answers, submitted } = JSON.parse(text ?? '') as Record<keyof ExamAttempt, unknown>;
     if (typeof seed !== 'string' || !Array.isArray(answers)) return null;
     const questions = draw(seed, short === true).map(({ question }) => question);
     if (

@@ -13,7 +13,7 @@ interface Place<State> {
  * Preserves a page's state through a reload or a visit to another page. A page that is left at its end starts afresh next
  * time. Call it during component initialisation.
  */
-export function keepPlace<State>(id: Item['id'], { read, restore, isAtEnd }: Place<State>): void {
+export function keepPageState<State>(id: Item['id'], { read, restore, isAtEnd }: Place<State>): void {
   const key = `place:${id}`;
   const kept = tabStorage.recall(key);
   try {

@@ -2,10 +2,10 @@
 import { RAID_LESSONS } from '../../../shared/learning/course/course.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
 
-export const isHalfOfRaid = (lesson: string | null): boolean => RAID_LESSONS.some((id) => id === lesson);
+export const isComparedLesson = (lesson: string | null): boolean => RAID_LESSONS.some((id) => id === lesson);
 
-export function keepRaid(lesson: string, record: string): void {
+export function rememberRaidRecord(lesson: string, record: string): void {
   remember(`raid:${lesson}`, record);
 }
 
-export const keptRaid = (lesson: string): string | null => recall(`raid:${lesson}`);
+export const recallRaidRecord = (lesson: string): string | null => recall(`raid:${lesson}`);

@@ -1,37 +1,37 @@
 /** The messages in the course's opening: from a client to a replica, or from an officer to a general. */
 import { acceptorOf, armyOf, isAcceptor, proposerOf, quorumOf } from '../../../shared/engine/game/seats.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { Camp, Scene, Stop } from '../puzzles/scene.ts';
+import type { BoardCamp, BoardScene, RoadSpot } from '../puzzles/scene.ts';
 
 export const REPLICAS: readonly number[] = [1, 2, 3];
-export const CLIENTS: readonly number[] = [1, 2];
+export const OPENING_CLIENTS: readonly number[] = [1, 2];
 
-export type Fate = 'unsent' | 'travelling' | 'delivered' | 'lost';
+export type DeliveryState = 'unsent' | 'travelling' | 'delivered' | 'lost';
 
 export interface Message {
   readonly from: number;
   readonly to: number;
   readonly value: string;
-  readonly fate: Fate;
+  readonly fate: DeliveryState;
 }
 
-export function broadcast(from: number, value: string, fateOf: (to: number) => Fate): readonly Message[] {
+export function broadcast(from: number, value: string, fateOf: (to: number) => DeliveryState): readonly Message[] {
   return REPLICAS.map((to) => ({ from, to, value, fate: fateOf(to) }));
 }
 
 /** A replica keeps the value of the first message delivered to it. `messages` are in the order of arrival. */
-export function valueAt(replica: number, messages: readonly Message[]): string | undefined {
+export function replicaValue(replica: number, messages: readonly Message[]): string | undefined {
   return messages.find(({ to, fate }) => to === replica && fate === 'delivered')?.value;
 }
 
 /** The same messages as letters in the valley. A letter's move is named after its general. `red` names the red camp. */
-export function inValley(messages: readonly Message[], red: string): Scene {
+export function valleySceneOf(messages: readonly Message[], red: string): BoardScene {
   const delivered = messages.filter(({ fate }) => fate === 'delivered');
   const waiting = messages.filter(({ fate }) => fate !== 'delivered');
-  const roadOf = ({ from, to }: Message): Stop => ({ from: proposerOf(from), to: acceptorOf(to), row: 0 });
+  const roadOf = ({ from, to }: Message): RoadSpot => ({ from: proposerOf(from), to: acceptorOf(to), row: 0 });
 
-  function generalCamp(general: number): Camp {
-    const entry = valueAt(general, messages);
+  function generalCamp(general: number): BoardCamp {
+    const entry = replicaValue(general, messages);
     const isChosen = delivered.filter(({ value }) => value === entry).length >= quorumOf(REPLICAS.length);
     const written = entry
       ? { entry, look: isChosen ? ('chosen' as const) : undefined }

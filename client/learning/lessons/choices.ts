@@ -5,9 +5,9 @@ import { decisionAt } from '../../../shared/learning/lessons/decisions.ts';
 import type { Decision } from '../../../shared/learning/lessons/lesson.ts';
 import type { Lessons } from '../../../shared/learning/lessons/part.ts';
 import type { Concept } from '../../../shared/learning/questions/concepts.ts';
-import { GameNotes, type Note } from './game-notes.ts';
+import { GameNotes, type ResultNote } from './game-notes.ts';
 
-interface SceneAnswer extends Note {
+interface SceneAnswer extends ResultNote {
   /** The concept on which a wrong answer can be made up for. Null if the lesson has to be played again. */
   readonly concept: Concept | null;
 }
@@ -46,7 +46,7 @@ function note(lessons: Lessons, session: string, view: PlayerView, index: number
 }
 
 /** Whether a sent command was the player's own decision, and right at the first choice. */
-export function isChosenWell(
+export function wasRightFirstTry(
   lessons: Lessons,
   decisions: readonly Decision[],
   session: string,
@@ -58,7 +58,7 @@ export function isChosenWell(
 }
 
 /** Records that the right command was shown before the player chose. The decision then counts as wrong. */
-export function noteShown(
+export function noteAnswerShown(
   lessons: Lessons,
   decisions: readonly Decision[],
   session: string,
@@ -69,13 +69,17 @@ export function noteShown(
 }
 
 /** A wrong decision or answer that the player can make up for. */
-export interface Slip {
+export interface LessonMistake {
   readonly concept: Concept;
   /** Records that the player has made up for it. */
   readonly makeUp: () => void;
 }
 
-export function slipsIn(lessons: Lessons, decisions: readonly Decision[], session: string): readonly Slip[] {
+export function lessonMistakesIn(
+  lessons: Lessons,
+  decisions: readonly Decision[],
+  session: string,
+): readonly LessonMistake[] {
   const decided = choices.of(session).flatMap(({ index, right }) => {
     const act = right ? undefined : decisions[index]?.act;
     if (act === undefined) return [];
@@ -90,7 +94,7 @@ export function slipsIn(lessons: Lessons, decisions: readonly Decision[], sessio
 }
 
 /** True if the player made at least one decision, and all are now right. */
-export function hasDecidedWell(session: string): boolean {
+export function areDecisionsRight(session: string): boolean {
   const made = choices.of(session);
   return made.length > 0 && made.every(({ right }) => right);
 }

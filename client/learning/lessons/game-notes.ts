@@ -1,7 +1,7 @@
 /** Stores a learner's results for recent games in this browser: one note for each question or decision. */
 import { recall, remember } from '../../platform/browser/storage.ts';
 
-export interface Note {
+export interface ResultNote {
   /** Which question or decision of the lesson it was. */
   readonly index: number;
   readonly right: boolean;
@@ -9,7 +9,7 @@ export interface Note {
 
 const GAMES = 12;
 
-export class GameNotes<One extends Note> {
+export class GameNotes<One extends ResultNote> {
   readonly #key: string;
   readonly #isOne: (given: Partial<Record<keyof One, unknown>>) => boolean;
 

@@ -73,7 +73,7 @@ export interface TextRange {
 }
 
 /** The range of a path in JSON text. If the value is missing, returns the opening bracket of its parent. */
-export function placeOf(text: string, path: string): TextRange {
+export function rangeOfPath(text: string, path: string): TextRange {
   const root = parseTree(text);
   if (root === undefined) return { from: 0, to: 0 };
   const { node, rest } = nodeAt(root, path);

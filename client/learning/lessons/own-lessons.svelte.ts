@@ -52,7 +52,7 @@ export class OwnLessons {
   }
 
   withId(id: string): OwnLesson | null {
-    return this.all.find(({ text }) => idIn(text) === id) ?? null;
+    return this.all.find(({ text }) => lessonIdIn(text) === id) ?? null;
   }
 
   /** Adds a lesson and returns its key. */
@@ -104,14 +104,14 @@ export function jsonIn(text: string): unknown {
   }
 }
 
-export function idIn(text: string): string | null {
+export function lessonIdIn(text: string): string | null {
   const id = valueAt(jsonIn(text), 'id');
   return typeof id === 'string' ? id : null;
 }
 
 /** Downloads a lesson as a file that others can import. It holds the text as written, without trailing whitespace. */
 export function exportLesson(text: string): void {
-  saveText(`${idIn(text) ?? 'lesson'}.lesson.json`, text.trimEnd());
+  saveText(`${lessonIdIn(text) ?? 'lesson'}.lesson.json`, text.trimEnd());
 }
 
 function keysIn(text: string | null): readonly string[] {

@@ -1,19 +1,19 @@
 /** How well a learner knows each concept, and which concepts to practise next. */
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { conceptsOf, type Concept } from '../../../shared/learning/questions/concepts.ts';
-import type { Progress } from '../progress/stored-progress.ts';
+import type { StoredProgress } from '../progress/stored-progress.ts';
 
-export const SET_SIZE = 5;
+export const PRACTICE_SET_SIZE = 5;
 /** This many right answers in a row make a concept solid, whatever came before. */
 export const SOLID_STREAK = 3;
 
 /** In the order in which they are practised. */
 const LEVELS = ['weak', 'new', 'improving', 'solid'] as const;
-export type Level = (typeof LEVELS)[number];
+export type MasteryLevel = (typeof LEVELS)[number];
 
-export interface Standing {
+export interface ConceptMastery {
   readonly concept: Concept;
-  readonly level: Level;
+  readonly level: MasteryLevel;
   readonly asked: number;
   /** How many of the latest answers were right, and how many were wrong. */
   readonly right: number;
@@ -23,7 +23,7 @@ export interface Standing {
 }
 
 /** For the concepts of one protocol. */
-export function standingsOf(outline: Outline, progress: Progress): readonly Standing[] {
+export function masteryByConcept(outline: Outline, progress: StoredProgress): readonly ConceptMastery[] {
   return conceptsOf(outline).map((concept) => {
     const { asked = 0, recent = [] } = progress.concepts?.[concept] ?? {};
     const right = recent.filter(Boolean).length;
@@ -39,7 +39,7 @@ export function standingsOf(outline: Outline, progress: Progress): readonly Stan
 }
 
 /** The concepts of the next set. A weak concept is asked twice, unless other weak ones need the room. */
-export function nextSet(standings: readonly Standing[]): readonly Concept[] {
+export function nextSet(standings: readonly ConceptMastery[]): readonly Concept[] {
   const ranked = [...standings].sort(
     (a, b) =>
       LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level) ||
@@ -47,5 +47,5 @@ export function nextSet(standings: readonly Standing[]): readonly Concept[] {
       a.asked - b.asked,
   );
   const weak = ranked.filter(({ level }) => level === 'weak');
-  return [...weak, ...ranked].slice(0, SET_SIZE).map(({ concept }) => concept);
+  return [...weak, ...ranked].slice(0, PRACTICE_SET_SIZE).map(({ concept }) => concept);
 }

@@ -25,23 +25,23 @@ import {
   bestOf,
   betterScore,
   fewestOf,
-  merged,
+  mergeProgress,
   NO_PROGRESS,
-  progressIn,
-  RECENT,
-  SESSIONS,
-  type Climbed,
-  type Finished,
-  type Practised,
-  type Progress,
+  parseProgress,
+  MAX_RECENT_ANSWERS,
+  MAX_COUNTED_GAMES,
+  type LessonProgress,
+  type ItemResult,
+  type PractisedMove,
+  type StoredProgress,
 } from './stored-progress.ts';
 
 const KEY = 'progress';
 const TRACK_KEY = 'track';
 /** After this many correct commands in a row, a player needs no more help with that kind. */
-export const ENOUGH = 2;
+export const MASTERY_STREAK = 2;
 
-export interface Result {
+export interface LessonGameResult {
   readonly lesson: string;
   readonly session: string;
   readonly reached: number;
@@ -59,9 +59,9 @@ function rememberTrack(item: Item | null): void {
 export class LearnerProgress {
   /** The stored text that this page last saw. If the storage still matches it, the page's own copy is the newest. */
   #seen = recall(KEY);
-  #kept = $state.raw<Progress>(progressIn(this.#seen ?? '') ?? NO_PROGRESS);
+  #kept = $state.raw<StoredProgress>(parseProgress(this.#seen ?? '') ?? NO_PROGRESS);
 
-  get kept(): Progress {
+  get kept(): StoredProgress {
     return this.#kept;
   }
 
@@ -77,12 +77,12 @@ export class LearnerProgress {
     return !failedSaves.has(KEY);
   }
 
-  climbed(lesson: string): Climbed | null {
+  climbed(lesson: string): LessonProgress | null {
     return this.#kept.lessons[lesson] ?? null;
   }
 
   /** The best result of a puzzle or course page, or null if the learner hasn't finished it. */
-  finished(id: string): Finished | null {
+  finished(id: string): ItemResult | null {
     return this.#kept.items?.[id] ?? this.#kept.items?.[FORMER_IDS.get(id) ?? id] ?? null;
   }
 
@@ -94,7 +94,7 @@ export class LearnerProgress {
   }
 
   /** Marks a puzzle or course page as done, keeping its best result. An effect may call this without depending on it. */
-  finish(id: string, result: Finished = {}): void {
+  finish(id: string, result: ItemResult = {}): void {
     if (findItem(id)?.kind === 'puzzle') askToPersist();
     untrack(() => rememberTrack(findItem(id)));
     untrack(() =>
@@ -106,7 +106,7 @@ export class LearnerProgress {
    * Records a result. Each game counts once, but a decision corrected later may add a reached goal. The mistake count
    * drops by one for each rule that was not broken in this game.
    */
-  note({ lesson, session, reached, goals, broken, stopped }: Result): void {
+  note({ lesson, session, reached, goals, broken, stopped }: LessonGameResult): void {
     askToPersist();
     rememberTrack(lessonItem(lesson));
     this.#change((kept) => {
@@ -138,7 +138,7 @@ export class LearnerProgress {
           },
         },
         mistakes: Object.fromEntries(mistakes),
-        sessions: [...kept.sessions, session].slice(-SESSIONS),
+        sessions: [...kept.sessions, session].slice(-MAX_COUNTED_GAMES),
       };
     });
   }
@@ -156,13 +156,13 @@ export class LearnerProgress {
   }
 
   /** True if the player has mastered this kind of move, and needs no more prompting for it. */
-  can(act: Practised): boolean {
-    return (this.#kept.streaks[act] ?? 0) >= ENOUGH;
+  can(act: PractisedMove): boolean {
+    return (this.#kept.streaks[act] ?? 0) >= MASTERY_STREAK;
   }
 
-  practised(act: Practised, right: boolean): void {
+  practised(act: PractisedMove, right: boolean): void {
     this.#change((kept) => {
-      const streak = right ? Math.min(ENOUGH, (kept.streaks[act] ?? 0) + 1) : 0;
+      const streak = right ? Math.min(MASTERY_STREAK, (kept.streaks[act] ?? 0) + 1) : 0;
       return { ...kept, streaks: { ...kept.streaks, [act]: streak } };
     });
   }
@@ -170,15 +170,15 @@ export class LearnerProgress {
   answered(concept: Concept, right: boolean): void {
     this.#change((kept) => {
       const { asked = 0, recent = [] } = kept.concepts?.[concept] ?? {};
-      const answers = { asked: asked + 1, recent: [...recent, right].slice(-RECENT) };
+      const answers = { asked: asked + 1, recent: [...recent, right].slice(-MAX_RECENT_ANSWERS) };
       return { ...kept, concepts: { ...kept.concepts, [concept]: answers } };
     });
   }
 
   /** Merges progress from a file's text. Returns false if the text is not a progress file. */
   add(text: string): boolean {
-    const brought = progressIn(text);
-    if (brought !== null) this.#change((kept) => merged(kept, brought));
+    const brought = parseProgress(text);
+    if (brought !== null) this.#change((kept) => mergeProgress(kept, brought));
     return brought !== null;
   }
 
@@ -194,8 +194,8 @@ export class LearnerProgress {
   refresh(): void {
     const text = recall(KEY);
     if (text === this.#seen) return;
-    const stored = progressIn(text ?? '') ?? NO_PROGRESS;
-    this.#kept = this.isSaved ? stored : merged(stored, this.#kept);
+    const stored = parseProgress(text ?? '') ?? NO_PROGRESS;
+    this.#kept = this.isSaved ? stored : mergeProgress(stored, this.#kept);
     this.#seen = text;
   }
 
@@ -207,7 +207,7 @@ export class LearnerProgress {
     this.#seen = recall(KEY);
   }
 
-  #change(change: (kept: Progress) => Progress): void {
+  #change(change: (kept: StoredProgress) => StoredProgress): void {
     this.refresh();
     this.#kept = change(this.#kept);
     remember(KEY, this.text(), { kind: 'progress', download: () => this.download() });

@@ -9,7 +9,7 @@ import type { Concept } from '../../../shared/learning/questions/concepts.ts';
 export const PROGRESS_FORMAT = 'three-armies.progress/1';
 
 /** The moves that a player can master, after which help with them stops. The last three are kept only to preserve stored data. */
-export const PRACTISED = [
+export const PRACTISED_MOVES = [
   'prepare',
   'accept',
   'claim',
@@ -19,9 +19,9 @@ export const PRACTISED = [
   'announce',
   'order',
 ] as const;
-export type Practised = (typeof PRACTISED)[number];
+export type PractisedMove = (typeof PRACTISED_MOVES)[number];
 
-export interface Climbed {
+export interface LessonProgress {
   /** How often it was played to the end. */
   readonly times: number;
   /** The most goals that were reached in one game, and how many there are. */
@@ -34,45 +34,45 @@ export interface Climbed {
 }
 
 /** A puzzle's stars: for solving it, for doing so in the fewest moves, and for doing so without help. */
-export const STARS = ['solved', 'par', 'unaided'] as const;
-export type Earned = Readonly<Record<(typeof STARS)[number], boolean>>;
+export const PUZZLE_STARS = ['solved', 'par', 'unaided'] as const;
+export type EarnedStars = Readonly<Record<(typeof PUZZLE_STARS)[number], boolean>>;
 
 /** The best result of a finished puzzle or course page. It is empty if the item has no score. */
-export interface Finished {
+export interface ItemResult {
   /** The fewest moves that solved a puzzle. */
   readonly fewest?: number;
   /** Every star that any attempt has earned. */
-  readonly stars?: Earned;
+  readonly stars?: EarnedStars;
   /** The best score, out of `goals`. Both are present, or neither. */
   readonly best?: number;
   readonly goals?: number;
 }
 
 /** The answers to questions on one concept. */
-export interface Answers {
+export interface ConceptAnswers {
   readonly asked: number;
   /** Whether each of the latest answers was right, newest last. */
   readonly recent: readonly boolean[];
 }
 
-export interface Progress {
+export interface StoredProgress {
   readonly format: typeof PROGRESS_FORMAT;
-  readonly lessons: Readonly<Record<string, Climbed>>;
+  readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** Course items other than lessons. They are stored apart, because a custom lesson may have any id. */
-  readonly items?: Readonly<Record<string, Finished>>;
+  readonly items?: Readonly<Record<string, ItemResult>>;
   /** How often each rule was broken, minus the later games in which it was not. */
   readonly mistakes: Readonly<Partial<Record<RuleId, number>>>;
   /** Rules that were shown on the card. */
   readonly rules: readonly RuleId[];
   /** Correct commands in a row, capped at the number required. */
-  readonly streaks: Readonly<Partial<Record<Practised, number>>>;
+  readonly streaks: Readonly<Partial<Record<PractisedMove, number>>>;
   /** Games that are counted, newest last. */
   readonly sessions: readonly string[];
   /** Left out until a question has been answered. */
-  readonly concepts?: Readonly<Partial<Record<Concept, Answers>>>;
+  readonly concepts?: Readonly<Partial<Record<Concept, ConceptAnswers>>>;
 }
 
-export const NO_PROGRESS: Progress = {
+export const NO_PROGRESS: StoredProgress = {
   format: PROGRESS_FORMAT,
   lessons: {},
   mistakes: {},
@@ -82,9 +82,9 @@ export const NO_PROGRESS: Progress = {
 };
 
 /** The number of counted games to remember, so that a reload does not count a game twice. */
-export const SESSIONS = 60;
+export const MAX_COUNTED_GAMES = 60;
 /** The number of answers to remember for each concept. */
-export const RECENT = 5;
+export const MAX_RECENT_ANSWERS = 5;
 /** The most lessons, rules or concepts that are read. Custom lessons can be added and removed without end. */
 const MOST_IDS = 200;
 /** The largest valid count. Nobody plays more often. */
@@ -92,7 +92,7 @@ const MOST = 1_000_000;
 const ID = /^[A-Za-z0-9-]{1,80}$/;
 
 /** Null if the text is not in the progress format. */
-export function progressIn(text: string): Progress | null {
+export function parseProgress(text: string): StoredProgress | null {
   const given = parsed(text);
   if (given === null || given['format'] !== PROGRESS_FORMAT) return null;
   return {
@@ -112,10 +112,10 @@ export function progressIn(text: string): Progress | null {
     }),
     mistakes: countsIn(given['mistakes'], idsIn(keysIn(given['mistakes']))),
     rules: idsIn(listIn(given['rules'])),
-    streaks: countsIn(given['streaks'], PRACTISED),
+    streaks: countsIn(given['streaks'], PRACTISED_MOVES),
     sessions: listIn(given['sessions'])
       .filter((id): id is string => typeof id === 'string' && id.length <= 100)
-      .slice(-SESSIONS),
+      .slice(-MAX_COUNTED_GAMES),
     ...conceptsOf(idsIn(keysIn(given['concepts'])), (concept) =>
       answersIn(objectIn(objectIn(given['concepts'])[concept])),
     ),
@@ -123,7 +123,7 @@ export function progressIn(text: string): Progress | null {
 }
 
 /** Merges two progress records, keeping the better of each value. Importing the same file twice changes nothing. */
-export function merged(one: Progress, other: Progress): Progress {
+export function mergeProgress(one: StoredProgress, other: StoredProgress): StoredProgress {
   const lessons = new Map(Object.entries(one.lessons));
   for (const [id, climbed] of Object.entries(other.lessons)) {
     const here = lessons.get(id);
@@ -139,7 +139,7 @@ export function merged(one: Progress, other: Progress): Progress {
     mistakes: most(one.mistakes, other.mistakes),
     rules: [...new Set([...one.rules, ...other.rules])],
     streaks: most(one.streaks, other.streaks),
-    sessions: [...new Set([...other.sessions, ...one.sessions])].slice(-SESSIONS),
+    sessions: [...new Set([...other.sessions, ...one.sessions])].slice(-MAX_COUNTED_GAMES),
     ...conceptsOf(keysIn({ ...one.concepts, ...other.concepts }), (concept) => {
       const [here, there] = [one.concepts?.[concept], other.concepts?.[concept]];
       return (there?.asked ?? 0) > (here?.asked ?? 0) ? there : here;
@@ -147,7 +147,7 @@ export function merged(one: Progress, other: Progress): Progress {
   };
 }
 
-function itemsOf(resultOf: (id: string) => Finished | undefined): Pick<Progress, 'items'> {
+function itemsOf(resultOf: (id: string) => ItemResult | undefined): Pick<StoredProgress, 'items'> {
   const ids = COURSE_ITEMS.flatMap(({ id, kind }) => (kind === 'lesson' ? [] : [id]));
   const entries = [...ids, ...FORMER_IDS.values()].flatMap((id) => {
     const result = resultOf(id);
@@ -157,27 +157,27 @@ function itemsOf(resultOf: (id: string) => Finished | undefined): Pick<Progress,
 }
 
 /** Combines the results of one item, keeping the best of each valid score. */
-export function bestOf(...results: readonly Finished[]): Finished {
+export function bestOf(...results: readonly ItemResult[]): ItemResult {
   const scores = results.flatMap(({ best, goals }) =>
     isCount(best) && isCount(goals) && best <= goals ? [{ best, goals }] : [],
   );
-  const has = (star: keyof Earned): boolean => results.some(({ stars }) => objectIn(stars)[star] === true);
+  const has = (star: keyof EarnedStars): boolean => results.some(({ stars }) => objectIn(stars)[star] === true);
   return {
     ...fewestOf(...results.map(({ fewest }) => fewest)),
-    ...(STARS.some(has) && { stars: { solved: has('solved'), par: has('par'), unaided: has('unaided') } }),
+    ...(PUZZLE_STARS.some(has) && { stars: { solved: has('solved'), par: has('par'), unaided: has('unaided') } }),
     ...(scores.length > 0 && scores.reduce(betterScore)),
   };
 }
 
 /** Null for an item without stars. A result from before there were stars proves only that the puzzle was solved. */
-export function starsOf({ stars, fewest }: Finished): Earned | null {
+export function earnedStarsOf({ stars, fewest }: ItemResult): EarnedStars | null {
   return stars ?? (fewest === undefined ? null : { solved: true, par: false, unaided: false });
 }
 
 function conceptsOf(
   concepts: readonly Concept[],
-  answersOn: (concept: Concept) => Answers | undefined,
-): Pick<Progress, 'concepts'> {
+  answersOn: (concept: Concept) => ConceptAnswers | undefined,
+): Pick<StoredProgress, 'concepts'> {
   const entries = concepts.flatMap((concept) => {
     const answers = answersOn(concept);
     return answers === undefined ? [] : [[concept, answers] as const];
@@ -185,12 +185,12 @@ function conceptsOf(
   return entries.length === 0 ? {} : { concepts: Object.fromEntries(entries) };
 }
 
-function answersIn({ asked, recent }: JsonObject): Answers | undefined {
+function answersIn({ asked, recent }: JsonObject): ConceptAnswers | undefined {
   const results = listIn(recent).filter((right) => typeof right === 'boolean');
-  return isCount(asked) && results.length > 0 ? { asked, recent: results.slice(-RECENT) } : undefined;
+  return isCount(asked) && results.length > 0 ? { asked, recent: results.slice(-MAX_RECENT_ANSWERS) } : undefined;
 }
 
-type Score = Pick<Climbed, 'best' | 'goals'>;
+type Score = Pick<LessonProgress, 'best' | 'goals'>;
 
 /** The score with the larger share of its goals, or the first if they are equal. A lesson's goals may change. */
 export function betterScore(one: Score, other: Score): Score {
@@ -199,7 +199,7 @@ export function betterScore(one: Score, other: Score): Score {
   return { best, goals };
 }
 
-function better(one: Climbed, other: Climbed): Climbed {
+function better(one: LessonProgress, other: LessonProgress): LessonProgress {
   return {
     ...doneOf(one.done, other.done),
     times: Math.max(one.times, other.times),
@@ -209,13 +209,13 @@ function better(one: Climbed, other: Climbed): Climbed {
 }
 
 /** The lowest of the scores. Any of them may be missing. */
-export function fewestOf(...scores: readonly (number | null | undefined)[]): Pick<Climbed, 'fewest'> {
+export function fewestOf(...scores: readonly (number | null | undefined)[]): Pick<LessonProgress, 'fewest'> {
   const counts = scores.filter(isCount);
   return counts.length === 0 ? {} : { fewest: Math.min(...counts) };
 }
 
 /** The earliest valid time. */
-function doneOf(...times: readonly unknown[]): Pick<Climbed, 'done'> {
+function doneOf(...times: readonly unknown[]): Pick<LessonProgress, 'done'> {
   const valid = times.filter((time): time is number => Number.isSafeInteger(time));
   return valid.length === 0 ? {} : { done: Math.min(...valid) };
 }
@@ -229,7 +229,7 @@ function most<Key extends string>(
   return Object.fromEntries(counts) as Partial<Record<Key, number>>;
 }
 
-function climbedIn({ times, best, goals, fewest, done }: JsonObject): Climbed | null {
+function climbedIn({ times, best, goals, fewest, done }: JsonObject): LessonProgress | null {
   if (!isCount(times) || !isCount(best) || !isCount(goals) || best > goals || times === 0) return null;
   return { times, best, goals, ...(isCount(fewest) ? { fewest } : {}), ...doneOf(done) };
 }

@@ -2,21 +2,21 @@
   import { untrack, type Snippet } from 'svelte';
   import type { Types } from '../../../shared/learning/puzzles/part.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Earned } from '../progress/stored-progress.ts';
+  import type { EarnedStars } from '../progress/stored-progress.ts';
   import { playableProtocols } from '../../protocol.ts';
   import { changedPlanLines } from '../../ui/parts/plan-sections.ts';
   import { useSentHint } from '../../ui/parts/sent-hint.ts';
-  import type { Attempt } from './attempt.svelte.ts';
-  import { endingOf } from './ending.ts';
+  import type { PuzzleAttack } from './attempt.svelte.ts';
+  import { puzzleEndingOf } from './ending.ts';
   import FilmScreen from './FilmScreen.svelte';
   import type { Hint } from './kit.ts';
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
-  import { Search } from './search.svelte.ts';
+  import { PuzzleSearch } from './search.svelte.ts';
   import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
   interface Props {
-    attempt: Attempt<T>;
+    attempt: PuzzleAttack<T>;
     /** Defaults to the challenge's goal. */
     task?: string;
     /** The line of the plan that is under attack, if it isn't the faulty one. */
@@ -30,7 +30,7 @@
     /** The heading, the stars, the faulty line, the text and the controls after a win. */
     won: {
       readonly heading: string;
-      readonly stars?: Earned | undefined;
+      readonly stars?: EarnedStars | undefined;
       readonly faulty?: string | undefined;
       readonly words: string;
     };
@@ -49,12 +49,12 @@
   const sentHint = useSentHint();
   const { kit, challenge, position, positions, moves, isWon, isAtStart } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge, positions));
-  const ending = $derived(isWon ? endingOf(protocols, kit, challenge, positions) : undefined);
+  const ending = $derived(isWon ? puzzleEndingOf(protocols, kit, challenge, positions) : undefined);
 
   /** The student is watching the moves that were made before their first. */
   let isLookingBack = $state(false);
 
-  const search = new Search(untrack(() => kit));
+  const search = new PuzzleSearch(untrack(() => kit));
   $effect(() => (unaided === undefined && !isWon ? search.start(challenge, moves) : undefined));
 
   $effect(() => {

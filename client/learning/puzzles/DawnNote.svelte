@@ -1,11 +1,12 @@
 <script lang="ts">
   import Icon from '../../ui/parts/Icon.svelte';
-  import type { Dawn } from './dawn.svelte.ts';
-  import type { Earned } from '../progress/stored-progress.ts';
+  import type { DawnAnimation } from './dawn.svelte.ts';
+  import type { EarnedStars } from '../progress/stored-progress.ts';
   import Stars from './Stars.svelte';
 
   /** Shows the time of each charge, and then the outcome. `isHigh` keeps it clear of armies that charge from below. */
-  let { dawn, stars, isHigh }: { dawn: Dawn; isHigh?: boolean | undefined; stars?: Earned | undefined } = $props();
+  let { dawn, stars, isHigh }: { dawn: DawnAnimation; isHigh?: boolean | undefined; stars?: EarnedStars | undefined } =
+    $props();
 
   const hour = $derived(dawn.waves.at(-1)?.hour);
 </script>

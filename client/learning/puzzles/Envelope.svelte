@@ -3,11 +3,11 @@
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import Card from '../../ui/board/Card.svelte';
   import Badge from '../../ui/parts/Badge.svelte';
-  import type { Letter } from './scene.ts';
+  import type { BoardLetter } from './scene.ts';
 
   /** A letter that waits to be let through. */
   interface Props {
-    letter: Letter;
+    letter: BoardLetter;
     from: Seat;
     label: string | undefined;
     hinted: boolean;

@@ -5,16 +5,16 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { playableProtocols } from '../../protocol.ts';
-  import { endingOf } from './ending.ts';
-  import type { Kit } from './kit.ts';
-  import { narrated, paceOf, QUICK } from './pace.ts';
-  import type { Guess } from './puzzle-run.svelte.ts';
+  import { puzzleEndingOf } from './ending.ts';
+  import type { PuzzleKit } from './kit.ts';
+  import { withFillerCaptions, frameDurations, MOVE_FRAME_MS } from './pace.ts';
+  import type { PredictionResult } from './puzzle-run.svelte.ts';
   import Screen from './Screen.svelte';
   import { sentenceGap, sentences } from '../../ui/words/text.ts';
 
   /** Plays a game by itself. The student can pause it, step through it, or skip to the end. */
   interface Props {
-    kit: Kit<T>;
+    kit: PuzzleKit<T>;
     heading?: string;
     /** Replaces the heading once the verdict is shown, because it would give that away. */
     conclusion?: string;
@@ -39,7 +39,7 @@
     stopAt?: number | undefined;
     opensAtStop?: boolean;
     /** The student's prediction, which is marked along with the verdict. */
-    guess?: Guess | undefined;
+    guess?: PredictionResult | undefined;
     /** The text before the first move. */
     intro?: string;
     /** Adds occasional captions to ordinary moves, for an attack that the student has never seen. */
@@ -86,23 +86,25 @@
   const shown = $derived(positions.slice(0, frame + 1));
   const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
   const hasDawn = $derived(isOver && !isSteady && (dawn ?? kit.model.isWon(setup, position)));
-  const ending = $derived(hasDawn ? endingOf(protocols, kit, setup, positions) : undefined);
+  const ending = $derived(hasDawn ? puzzleEndingOf(protocols, kit, setup, positions) : undefined);
 
   /** The short captions of a film that is playing. Most moves have none. */
   const highlights = $derived(
     positions.map((_, index) => {
       if (index <= from || index < (stopAt ?? 0)) return index === from ? intro : null;
-      // The verdict replaces the introduction here. An empty caption makes `paceOf` allow time to read the introduction first.
+      // The verdict replaces the introduction here. An empty caption makes `frameDurations` allow time to read the introduction first.
       if (index === stop) return '';
       return index === attackEnds + 1 ? m.puzzle_film_open() : kit.highlight(setup, positions.slice(0, index + 1));
     }),
   );
   const captions = $derived(
-    isNarrated ? narrated(highlights, (index) => kit.turnWords(setup, positions.slice(0, index + 1))) : highlights,
+    isNarrated
+      ? withFillerCaptions(highlights, (index) => kit.turnWords(setup, positions.slice(0, index + 1)))
+      : highlights,
   );
   /** The frame whose caption is shown. During playback a caption stays up until the next one, so that it can be read. */
   const told = $derived(isPlaying ? captions.slice(0, frame + 1).findLastIndex((caption) => caption !== null) : frame);
-  const duration = $derived(paceOf(captions)[frame]);
+  const duration = $derived(frameDurations(captions)[frame]);
 
   $effect(() => {
     if (!isPlaying || isOver) return undefined;
@@ -146,7 +148,7 @@
   board={{
     scene: kit.sceneOf(setup, shown),
     ending,
-    tripMs: isPlaying && duration === QUICK ? QUICK : undefined,
+    tripMs: isPlaying && duration === MOVE_FRAME_MS ? MOVE_FRAME_MS : undefined,
   }}
   code={{ plan: kit.planOf(setup, shown), added, active: rule === undefined ? [] : [rule] }}
 >

@@ -6,7 +6,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import type { PlanLine, PlanSection } from '../../ui/parts/plan-sections.ts';
   import PlanCard from '../../ui/parts/PlanCard.svelte';
-  import { differencesOf } from './differences.ts';
+  import { textDifferences } from './differences.ts';
 
   /** A plan whose lines can be rewritten in place. */
   interface Props {
@@ -91,7 +91,7 @@
       </button>
     {/if}
     {#if isSingle || open === line.id}
-      {@const differences = differencesOf(choices[line.id]?.map(({ text }) => text) ?? [])}
+      {@const differences = textDifferences(choices[line.id]?.map(({ text }) => text) ?? [])}
       <div class="choices stack-1" role="group" aria-labelledby={id}>
         {#each choices[line.id] ?? [] as choice, index (choice.id)}
           {@const own = differences[index]}

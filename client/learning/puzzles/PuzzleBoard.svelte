@@ -10,26 +10,34 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import CampLines from './CampLines.svelte';
-  import { Dawn, fromCommanders } from './dawn.svelte.ts';
+  import { DawnAnimation, withArmiesAtOfficers } from './dawn.svelte.ts';
   import DawnNote from './DawnNote.svelte';
   import Envelope from './Envelope.svelte';
   import OrderLabel from './OrderLabel.svelte';
-  import { leastHeight, rowsIn } from './rows.ts';
-  import type { Action, Play, Scene, Stop } from './scene.ts';
+  import { minValleyHeight, layOutLetterRows } from './rows.ts';
+  import type { BoardMove, Controls, BoardScene, RoadSpot } from './scene.ts';
 
   /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
-  let { scene, onmove, hinted, compact = false, ending, stars, tripMs = 950 }: Play & { scene: Scene } = $props();
+  let {
+    scene,
+    onmove,
+    hinted,
+    compact = false,
+    ending,
+    stars,
+    tripMs = 950,
+  }: Controls & { scene: BoardScene } = $props();
 
   /** The fraction of a trip's animation that the letter takes. The reply takes the rest. */
   const OUTWARD = 0.2;
 
   const cast = useCast();
-  const dawn = new Dawn(() => ending && fromCommanders(ending, scene));
+  const dawn = new DawnAnimation(() => ending && withArmiesAtOfficers(ending, scene));
 
   let board = $state<HTMLElement>();
   let height = $state(0);
-  const least = $derived(leastHeight(scene));
-  const rows = $derived(rowsIn(scene, Math.max(height, least)));
+  const least = $derived(minValleyHeight(scene));
+  const rows = $derived(layOutLetterRows(scene, Math.max(height, least)));
   /** The red camp's position. It is between two camps' roads, so that no waiting letter covers it. */
   const redAt = $derived(Math.ceil(scene.far.length / 2) / scene.far.length);
 
@@ -48,12 +56,12 @@
     if (isMoving) void trip.set(1, { duration: untrack(() => tripMs) });
   });
 
-  function placeOf({ from, row }: Stop): number {
+  function placeOf({ from, row }: RoadSpot): number {
     const progress = rows.progress[row] ?? 0;
     return scene.near.includes(from) ? progress : 1 - progress;
   }
 
-  type Piece = Omit<Stop, 'row'> & { readonly key: string; readonly progress: number; readonly text?: string };
+  type Piece = Omit<RoadSpot, 'row'> & { readonly key: string; readonly progress: number; readonly text?: string };
   const waiting = $derived(
     scene.stops.map((stop): Piece => ({ ...stop, key: `${stop.from} ${stop.to}`, progress: placeOf(stop) })),
   );
@@ -66,7 +74,7 @@
     return t >= OUTWARD && t < 1 && reply ? [{ ...reply, key: 'back', progress: (t - OUTWARD) / (1 - OUTWARD) }] : [];
   });
 
-  const labelOf = ({ id, label }: Action): string => (id === hinted ? m.puzzle_hinted({ move: label }) : label);
+  const labelOf = ({ id, label }: BoardMove): string => (id === hinted ? m.puzzle_hinted({ move: label }) : label);
 
   /** The pressed control usually disappears. The focus then goes to the same seat's next letter, if there is one. */
   async function press(id: string, seat: Seat): Promise<void> {
@@ -80,7 +88,7 @@
   }
 </script>
 
-{#snippet powers(actions: readonly Action[], seat: Seat)}
+{#snippet powers(actions: readonly BoardMove[], seat: Seat)}
   <div class="powers">
     {#each onmove ? actions : [] as action (action.id)}
       <button

@@ -6,14 +6,14 @@
   import { provideCast } from '../../ui/parts/cast.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import { puzzleTitle } from '../../ui/words/by-id.ts';
-  import type { Kit } from './kit.ts';
+  import type { PuzzleKit } from './kit.ts';
   import { PuzzleRun } from './puzzle-run.svelte.ts';
   import PuzzleFrame from './PuzzleFrame.svelte';
   import PuzzleStages from './PuzzleStages.svelte';
-  import { Search } from './search.svelte.ts';
+  import { PuzzleSearch } from './search.svelte.ts';
 
   /** One puzzle, from its brief to its summary. A different puzzle creates a new component. */
-  let { kit, id, atSummary }: { kit: Kit; id: PuzzleId; atSummary: boolean } = $props();
+  let { kit, id, atSummary }: { kit: PuzzleKit; id: PuzzleId; atSummary: boolean } = $props();
 
   const protocols = offeredProtocols();
   const { outline } = $derived(protocolOfPuzzle(protocols, id));
@@ -22,7 +22,7 @@
   const run = untrack(() => new PuzzleRun(kit, id, atSummary));
   $effect(() => run.save());
 
-  const search = new Search(run.kit);
+  const search = new PuzzleSearch(run.kit);
   $effect(() => search.start(run.puzzle));
 
   // Storing stars marks a puzzle as done, so those of a first win wait until the plan is repaired.

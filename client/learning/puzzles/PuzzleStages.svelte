@@ -16,10 +16,10 @@
   import RepairPrediction from './RepairPrediction.svelte';
   import RepairTrial from './RepairTrial.svelte';
   import ReplayLink from './ReplayLink.svelte';
-  import type { Search } from './search.svelte.ts';
+  import type { PuzzleSearch } from './search.svelte.ts';
 
   /** `search` runs from the puzzle's first position. It finds the shortest win, which sets the par. */
-  let { run, search }: { run: PuzzleRun; search: Search } = $props();
+  let { run, search }: { run: PuzzleRun; search: PuzzleSearch } = $props();
 
   const { kit, id, puzzle, attempt, stage, rule } = $derived(run);
   const { flaw } = $derived(puzzle);

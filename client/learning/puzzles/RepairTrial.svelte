@@ -2,10 +2,10 @@
   import { untrack } from 'svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import AttackScreen from './AttackScreen.svelte';
-  import { Attempt } from './attempt.svelte.ts';
+  import { PuzzleAttack } from './attempt.svelte.ts';
   import FilmScreen from './FilmScreen.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
-  import { Search } from './search.svelte.ts';
+  import { PuzzleSearch } from './search.svelte.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
 
   /** Demonstrates that a repair is wrong, with the student's own attack or, if the repair stops that, with a new one. */
@@ -14,10 +14,10 @@
   const { kit, rule } = $derived(run);
   const { challenge, added, positions, isBroken, attackEnds, stopAt } = $derived(run.trial(repair));
   const reason = $derived(kit.failureWords(repair));
-  const attempt = untrack(() => new Attempt(kit, challenge));
+  const attempt = untrack(() => new PuzzleAttack(kit, challenge));
   let stage = $state<'rematch' | 'attack' | 'watch'>('rematch');
 
-  const search = new Search(attempt.kit);
+  const search = new PuzzleSearch(attempt.kit);
   $effect(() => search.start(challenge));
 
   const leave = (): void => void (run.stage = 'choose');
@@ -58,7 +58,7 @@
     {kit}
     {rule}
     setup={challenge}
-    positions={new Attempt(kit, challenge, search.win).positions}
+    positions={new PuzzleAttack(kit, challenge, search.win).positions}
     from={kit.model.prologue?.(challenge).length ?? 0}
     {added}
     intro={m.puzzle_new_attack()}

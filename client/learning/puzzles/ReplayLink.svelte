@@ -8,10 +8,10 @@
   import { library } from '../../replay/library/library.ts';
   import { storeRecord } from '../../replay/library/store-session.ts';
   import { playableProtocols } from '../../protocol.ts';
-  import type { Attempt } from './attempt.svelte.ts';
+  import type { PuzzleAttack } from './attempt.svelte.ts';
 
   /** Stores an attack among the past games, and opens it in the replay. `id` names its record. */
-  let { attempt, id, title }: { attempt: Attempt<T>; id: string; title: string } = $props();
+  let { attempt, id, title }: { attempt: PuzzleAttack<T>; id: string; title: string } = $props();
 
   const protocols = playableProtocols();
   let failed = $state(false);

@@ -3,11 +3,11 @@
   import { MOST_POSITIONS } from '../../../shared/learning/puzzles/search.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Note from './Note.svelte';
-  import type { Search } from './search.svelte.ts';
+  import type { PuzzleSearch } from './search.svelte.ts';
 
   /** Shows the progress of a search for a winning attack, and its result if it finds none. */
   interface Props {
-    search: Search<T>;
+    search: PuzzleSearch<T>;
     unbroken?: (positions: { count: number }) => string;
     undecided?: (positions: { count: number }) => string;
   }

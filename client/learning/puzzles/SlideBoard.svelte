@@ -1,9 +1,9 @@
 <script lang="ts">
   import SceneBoard from './SceneBoard.svelte';
-  import type { OwnScene, Scene } from './scene.ts';
+  import type { OwnScene, BoardScene } from './scene.ts';
 
   /** A phone's board, enlarged to fill its place on a slide. */
-  let { scene }: { scene: Scene | OwnScene } = $props();
+  let { scene }: { scene: BoardScene | OwnScene } = $props();
 
   const size = $state({ width: 0, height: 0, board: 0 });
   const scale = $derived(size.width / size.board || 1);

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { STARS, type Earned } from '../progress/stored-progress.ts';
+  import { PUZZLE_STARS, type EarnedStars } from '../progress/stored-progress.ts';
   import Star from '../../ui/parts/Star.svelte';
 
   /** A puzzle's stars. A win shows only those that it has earned, and the course's list shows all three. */
   interface Props {
-    earned: Earned;
+    earned: EarnedStars;
     /** Replacement labels, for a challenge whose stars mean something else. */
-    labels?: Partial<Record<keyof Earned, string>>;
+    labels?: Partial<Record<keyof EarnedStars, string>>;
     /** For a list: small and still, without labels. */
     small?: boolean;
   }
@@ -15,13 +15,13 @@
 
   const LABELS = { solved: m.puzzle_star_solved, par: m.puzzle_star_par, unaided: m.puzzle_star_unaided };
 
-  const won = $derived(STARS.filter((star) => earned[star]));
-  const total = $derived(m.library_stars({ stars: won.length, most: STARS.length }));
+  const won = $derived(PUZZLE_STARS.filter((star) => earned[star]));
+  const total = $derived(m.library_stars({ stars: won.length, most: PUZZLE_STARS.length }));
 </script>
 
 {#if small}
   <span role="img" aria-label={total}>
-    {#each STARS as star (star)}<Star earned={earned[star]} />{/each}
+    {#each PUZZLE_STARS as star (star)}<Star earned={earned[star]} />{/each}
   </span>
 {:else}
   <ul aria-label={total}>

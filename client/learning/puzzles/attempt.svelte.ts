@@ -1,12 +1,12 @@
 /** A student's attack on a plan: the moves so far, and the positions that they lead through. */
 import { startIn, type Types } from '../../../shared/learning/puzzles/part.ts';
-import type { Earned } from '../progress/stored-progress.ts';
-import type { Kit } from './kit.ts';
+import type { EarnedStars } from '../progress/stored-progress.ts';
+import type { PuzzleKit } from './kit.ts';
 
 const AIDED = 'aided';
 
-export class Attempt<T extends Types = Types> {
-  readonly kit: Kit<T>;
+export class PuzzleAttack<T extends Types = Types> {
+  readonly kit: PuzzleKit<T>;
   readonly challenge: T['challenge'];
   moves = $state.raw<readonly T['move'][]>([]);
   /** True if the student has had help. Restarting resets it only after a win. */
@@ -20,7 +20,7 @@ export class Attempt<T extends Types = Types> {
   /** Moves that are made for the student at every start. Unlike a prologue, they are stored with the student's own. */
   #headStart: readonly T['move'][] = [];
 
-  constructor(kit: Kit<T>, challenge: T['challenge'], moves: readonly T['move'][] = []) {
+  constructor(kit: PuzzleKit<T>, challenge: T['challenge'], moves: readonly T['move'][] = []) {
     const { model } = kit;
     this.kit = kit;
     this.challenge = challenge;
@@ -31,9 +31,14 @@ export class Attempt<T extends Types = Types> {
   }
 
   /** Restores an attempt from `saved`, split at its dots. It replays the moves for as long as they are legal. */
-  static after(kit: Kit, challenge: object, ids: readonly string[], headStart: readonly string[] = []): Attempt {
+  static after(
+    kit: PuzzleKit,
+    challenge: object,
+    ids: readonly string[],
+    headStart: readonly string[] = [],
+  ): PuzzleAttack {
     const named = (some: readonly string[]) => kit.model.movesNamed(challenge, some, startIn(kit.model, challenge));
-    const attempt = new Attempt(kit, challenge, named(ids));
+    const attempt = new PuzzleAttack(kit, challenge, named(ids));
     attempt.#headStart = named(headStart);
     if (attempt.moves.length === 0) attempt.moves = attempt.#headStart;
     attempt.isAided = ids.includes(AIDED);
@@ -67,7 +72,7 @@ export class Attempt<T extends Types = Types> {
     return shortest === undefined ? undefined : shortest - this.#fixed;
   }
 
-  stars(shortest: number | undefined): Earned {
+  stars(shortest: number | undefined): EarnedStars {
     const solved = this.isWon;
     return { solved, par: solved && this.spent <= (this.par(shortest) ?? 0), unaided: solved && !this.isAided };
   }

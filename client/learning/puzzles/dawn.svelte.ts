@@ -2,13 +2,13 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import { armyOf, proposerOf } from '../../../shared/engine/game/seats.ts';
 import { attackWaves, type DawnBattle } from '../../ui/board/battle.ts';
-import type { Ending, Scene } from './scene.ts';
+import type { PuzzleEnding, BoardScene } from './scene.ts';
 
 /** Milliseconds. The night lasts long enough for the last letter to arrive. */
 const [NIGHT, CHARGE, CLASH] = [700, 950, 650];
 
 /** Moves each army that follows its officer to that officer's camp, from where it then charges. */
-export function fromCommanders(ending: Ending, { officersOrder, near }: Scene): Ending {
+export function withArmiesAtOfficers(ending: PuzzleEnding, { officersOrder, near }: BoardScene): PuzzleEnding {
   if (officersOrder !== true) return ending;
   const orders = ending.orders.map((order) => {
     const seat = order.by ?? proposerOf(armyOf(order.seat));
@@ -18,17 +18,17 @@ export function fromCommanders(ending: Ending, { officersOrder, near }: Scene): 
 }
 
 /** The state of the dawn animation. Create it during component initialisation. Reduced motion shows only the last frame. */
-export class Dawn {
+export class DawnAnimation {
   /** Undefined while it is still night. */
-  readonly ending: Ending | undefined;
+  readonly ending: PuzzleEnding | undefined;
   /** The waves that have set out so far. */
   readonly waves: readonly (DawnBattle & { readonly hour: string; readonly charging: boolean })[];
   readonly isOver: boolean;
 
-  constructor(current: () => Ending | undefined) {
+  constructor(current: () => PuzzleEnding | undefined) {
     /** Step 0 is the night. Each wave then takes two steps, its charge and its clash. */
     let reached = $state(0);
-    const { won = false, orders = [] } = $derived(current() ?? ({} as Partial<Ending>));
+    const { won = false, orders = [] } = $derived(current() ?? ({} as Partial<PuzzleEnding>));
     const waves = $derived(attackWaves({ orders }));
     const last = $derived(current() === undefined ? 0 : 2 * waves.length + 1);
     const step = $derived(prefersReducedMotion.current ? last : Math.min(last, reached));

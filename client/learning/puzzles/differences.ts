@@ -12,7 +12,7 @@ function sharedStart([first = [], ...others]: readonly (readonly string[])[]): n
 }
 
 /** Splits each text into the common prefix, its own words and the common suffix. Empty unless the texts are similar. */
-export function differencesOf(texts: readonly string[]): readonly Gap[] {
+export function textDifferences(texts: readonly string[]): readonly Gap[] {
   const all = texts.map(wordsIn);
   const start = sharedStart(all);
   const end = sharedStart(all.map((words) => words.slice(start).toReversed()));

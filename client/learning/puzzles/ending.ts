@@ -4,16 +4,16 @@ import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import type { Playable } from '../../protocol.ts';
 import { replayPartOf } from '../../replay/viewer/replay-part.ts';
 import { namedCast } from '../../ui/words/named-cast.ts';
-import type { Kit } from './kit.ts';
-import type { Ending } from './scene.ts';
+import type { PuzzleKit } from './kit.ts';
+import type { PuzzleEnding } from './scene.ts';
 
 /** Undefined until the protocol has loaded, which the workshop doesn't otherwise need. It is reactive. */
-export function endingOf<T extends Types>(
+export function puzzleEndingOf<T extends Types>(
   protocols: readonly Playable[],
-  kit: Kit<T>,
+  kit: PuzzleKit<T>,
   challenge: T['challenge'],
   positions: readonly T['position'][],
-): Ending | undefined {
+): PuzzleEnding | undefined {
   const record = kit.model.recordOf?.(challenge, positions, 'puzzle');
   if (record === undefined) return kit.outcomeOf && { ...kit.outcomeOf(challenge, positions), orders: [], news: null };
   const { full } = protocolIn(protocols, record.header);

@@ -1,9 +1,9 @@
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import type { Kit } from './kit.ts';
+import type { PuzzleKit } from './kit.ts';
 
 /** The puzzle's faulty line, and what went wrong. */
-export function faultWords<T extends Types>(kit: Kit<T>, id: string): readonly string[] {
+export function puzzleFaultWords<T extends Types>(kit: PuzzleKit<T>, id: string): readonly string[] {
   const puzzle = kit.model.puzzle(id);
   const line = kit
     .planOf(puzzle)

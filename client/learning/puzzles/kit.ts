@@ -2,7 +2,7 @@ import type { Component, Snippet } from 'svelte';
 import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { Model, Puzzle, Types } from '../../../shared/learning/puzzles/part.ts';
 import type { PlanSection } from '../../ui/parts/plan-sections.ts';
-import type { News, OwnScene, Scene } from './scene.ts';
+import type { ChosenNews, OwnScene, BoardScene } from './scene.ts';
 
 /** A hint may also point at a move on the board. */
 export interface Hint<T extends Types> {
@@ -42,7 +42,7 @@ export function puzzleWordsIn(textOf: (part: string) => string | undefined): Puz
 }
 
 /** A question about one move of a game, which is asked in the position before it. */
-export interface Prediction {
+export interface MovePrediction {
   /** The move's id, which outlines its letter on the board. */
   readonly move?: string;
   readonly question: string;
@@ -62,12 +62,12 @@ export interface RepairProps {
 }
 
 /** How a protocol shows its puzzles. */
-export interface Kit<T extends Types = Types> {
+export interface PuzzleKit<T extends Types = Types> {
   readonly model: Model<T>;
   /** The URL of a worker that calls `serveSearches` with the model. */
   readonly searchScript: string;
   /** Describes the last position of a game. */
-  readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => Scene | OwnScene;
+  readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => BoardScene | OwnScene;
 
   /** A plan may leave a line out until one of the game's `positions` has run it. */
   readonly planOf: (challenge: T['challenge'], positions?: readonly T['position'][]) => readonly PlanSection[];
@@ -78,7 +78,7 @@ export interface Kit<T extends Types = Types> {
     challenge: T['challenge'],
     positions: readonly T['position'][],
     isTurningPoint: boolean,
-  ) => Prediction | null;
+  ) => MovePrediction | null;
   /** The hints, each of which gives away more of the solution than the one before. */
   readonly hints: (
     challenge: T['challenge'],
@@ -116,7 +116,7 @@ export interface Kit<T extends Types = Types> {
     positions: readonly T['position'][],
   ) => { won: boolean; words: string };
   /** Who told the armies when to attack, which no position shows. */
-  readonly newsOf?: (record: SessionRecord, end: T['position']) => News | null;
+  readonly newsOf?: (record: SessionRecord, end: T['position']) => ChosenNews | null;
   /** Whether the plan defines "chosen" in its own way, so that the referee's verdict would contradict the board. */
   readonly redefinesChosen?: (challenge: T['challenge']) => boolean;
   /** Whether to hide the replay, because its board would show numbers or promises that the plan doesn't have yet. */
@@ -126,8 +126,8 @@ export interface Kit<T extends Types = Types> {
   /** A screen on which the student works out the repair. It replaces the choice of repairs and the prediction. */
   readonly discoveryOf?: (repair: string) => Component<RepairProps> | undefined;
   /** The screen for a puzzle that can't be won. It replaces all the stages. */
-  readonly Impossible?: Component<{ kit: Kit<T> }>;
+  readonly Impossible?: Component<{ kit: PuzzleKit<T> }>;
 }
 
 /** The line of the plan that a puzzle attacks. */
-export const ruleOf = (kit: Kit, { flaw }: Puzzle): string | undefined => flaw?.line ?? kit.testedLine;
+export const attackedLineOf = (kit: PuzzleKit, { flaw }: Puzzle): string | undefined => flaw?.line ?? kit.testedLine;

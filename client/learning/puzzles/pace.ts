@@ -1,7 +1,7 @@
 /** The timing of a film's frames. Most moves have no caption, and no caption is replaced before it can be read. */
 
 /** Milliseconds for a move without a caption, and for one with. */
-export const QUICK = 550;
+export const MOVE_FRAME_MS = 550;
 const DWELL = 1100;
 /** Milliseconds to notice a caption, to read a word, and to read a Chinese character. */
 const [GLANCE, WORD, CHARACTER] = [300, 260, 170];
@@ -16,12 +16,12 @@ export function readingTime(text: string): number {
  * How long each frame lasts. A caption stays up through the frames without one that follow it, so its own frame lasts
  * longer only if those are too few to read it in.
  */
-export function paceOf(captions: readonly (string | null)[]): readonly number[] {
+export function frameDurations(captions: readonly (string | null)[]): readonly number[] {
   return captions.map((caption, frame) => {
-    if (caption === null) return QUICK;
+    if (caption === null) return MOVE_FRAME_MS;
     const later = captions.slice(frame + 1);
     const next = later.findIndex((one) => one !== null);
-    return Math.max(DWELL, readingTime(caption) - QUICK * (next === -1 ? later.length : next));
+    return Math.max(DWELL, readingTime(caption) - MOVE_FRAME_MS * (next === -1 ? later.length : next));
   });
 }
 
@@ -29,7 +29,7 @@ export function paceOf(captions: readonly (string | null)[]): readonly number[] 
 const LONGEST_STAY = 3;
 
 /** Adds a caption from `tell` wherever the one before it would stay up for too many moves. */
-export function narrated(
+export function withFillerCaptions(
   captions: readonly (string | null)[],
   tell: (frame: number) => string,
 ): readonly (string | null)[] {

@@ -11,8 +11,8 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import { progress } from '../progress/progress.svelte.ts';
 import { keepSolution } from '../progress/solutions.ts';
 import { changedPlanLines } from '../../ui/parts/plan-sections.ts';
-import { Attempt } from './attempt.svelte.ts';
-import { ruleOf, type Kit, type Prediction } from './kit.ts';
+import { PuzzleAttack } from './attempt.svelte.ts';
+import { attackedLineOf, type PuzzleKit, type MovePrediction } from './kit.ts';
 
 /** The stage in which a repair awaits the student's prediction, or a wrong repair is shown to fail. */
 interface Repairing {
@@ -21,12 +21,12 @@ interface Repairing {
 }
 
 /** `old-attack` replays an earlier puzzle's attack, and `end` is the summary. */
-export type Stage = 'old-attack' | 'attack' | 'choose' | Repairing | 'end' | 'interlude';
+export type PuzzleStage = 'old-attack' | 'attack' | 'choose' | Repairing | 'end' | 'interlude';
 
 /** A prediction about the move that leads to the position at this index. */
-type Asked = Prediction & { readonly at: number };
+type Asked = MovePrediction & { readonly at: number };
 
-export type Guess = Asked & { readonly isRight: boolean };
+export type PredictionResult = Asked & { readonly isRight: boolean };
 
 interface Trial extends Rematch<object> {
   readonly challenge: object;
@@ -42,13 +42,13 @@ function recalled(id: string): Readonly<Record<'stage' | 'moves' | 'tried', stri
 }
 
 export class PuzzleRun {
-  readonly kit: Kit;
+  readonly kit: PuzzleKit;
   readonly id: PuzzleId;
   readonly puzzle: Puzzle;
-  readonly attempt: Attempt;
+  readonly attempt: PuzzleAttack;
   /** The student is only reading the summary of an unfinished puzzle, so nothing is stored. */
   readonly isPreview: boolean;
-  stage = $state.raw<Stage>('attack');
+  stage = $state.raw<PuzzleStage>('attack');
   /** Whether the move count is compared with the par. It is only for a student who returns to a finished puzzle. */
   isScored = $state(false);
   tried = $state.raw<readonly string[]>([]);
@@ -56,7 +56,7 @@ export class PuzzleRun {
   #picked = $state<number | null>(null);
 
   /** Continues where the student was. A finished puzzle opens at its summary, and a trial at the choice of repairs. */
-  constructor(kit: Kit, id: PuzzleId, atSummary = false) {
+  constructor(kit: PuzzleKit, id: PuzzleId, atSummary = false) {
     this.kit = kit;
     this.id = id;
     this.puzzle = kit.model.puzzle(id);
@@ -65,7 +65,7 @@ export class PuzzleRun {
     const isOver = stage === 'end' || stage === 'interlude';
     this.isPreview = atSummary && !isDone;
     this.isScored = isDone;
-    this.attempt = Attempt.after(kit, this.puzzle, moves.split('.'), kit.headStart?.(id));
+    this.attempt = PuzzleAttack.after(kit, this.puzzle, moves.split('.'), kit.headStart?.(id));
     this.tried = this.puzzle.flaw?.repairs.filter((repair) => tried.split('.').includes(repair)) ?? [];
     // The puzzle was finished, but the student has since cleared their progress.
     if (isOver && !isDone) this.begin();
@@ -78,7 +78,7 @@ export class PuzzleRun {
 
   /** The line of the plan that is under attack. */
   get rule(): string | undefined {
-    return ruleOf(this.kit, this.puzzle);
+    return attackedLineOf(this.kit, this.puzzle);
   }
 
   get isRepaired(): boolean {
@@ -90,11 +90,11 @@ export class PuzzleRun {
   }
 
   /** The student's own win, here or in the puzzle that this one repeats. */
-  get ownWin(): Attempt | null {
+  get ownWin(): PuzzleAttack | null {
     const { kit, puzzle, attempt } = this;
     if (attempt.isWon) return attempt;
     const old =
-      puzzle.repeats === undefined ? null : Attempt.after(kit, puzzle, recalled(puzzle.repeats).moves.split('.'));
+      puzzle.repeats === undefined ? null : PuzzleAttack.after(kit, puzzle, recalled(puzzle.repeats).moves.split('.'));
     return old?.isWon ? old : null;
   }
 
@@ -103,7 +103,7 @@ export class PuzzleRun {
     const { kit, puzzle, ownWin } = this;
     if (ownWin !== null) return ownWin.allMoves;
     const found = runSearch(searchForWin(kit.model, puzzle));
-    return new Attempt(kit, puzzle, found.kind === 'win' ? found.moves : []).allMoves;
+    return new PuzzleAttack(kit, puzzle, found.kind === 'win' ? found.moves : []).allMoves;
   }
 
   /** Replays the attack against this repair. */
@@ -137,7 +137,7 @@ export class PuzzleRun {
   }
 
   /** What the student has just predicted about this repair. */
-  guess(repair: string): Guess | undefined {
+  guess(repair: string): PredictionResult | undefined {
     if (this.#picked === null) return undefined;
     const prediction = this.prediction(repair);
     return { ...prediction, isRight: prediction.options[this.#picked] === prediction.answer };

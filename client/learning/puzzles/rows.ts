@@ -1,8 +1,8 @@
 /** Spaces the rows of waiting letters, in pixels, so that they overlap neither each other nor the red army's power buttons. */
 import { fanOutFraction, hillDepthOf } from '../../ui/board/layout.ts';
-import type { Scene } from './scene.ts';
+import type { BoardScene } from './scene.ts';
 
-type Rows = Pick<Scene, 'rows' | 'targets' | 'near'>;
+type Rows = Pick<BoardScene, 'rows' | 'targets' | 'near'>;
 
 const ROW = 46;
 /** The heights of a camp's power buttons, and of the part of each hill that a letter may not cover. */
@@ -10,12 +10,12 @@ const POWERS = 35;
 const FAR_HILL = 17;
 const NEAR_HILL = 33;
 
-export function leastHeight({ rows, targets }: Rows): number {
+export function minValleyHeight({ rows, targets }: Rows): number {
   return (targets === undefined ? FAR_HILL : POWERS) + rows * ROW + (targets === 'all' ? POWERS : NEAR_HILL);
 }
 
 /** `inset`: how far the power buttons extend into the valley. `progress`: each row's place on a road from the near edge. */
-export function rowsIn({ rows, targets, near }: Rows, height: number): { inset: number; progress: number[] } {
+export function layOutLetterRows({ rows, targets, near }: Rows, height: number): { inset: number; progress: number[] } {
   const ridge = hillDepthOf({ height });
   const road = height - 2 * ridge;
   const spareAbove = (y: number, taken: number): number => Math.max(0, y - taken - (rows - 0.5) * ROW);

@@ -4,16 +4,16 @@ import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { DawnBattle } from '../../ui/board/battle.ts';
 import type { IconName } from '../../ui/parts/drawings.ts';
 import type { LetterFace } from '../../ui/words/protocol-words.ts';
-import type { Earned } from '../progress/stored-progress.ts';
+import type { EarnedStars } from '../progress/stored-progress.ts';
 
 /** A legal move. `label` is its full name, for screen readers. */
-export interface Action extends LetterFace {
+export interface BoardMove extends LetterFace {
   readonly id: string;
   readonly label: string;
 }
 
 /** A line under a seat's name. */
-export interface Line {
+export interface CampLine {
   /** A prefix that only screen readers get. */
   readonly spoken?: string;
   /** Shown before the entry, if there is room. */
@@ -21,21 +21,21 @@ export interface Line {
   readonly badges?: readonly Seat[];
   readonly entry?: string;
   /** A `note` is set in print type, and other entries in handwriting. */
-  readonly look?: 'note' | 'alarm' | 'known' | Mark | 'struck' | `${Mark} struck` | undefined;
+  readonly look?: 'note' | 'alarm' | 'known' | AcceptanceMark | 'struck' | `${AcceptanceMark} struck` | undefined;
 }
 
 /** An `unmatched` acceptance is one of a majority that isn't chosen, because their numbers differ. */
-export type Mark = 'chosen' | 'unmatched';
+export type AcceptanceMark = 'chosen' | 'unmatched';
 
-export interface Camp {
-  readonly lines: readonly Line[];
+export interface BoardCamp {
+  readonly lines: readonly CampLine[];
   /** The most lines that the camp will need. Their space is reserved, so that letters don't shift under the user's finger. */
   readonly room: number;
   /** Whether the lines are written down or only remembered. */
   readonly kept?: 'notebook' | 'memory';
   /** A start button, shown instead of the lines. */
-  readonly start?: Action | undefined;
-  readonly powers?: readonly Action[];
+  readonly start?: BoardMove | undefined;
+  readonly powers?: readonly BoardMove[];
   /** Makes the lines a toggle, for a question about seats. Its move is named after the seat. */
   readonly isPicked?: boolean | undefined;
 }
@@ -45,7 +45,7 @@ export interface Road {
   readonly to: Seat;
 }
 
-export interface Letter extends Action {
+export interface BoardLetter extends BoardMove {
   /** `ask` and `tell` are the two phases. */
   readonly look: 'ask' | 'tell' | 'lost';
   /** A note below the letter. */
@@ -55,23 +55,23 @@ export interface Letter extends Action {
 }
 
 /** A place on a road. Rows count from the far edge, and each row has one place for each camp on that edge. */
-export interface Stop extends Road {
+export interface RoadSpot extends Road {
   readonly row: number;
-  readonly letter?: Letter | undefined;
+  readonly letter?: BoardLetter | undefined;
   /** An older letter on the same road. */
-  readonly straggler?: Action | undefined;
-  readonly power?: Action | undefined;
+  readonly straggler?: BoardMove | undefined;
+  readonly power?: BoardMove | undefined;
   /** What became of the last letter. */
   readonly trace?: { readonly icon: IconName; readonly isChosen: boolean };
 }
 
-export interface Scene {
+export interface BoardScene {
   /** The number of moves so far. Letters travel only when it has just gone up by one. */
   readonly turn: number;
   /** The camps along each edge of the valley. */
   readonly far: readonly Seat[];
   readonly near: readonly Seat[];
-  readonly campOf: (seat: Seat) => Camp;
+  readonly campOf: (seat: Seat) => BoardCamp;
   readonly down?: readonly Seat[];
   /** The camp in which the last move happened. */
   readonly active?: Seat | undefined;
@@ -80,32 +80,32 @@ export interface Scene {
   /** At dawn, armies follow their officers, whatever their generals have written down. */
   readonly officersOrder?: boolean;
   readonly rows: number;
-  readonly stops: readonly Stop[];
+  readonly stops: readonly RoadSpot[];
   /** The roads that the last move used. */
   readonly used: readonly Road[];
   /** The letter that the last move let through, and the reply that came straight back. */
-  readonly delivered?: Stop | undefined;
+  readonly delivered?: RoadSpot | undefined;
   readonly reply?: (Road & { readonly text: string }) | undefined;
   /** Names the red camp. */
   readonly red?: string;
 }
 
 /** What the armies would do at dawn, if the night ended in this position. */
-export interface Ending extends DawnBattle {
+export interface PuzzleEnding extends DawnBattle {
   /** The outcome, in a few words. */
   readonly words: string;
-  readonly news: News | null;
+  readonly news: ChosenNews | null;
 }
 
 /** How the armies learn what was chosen. It happens after the last move, so no position shows it. */
-export interface News {
+export interface ChosenNews {
   readonly reason: string;
   /** The seats that know only from an announcement. */
   readonly told: readonly Seat[];
 }
 
 /** What a screen gives any board, besides the position. */
-export interface Play {
+export interface Controls {
   /** Called with the move's id. Omit it while the student only watches. */
   onmove?: ((id: string) => void) | undefined;
   hinted?: string | undefined;
@@ -113,14 +113,14 @@ export interface Play {
   picking?: { readonly isPicked: (camp: number) => boolean; readonly toggle: (camp: number) => void } | undefined;
   compact?: boolean;
   /** Setting this starts the dawn animation, in which the armies charge. The stars appear afterwards. */
-  ending?: Ending | undefined;
-  stars?: Earned | undefined;
+  ending?: PuzzleEnding | undefined;
+  stars?: EarnedStars | undefined;
   /** The milliseconds in which a letter arrives and its reply returns. */
   tripMs?: number | undefined;
 }
 
 /** A position that doesn't fit two rows of camps, with the protocol's own board for it. */
 export interface OwnScene {
-  readonly Board: Component<Play & { view: unknown }>;
+  readonly Board: Component<Controls & { view: unknown }>;
   readonly view: unknown;
 }

@@ -3,7 +3,7 @@ import type { BirpcReturn } from 'birpc';
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import type { PuzzleAnalysis, SearchProgress } from '../../../shared/learning/puzzles/search.ts';
 import { startWorkerRpc } from '../../platform/browser/worker-calls.ts';
-import type { Kit } from './kit.ts';
+import type { PuzzleKit } from './kit.ts';
 import type { SearchListener, SearchWorker } from './search-server.ts';
 
 type Calls = BirpcReturn<SearchWorker, SearchListener>;
@@ -25,7 +25,7 @@ function connect(script: string): Calls {
   return opened;
 }
 
-export class Search<T extends Types = Types> {
+export class PuzzleSearch<T extends Types = Types> {
   /** Null unless the search is running. */
   progress = $state.raw<SearchProgress | null>(null);
   result = $state.raw<PuzzleAnalysis<T['move']> | null>(null);
@@ -34,7 +34,7 @@ export class Search<T extends Types = Types> {
   #id: number | null = null;
   readonly #script: string;
 
-  constructor({ searchScript }: Kit<T>) {
+  constructor({ searchScript }: PuzzleKit<T>) {
     this.#script = searchScript;
   }
 

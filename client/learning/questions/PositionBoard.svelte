@@ -11,14 +11,14 @@
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import { listed, sentences } from '../../ui/words/text.ts';
-  import type { Entry, Picture } from './presenter.ts';
+  import type { PictureEvent, QuestionPicture } from './presenter.ts';
   import { presenterOf } from './words.ts';
 
   /**
    * What a seat has seen. The letters of a `question` are drawn on its protocol's table, if it has one. Otherwise the
    * board shows each sender's latest, and a list has them all in order.
    */
-  let { picture, question }: { picture: Picture; question?: PosedQuestion | undefined } = $props();
+  let { picture, question }: { picture: QuestionPicture; question?: PosedQuestion | undefined } = $props();
 
   const cast = useCast();
   const protocols = offeredProtocols();
@@ -28,7 +28,7 @@
   const isListed = $derived(!Table && (story.length > 1 || story.some(({ from }) => from === undefined)));
   const loose = $derived(Table ? story.filter(({ isLoose }) => isLoose) : []);
 
-  function wayOf({ from, to }: Entry): string {
+  function wayOf({ from, to }: PictureEvent): string {
     if (from !== undefined) return m.question_from({ who: cast.label(from) });
     if (to === undefined) return '';
     const isToAll = to.length > 1 && far.every((one) => to.includes(one));

@@ -4,7 +4,7 @@
   import { provideCast } from '../../ui/parts/cast.ts';
   import Later from '../../ui/parts/Later.svelte';
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
-  import { offeredProtocols, type BasePage } from '../../protocol.ts';
+  import { offeredProtocols, type BasePageProtocol } from '../../protocol.ts';
   import PositionBoard from './PositionBoard.svelte';
   import { splitText } from './words.ts';
 
@@ -34,7 +34,7 @@
   </Later>
 {:else if !isOwn(question)}
   <WithAnyProtocol of={named}>
-    {#snippet children({ presenter }: BasePage)}
+    {#snippet children({ presenter }: BasePageProtocol)}
       {@const picture = presenter?.pictureOf?.(question)}
       {#if picture}<PositionBoard
           {picture}

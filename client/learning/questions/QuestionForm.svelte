@@ -11,7 +11,7 @@
   import { optionLetter } from '../../ui/words/discussion.ts';
   import OptionStamps from './OptionStamps.svelte';
   import PositionView from './PositionView.svelte';
-  import { faultsOf, withoutOption } from './question-draft.ts';
+  import { questionErrorsOf, withoutOption } from './question-draft.ts';
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { questionWords } from './words.ts';
   import RichFields from './RichFields.svelte';
@@ -40,7 +40,7 @@
 
   const { text, options, answer, explanation = '', rich } = $derived(question);
   const asked = $derived(keyOwnQuestion(protocolIn(protocols, of).outline, question));
-  const faults = $derived(faultsOf(question));
+  const faults = $derived(questionErrorsOf(question));
   const answerFault = $derived(isChecked ? faults.answer : null);
 
   function setConcept(id: string): void {

@@ -10,7 +10,7 @@
   import LimitedField from '../../ui/parts/LimitedField.svelte';
   import OwnPicture from '../../ui/parts/OwnPicture.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
-  import { asTable, isPicture } from './pasted.ts';
+  import { pastedTableOf, isPastedPicture } from './pasted.ts';
 
   /** Lets the text fields inside it accept pasted spreadsheet cells, and pasted, dropped or chosen pictures, at the cursor. */
   interface Props {
@@ -93,13 +93,13 @@
     const fileNames = files.map(({ name }) => name);
     const pasted = { text: data.getData('text/plain'), html: data.getData('text/html'), fileNames };
     // Left to itself, a browser would open a dropped file in place of the editor.
-    if (event.type === 'drop' ? files.length > 0 && !data.types.includes('text/rtf') : isPicture(pasted)) {
+    if (event.type === 'drop' ? files.length > 0 && !data.types.includes('text/rtf') : isPastedPicture(pasted)) {
       event.preventDefault();
       void send(files);
       return;
     }
     passedOver = files;
-    const table = event.type === 'paste' ? asTable(pasted) : null;
+    const table = event.type === 'paste' ? pastedTableOf(pasted) : null;
     if (table !== null && event.target instanceof HTMLTextAreaElement) pasteTable(event, event.target, table);
   }
 

@@ -2,7 +2,7 @@
 import Papa from 'papaparse';
 
 /** The HTML is searched but never parsed, because each of its styles would cause a Content Security Policy report. */
-export interface Pasted {
+export interface PastedContent {
   readonly text: string;
   readonly html: string;
   readonly fileNames: readonly string[];
@@ -15,7 +15,7 @@ const MARKUP = /<!--[^]*?-->|<(style|title)\b[^]*?<\/\1>|<(?:"[^"]*"|[^">])*>|&n
  * Office programs put a picture of the copied text beside the text itself. A copied picture may come with text too, but
  * that is only its name, its address or its description.
  */
-export function isPicture({ text, html, fileNames }: Pasted): boolean {
+export function isPastedPicture({ text, html, fileNames }: PastedContent): boolean {
   if (fileNames.length === 0) return false;
   const lines = text.split(/[\r\n\ufffc]/).flatMap((line) => line.trim() || []);
   if (lines.every((line) => fileNames.includes(line.split(/[\\/]/).at(-1) ?? ''))) return true;
@@ -41,7 +41,7 @@ function cellText(cell: string): string {
 }
 
 /** Copied cells as a Markdown table, with any text above and below them. Null unless they form a grid. */
-export function asTable({ text, html }: Pasted): string | null {
+export function pastedTableOf({ text, html }: PastedContent): string | null {
   if (!/<t(?:able|r)[\s>]/i.test(html)) return null;
   const rows = rowsOf(text.replaceAll(/\r\n?/g, '\n'));
   const start = rows.findIndex((row) => row.length > 1);

@@ -10,13 +10,13 @@ import type { LetterFace } from '../../ui/words/protocol-words.ts';
 /** How a protocol shows its generated questions. */
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
   /** Null for a question that has no position. */
-  readonly pictureOf?: (question: Posed) => Picture | null;
+  readonly pictureOf?: (question: Posed) => QuestionPicture | null;
   /** Draws the letters of a picture as the protocol's table, or else the `whole` table of the question's game. */
   readonly Table?: Component<{ question: Posed; whole?: WholeTable }>;
   /** Draws a position that isn't one seat's view. */
   readonly Position?: Component<{ question: Posed }>;
   /** What a player held when they made a move in a game, with that move. */
-  readonly pictureOfMove?: (move: MoveSource, held: PlayerSnapshot) => Picture;
+  readonly pictureOfMove?: (move: MoveSource, held: PlayerSnapshot) => QuestionPicture;
   /** The letters of the alphabet that the protocol's positions use as names. No option is labelled with one of them. */
   readonly names?: readonly string[];
   readonly optionFace: (question: Posed, option: Posed['options'][number]) => OptionFace;
@@ -30,14 +30,14 @@ export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = 
 }
 
 /** What the seat of a question sees. */
-export interface Picture {
+export interface QuestionPicture {
   readonly seat: Seat;
   readonly far: readonly Seat[];
   readonly down?: readonly Seat[];
   /** What the student needs to know besides the letters. */
   readonly setting: readonly string[];
   /** What has happened at the seat, oldest first. */
-  readonly story: readonly Entry[];
+  readonly story: readonly PictureEvent[];
   /** True if `story` omits letters, so a seat with none in it may still have sent some. */
   readonly partial?: boolean;
   /** Extra cards that aren't part of `story`. */
@@ -48,7 +48,7 @@ export interface Picture {
 }
 
 /** A letter that came `from` a seat or went `to` some. With neither, it is an event at the camp itself. */
-export interface Entry extends LetterFace {
+export interface PictureEvent extends LetterFace {
   readonly from?: Seat;
   readonly to?: readonly Seat[];
   readonly burnt?: boolean;

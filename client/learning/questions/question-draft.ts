@@ -25,7 +25,7 @@ export function withoutOption(question: OwnQuestion, index: number): OwnQuestion
 }
 
 /** An error message for each invalid field, and null for the others. */
-export function faultsOf({ text, options, answer }: OwnQuestion) {
+export function questionErrorsOf({ text, options, answer }: OwnQuestion) {
   const trimmed = options.map((option) => option.trim());
   return {
     text: text.trim() === '' ? m.own_question_no_text() : null,

@@ -22,13 +22,13 @@ import type { OptionFace, Presenter } from './presenter.ts';
 import { hasFormula, withoutPictures } from '../../ui/words/formulas.ts';
 
 /** The protocols that a question may be about. */
-export type Presenters = readonly {
+export type QuestionProtocols = readonly {
   readonly outline: Outline;
   readonly full: Lazy<{ readonly presenter?: Presenter }>;
 }[];
 
 /** Reactive. If the concept's protocol hasn't loaded yet, this starts loading it, and `PositionView` reports a failure. */
-export function presenterOf(protocols: Presenters, concept: Concept): Presenter | undefined {
+export function presenterOf(protocols: QuestionProtocols, concept: Concept): Presenter | undefined {
   const { full } = protocolOfTopic(protocols, concept);
   if (full.value === undefined) full.prefetch();
   return full.value?.presenter;
@@ -47,20 +47,20 @@ export function splitText({ text, rich = false }: PosedOwnQuestion): { readonly 
 }
 
 /** The question itself, for a heading. `PositionView` shows whatever else belongs to it. */
-export function questionWords(protocols: Presenters, question: PosedClassQuestion): string {
+export function questionWords(protocols: QuestionProtocols, question: PosedClassQuestion): string {
   if (isOwn(question)) return splitText(question).lead || m.own_question_heading();
   return presenterOf(protocols, question.concept)?.questionWords(question) ?? '';
 }
 
 /** One line by which a question can be found in a list. */
-export function questionSummary(protocols: Presenters, question: PosedClassQuestion): string {
+export function questionSummary(protocols: QuestionProtocols, question: PosedClassQuestion): string {
   if (!isOwn(question)) return questionWords(protocols, question);
   const letters = Array.from(firstLine(question.text));
   return letters.length > SUMMARY ? `${letters.slice(0, SUMMARY).join('')}…` : letters.join('');
 }
 
 export function optionFaces(
-  protocols: Presenters,
+  protocols: QuestionProtocols,
   question: PosedClassQuestion,
 ): readonly (OptionFace & { readonly id: string })[] {
   if (isOwn(question)) return question.options.map(({ id, text }) => ({ id, title: withoutPictures(text) }));
@@ -69,25 +69,25 @@ export function optionFaces(
 }
 
 /** The letter that labels an option. It skips any letters that the question's protocol uses as names. */
-export function optionLabel(protocols: Presenters, question: PosedClassQuestion, option: string): string {
+export function optionLabel(protocols: QuestionProtocols, question: PosedClassQuestion, option: string): string {
   return optionLetter(question, option, isOwn(question) ? [] : presenterOf(protocols, question.concept)?.names);
 }
 
 /** The first line of what an option says. */
-function optionLine(protocols: Presenters, question: PosedClassQuestion, option: string): string {
+function optionLine(protocols: QuestionProtocols, question: PosedClassQuestion, option: string): string {
   const whole = faceWords(optionFaces(protocols, question).find(({ id }) => id === option) ?? { title: '' });
   return whole.includes('\n') ? `${firstLine(whole)}…` : whole;
 }
 
 /** Gives the right option's letter and what it says. Show it with `AnswerText`, because it may hold a formula. */
-export function answerWords(protocols: Presenters, question: ClassQuestion): string {
+export function answerWords(protocols: QuestionProtocols, question: ClassQuestion): string {
   const letter = optionLabel(protocols, question, question.key);
   const words = optionLine(protocols, question, question.key).replace(/[.。]$/, '');
   return words === '' ? m.question_answer_letter({ letter }) : m.question_answer_words({ letter, words });
 }
 
 /** A one-line summary of an option. An option that is only a picture is named by its position in the list. */
-export function optionSummary(protocols: Presenters, question: PosedClassQuestion, option: string): string {
+export function optionSummary(protocols: QuestionProtocols, question: PosedClassQuestion, option: string): string {
   const number = question.options.findIndex(({ id }) => id === option) + 1;
   return optionLine(protocols, question, option) || m.question_option_number({ number });
 }
@@ -100,20 +100,20 @@ export function faceWords({ title, detail = '', notebook }: OptionFace): string 
   return sentences([m.question_notebook({ lines: lines.join(m.list_comma()) }), face]);
 }
 
-export function explanationWords(protocols: Presenters, question: ClassQuestion): string {
+export function explanationWords(protocols: QuestionProtocols, question: ClassQuestion): string {
   if (isOwn(question)) return question.explanation.text;
   return presenterOf(protocols, question.concept)?.explanationWords(question) ?? '';
 }
 
 /** What a student with this misconception believes, as a clause: "a copy of a letter counts twice". */
-export function misconceptionWords(protocols: Presenters, misconception: Misconception): string {
+export function misconceptionWords(protocols: QuestionProtocols, misconception: Misconception): string {
   return (
     presenterOf(protocols, conceptOfMisconception(protocols, misconception))?.misconceptionWords(misconception) ?? ''
   );
 }
 
 /** Feedback on an answer: the misconception that a wrong one suggests, and then why the key is right. */
-export function feedbackWords(protocols: Presenters, question: Question, answer: string): string {
+export function feedbackWords(protocols: QuestionProtocols, question: Question, answer: string): string {
   const misconception = question.explanation.misconceptions[answer];
   const belief = misconception && m.question_belief({ belief: misconceptionWords(protocols, misconception) });
   return sentences([belief, explanationWords(protocols, question)]);

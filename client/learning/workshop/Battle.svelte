@@ -5,14 +5,14 @@
   import type { Types } from '../../../shared/learning/puzzles/part.ts';
   import type { Design } from '../../../shared/learning/puzzles/workshop.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { Attempt } from '../puzzles/attempt.svelte.ts';
+  import { PuzzleAttack } from '../puzzles/attempt.svelte.ts';
   import FilmScreen from '../puzzles/FilmScreen.svelte';
   import Note from '../puzzles/Note.svelte';
   import Screen from '../puzzles/Screen.svelte';
-  import { Search } from '../puzzles/search.svelte.ts';
+  import { PuzzleSearch } from '../puzzles/search.svelte.ts';
   import SearchStatus from '../puzzles/SearchStatus.svelte';
-  import { faultWords, type WorkshopKit } from './kit.ts';
-  import type { Fault } from './stored-work.ts';
+  import { designFaultWords, type WorkshopKit } from './kit.ts';
+  import type { DesignFault } from './stored-work.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
 
   /** A design faces the red army, which first tries to make the armies disagree, and then to stop them. */
@@ -24,7 +24,7 @@
     played?: readonly T['move'][];
     down: 0 | 1;
     /** The controls after a defeat. `split` is the attack, if it made the armies disagree. */
-    lost: Snippet<[fault: Fault, split: Attempt<T> | null]>;
+    lost: Snippet<[fault: DesignFault, split: PuzzleAttack<T> | null]>;
     won: Snippet;
     /** Called as soon as the design has passed both tests. */
     onwon?: () => void;
@@ -35,8 +35,8 @@
   const { board, model, words } = untrack(() => kit);
   const stored = $derived(played.length === 0 ? kit.storedAttack?.(attack) : undefined);
   const outage = $derived(kit.outageOf(attack, down));
-  const safety = new Search(board);
-  const liveness = new Search(board);
+  const safety = new PuzzleSearch(board);
+  const liveness = new PuzzleSearch(board);
   let test = $state<'safety' | 'liveness'>('safety');
 
   const search = $derived(test === 'safety' ? safety : liveness);
@@ -83,7 +83,7 @@
 </script>
 
 {#if test === 'safety' && win !== null}
-  {@const split = new Attempt(board, attack, [...played, ...win])}
+  {@const split = new PuzzleAttack(board, attack, [...played, ...win])}
   {@const fault = { line: kit.lineAtFault(design, attack, split.moves), goal: 'split' as const }}
   {@const decisive = kit.decisiveIn?.(split.positions, fault.line) ?? 0}
   <FilmScreen
@@ -98,7 +98,7 @@
     isSteady
   >
     {#snippet verdict()}<Note tone="bad">
-        <b>{words.split()}</b>{sentenceGap()}{faultWords(kit, design, fault)}
+        <b>{words.split()}</b>{sentenceGap()}{designFaultWords(kit, design, fault)}
       </Note>{/snippet}
     {#snippet onward()}{@render lost(fault, split)}{/snippet}
   </FilmScreen>
@@ -114,7 +114,7 @@
   >
     {#snippet verdict()}
       {#if isLive}<Note tone="good">{words.survives(down)}</Note>
-      {:else}<Note tone="bad"><b>{words.stuck()}</b>{sentenceGap()}{faultWords(kit, design, fault)}</Note>{/if}
+      {:else}<Note tone="bad"><b>{words.stuck()}</b>{sentenceGap()}{designFaultWords(kit, design, fault)}</Note>{/if}
     {/snippet}
     {#snippet onward()}{#if isLive}{@render won()}{:else}{@render lost(fault, null)}{/if}{/snippet}
   </FilmScreen>

@@ -4,7 +4,7 @@
   import type { DesignChoices, Design } from '../../../shared/learning/puzzles/workshop.ts';
   import type { PlanLine } from '../../ui/parts/plan-sections.ts';
   import PlanEditor from '../puzzles/PlanEditor.svelte';
-  import { gapOf, planOf, type WorkshopKit } from './kit.ts';
+  import { gapOfLine, designPlanOf, type WorkshopKit } from './kit.ts';
 
   /** The plan editor, for a design. `seed` shuffles the choices, so that the textbook's has no fixed place. */
   interface Props {
@@ -32,7 +32,7 @@
   function choicesFor(line: string): { id: string; text: string }[] {
     const all = new Dice(`${seed} ${line}`)
       .shuffled<string>(choices[line] ?? [])
-      .map((id) => ({ id, text: gapOf(kit, { ...design, [line]: id }, line)?.words ?? '' }));
+      .map((id) => ({ id, text: gapOfLine(kit, { ...design, [line]: id }, line)?.words ?? '' }));
     return new Set(all.map(({ text }) => text)).size > 1 ? all : [];
   }
 
@@ -52,7 +52,7 @@
 
 <PlanEditor
   bind:this={editor}
-  plan={planOf(kit, design).map((section) => ({ ...section, lines: section.lines.map(edited) }))}
+  plan={designPlanOf(kit, design).map((section) => ({ ...section, lines: section.lines.map(edited) }))}
   choices={Object.fromEntries(Object.entries(kit.lineIds).map(([line, id]) => [id, choicesFor(line)]))}
   onpick={pick}
 />

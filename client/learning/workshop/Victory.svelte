@@ -7,8 +7,8 @@
   import { chargeGroundOf } from '../../ui/board/layout.ts';
   import Board from '../../ui/board/Board.svelte';
   import Dialog from '../../ui/parts/Dialog.svelte';
-  import { Dawn } from '../puzzles/dawn.svelte.ts';
-  import type { Ending } from '../puzzles/scene.ts';
+  import { DawnAnimation } from '../puzzles/dawn.svelte.ts';
+  import type { PuzzleEnding } from '../puzzles/scene.ts';
 
   /** The end of a track: the armies take the red camp together, and the seat that its opening sold twice is sold only once. */
   interface Props {
@@ -23,7 +23,7 @@
   let { heading, uses, stars, plan, onward }: Props = $props();
 
   const ARMIES = acceptorsOf(3);
-  const CHARGE: Ending = {
+  const CHARGE: PuzzleEnding = {
     won: true,
     orders: ARMIES.map((seat) => ({ seat, words: '', fate: 'attacks' })),
     words: '',
@@ -34,7 +34,7 @@
     [m.victory_after, [m.replicas_first, m.replicas_first, m.replicas_first]],
   ] as const;
 
-  const dawn = new Dawn(() => CHARGE);
+  const dawn = new DawnAnimation(() => CHARGE);
   let showsPlan = $state(false);
 </script>
 

@@ -15,10 +15,10 @@
   import PlanCard from '../../ui/parts/PlanCard.svelte';
   import { pageTitle } from '../../ui/words/course.ts';
   import Battle from './Battle.svelte';
-  import { Bench } from './bench.svelte.ts';
+  import { WorkshopSession } from './bench.svelte.ts';
   import DesignEditor from './DesignEditor.svelte';
-  import { choicesIn, planOf, type Task, type WorkshopKit } from './kit.ts';
-  import type { Fault } from './stored-work.ts';
+  import { editableChoices, designPlanOf, type Task, type WorkshopKit } from './kit.ts';
+  import type { DesignFault } from './stored-work.ts';
   import Victory from './Victory.svelte';
   import { sentences } from '../../ui/words/text.ts';
 
@@ -37,14 +37,16 @@
   const title = $derived(pageTitle(id));
   const isChallenge = $derived(Object.keys(task.locked).length > 0);
   const bench = untrack(() =>
-    homework ? new Bench(kit, `${homework.owner}/${id}`, task, true) : new Bench(kit, id, task, progress.isDone(id)),
+    homework
+      ? new WorkshopSession(kit, `${homework.owner}/${id}`, task, true)
+      : new WorkshopSession(kit, id, task, progress.isDone(id)),
   );
 
   let stage = $state<'edit' | 'battle' | 'won'>(bench.work.isWon ? 'won' : 'edit');
   let editor = $state<{ openLine: () => string | undefined; show: (line: string, isOpen: boolean) => void }>();
   const attack = $derived(kit.attackOn(bench.design));
   const code = $derived({
-    plan: planOf(kit, bench.design),
+    plan: designPlanOf(kit, bench.design),
     added: changedLines(kit.textbook, bench.design).map((line) => kit.lineIds[line] ?? line),
   });
 
@@ -74,7 +76,7 @@
     stage = 'battle';
   }
 
-  function repair(fault: Fault): void {
+  function repair(fault: DesignFault): void {
     bench.lose(fault);
     stage = 'edit';
   }
@@ -150,7 +152,7 @@
           bind:this={editor}
           {kit}
           design={bench.design}
-          choices={choicesIn(kit, task)}
+          choices={editableChoices(kit, task)}
           {seed}
           blanks={bench.blanks}
           {markOf}

@@ -2,15 +2,15 @@
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import { readDesign, writeDesign, type Design } from '../../../shared/learning/puzzles/workshop.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
-import type { Earned } from '../progress/stored-progress.ts';
-import { choicesIn, faultWords, linesIn, nearestAnswer, type Task, type WorkshopKit } from './kit.ts';
-import { blankWork, readWork, type Fault, type Work } from './stored-work.ts';
+import type { EarnedStars } from '../progress/stored-progress.ts';
+import { editableChoices, designFaultWords, editableLines, nearestAnswer, type Task, type WorkshopKit } from './kit.ts';
+import { blankSavedWork, parseSavedWork, type DesignFault, type SavedWork } from './stored-work.ts';
 
-export class Bench<T extends Types, D extends Design> {
+export class WorkshopSession<T extends Types, D extends Design> {
   readonly #kit: WorkshopKit<T, D>;
   readonly #key: string;
   readonly #task: Task;
-  #work: Work;
+  #work: SavedWork;
   /** Derived on its own, so that other changes keep `design` the same object. A new one would restart a battle. */
   readonly #draft = $derived.by(() => this.#work.draft);
   /** Blank lines are filled with the textbook's choices, so they must never be shown or sent into battle. */
@@ -21,16 +21,17 @@ export class Bench<T extends Types, D extends Design> {
     this.#key = `workshop:${id}`;
     this.#task = task;
     const stored = recall(this.#key) ?? '';
-    const work = readWork(stored, choicesIn(kit, task), isDone) ?? kit.readEarlierWork?.(stored, task, isDone);
-    this.#work = $state.raw(work ?? blankWork());
+    const work =
+      parseSavedWork(stored, editableChoices(kit, task), isDone) ?? kit.readEarlierWork?.(stored, task, isDone);
+    this.#work = $state.raw(work ?? blankSavedWork());
   }
 
-  get work(): Work {
+  get work(): SavedWork {
     return this.#work;
   }
 
   get blanks(): readonly string[] {
-    return linesIn(this.#kit, this.#task).filter((line) => !(line in this.#work.draft || line in this.#given));
+    return editableLines(this.#kit, this.#task).filter((line) => !(line in this.#work.draft || line in this.#given));
   }
 
   get #given(): Design {
@@ -45,10 +46,10 @@ export class Bench<T extends Types, D extends Design> {
   /** What the red army exploited in the last battle. Null unless it won. */
   get defeatWords(): string | null {
     const { faced, defeat } = this.#work;
-    return defeat && faultWords(this.#kit, readDesign(this.#kit, faced ?? '').design, defeat);
+    return defeat && designFaultWords(this.#kit, readDesign(this.#kit, faced ?? '').design, defeat);
   }
 
-  get stars(): Earned {
+  get stars(): EarnedStars {
     return { solved: true, par: this.#work.battles <= this.#task.par, unaided: !this.#work.isAided };
   }
 
@@ -66,7 +67,7 @@ export class Bench<T extends Types, D extends Design> {
   hint(open?: string): string | undefined {
     const { draft, hinted, defeat } = this.#work;
     const { answer, differing } = nearestAnswer(this.#kit, this.#task, { ...this.#given, ...draft });
-    const unhinted = linesIn(this.#kit, this.#task).filter((one) => !hinted.includes(one));
+    const unhinted = editableLines(this.#kit, this.#task).filter((one) => !hinted.includes(one));
     const [lines, wanted] =
       defeat !== null && this.isUnchanged
         ? [differing, defeat.line]
@@ -83,7 +84,7 @@ export class Bench<T extends Types, D extends Design> {
       this.#change({ battles: this.#work.battles + 1, faced: writeDesign(this.#kit, this.design), defeat: null });
   }
 
-  lose(defeat: Fault): void {
+  lose(defeat: DesignFault): void {
     this.#change({ defeat });
   }
 
@@ -92,10 +93,10 @@ export class Bench<T extends Types, D extends Design> {
   }
 
   reset(): void {
-    this.#change(blankWork());
+    this.#change(blankSavedWork());
   }
 
-  #change(changes: Partial<Work>): void {
+  #change(changes: Partial<SavedWork>): void {
     this.#work = { ...this.#work, ...changes };
     remember(this.#key, JSON.stringify(this.#work));
   }

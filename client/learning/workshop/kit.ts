@@ -2,8 +2,8 @@
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import type { DesignChoices, WorkshopDemands, Design, Workshop } from '../../../shared/learning/puzzles/workshop.ts';
 import type { Gap, PlanSection } from '../../ui/parts/plan-sections.ts';
-import type { Kit } from '../puzzles/kit.ts';
-import type { Fault, Work } from './stored-work.ts';
+import type { PuzzleKit } from '../puzzles/kit.ts';
+import type { DesignFault, SavedWork } from './stored-work.ts';
 
 export interface Task extends WorkshopDemands {
   /** Lines that the course hasn't taught yet. They start with the textbook's choice, and can be changed. */
@@ -25,11 +25,11 @@ export interface Task extends WorkshopDemands {
 
 export interface WorkshopKit<T extends Types, D extends Design> extends Workshop<T, D> {
   /** The puzzle kit that plays the attacks. In its plan for a design, every editable line has a gap. */
-  readonly board: Kit<T>;
+  readonly board: PuzzleKit<T>;
   /** Each line's id in that plan, in reading order. */
   readonly lineIds: Readonly<Record<string, string>>;
   /** Explains how the red army exploited this choice. */
-  readonly reasonOf: (line: string, choice: string, goal: Fault['goal']) => string | undefined;
+  readonly reasonOf: (line: string, choice: string, goal: DesignFault['goal']) => string | undefined;
   /** The index of the position in which an attack exploits this line. By default, its film runs to the end. */
   readonly decisiveIn?: (positions: readonly T['position'][], line: string | undefined) => number;
   readonly words: {
@@ -45,42 +45,45 @@ export interface WorkshopKit<T extends Types, D extends Design> extends Workshop
     readonly survives: (down: WorkshopDemands['down']) => string;
   };
   /** Reads work that an earlier release stored in another form. */
-  readonly readEarlierWork?: (stored: string, task: Task, isDone: boolean) => Work | null;
+  readonly readEarlierWork?: (stored: string, task: Task, isDone: boolean) => SavedWork | null;
 }
 
 type Lines = Pick<WorkshopKit<Types, Design>, 'textbook' | 'choices' | 'lineIds' | 'reasonOf'>;
 
 /** The lines that the student writes, in reading order. */
-export function linesIn({ lineIds, choices }: Lines, { locked }: Task): readonly string[] {
+export function editableLines({ lineIds, choices }: Lines, { locked }: Task): readonly string[] {
   return Object.keys(lineIds).filter((line) => line in choices && !(line in locked));
 }
 
-export function choicesIn(kit: Lines, task: Task): DesignChoices {
-  return Object.fromEntries(linesIn(kit, task).map((line) => [line, kit.choices[line]]));
+export function editableChoices(kit: Lines, task: Task): DesignChoices {
+  return Object.fromEntries(editableLines(kit, task).map((line) => [line, kit.choices[line]]));
 }
 
 /** The winning design that keeps the most of a draft, and the lines in which the two differ. */
 export function nearestAnswer(kit: Lines, task: Task, draft: Design): { answer: Design; differing: readonly string[] } {
   return task.answers
     .map((changes) => ({ ...kit.textbook, ...task.locked, ...changes }))
-    .map((answer) => ({ answer, differing: linesIn(kit, task).filter((line) => draft[line] !== answer[line]) }))
+    .map((answer) => ({ answer, differing: editableLines(kit, task).filter((line) => draft[line] !== answer[line]) }))
     .reduce((best, other) => (other.differing.length < best.differing.length ? other : best));
 }
 
-export function faultWords({ reasonOf }: Lines, design: Design, { line = '', goal }: Fault): string {
+export function designFaultWords({ reasonOf }: Lines, design: Design, { line = '', goal }: DesignFault): string {
   return reasonOf(line, design[line] ?? '', goal) ?? '';
 }
 
-export function planOf<T extends Types, D extends Design>(kit: WorkshopKit<T, D>, design: D): readonly PlanSection[] {
+export function designPlanOf<T extends Types, D extends Design>(
+  kit: WorkshopKit<T, D>,
+  design: D,
+): readonly PlanSection[] {
   return kit.board.planOf(kit.attackOn(design));
 }
 
-export function gapOf<T extends Types, D extends Design>(
+export function gapOfLine<T extends Types, D extends Design>(
   kit: WorkshopKit<T, D>,
   design: D,
   line: string,
 ): Gap | undefined {
-  return planOf(kit, design)
+  return designPlanOf(kit, design)
     .flatMap(({ lines }) => lines)
     .find(({ id }) => id === kit.lineIds[line])?.gap;
 }

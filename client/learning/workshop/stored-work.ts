@@ -3,7 +3,7 @@ import { hasChoice, type DesignChoices, type Design } from '../../../shared/lear
 
 /** The line that the red army exploited, and whether it made the armies disagree or stopped them. */
 const FAULT = v.object({ line: v.optional(v.string()), goal: v.picklist(['split', 'outage']) });
-export type Fault = v.InferOutput<typeof FAULT>;
+export type DesignFault = v.InferOutput<typeof FAULT>;
 
 const WORK = v.object({
   /** Shuffles the choices. */
@@ -19,15 +19,15 @@ const WORK = v.object({
   defeat: v.nullable(FAULT),
   isWon: v.boolean(),
 });
-export type Work = Readonly<Omit<v.InferOutput<typeof WORK>, 'draft'> & { draft: Design }>;
+export type SavedWork = Readonly<Omit<v.InferOutput<typeof WORK>, 'draft'> & { draft: Design }>;
 
-export function blankWork(): Work {
+export function blankSavedWork(): SavedWork {
   const seed = String(Math.random());
   return { seed, draft: {}, hinted: [], isAided: false, battles: 0, faced: null, defeat: null, isWon: false };
 }
 
 /** Null if the text holds no work with these choices. `isDone` is whether the course counts the task as finished. */
-export function readWork(text: string, choices: DesignChoices, isDone: boolean): Work | null {
+export function parseSavedWork(text: string, choices: DesignChoices, isDone: boolean): SavedWork | null {
   const read = v.safeParse(v.pipe(v.string(), v.parseJson(), WORK), text);
   if (!read.success) return null;
   const { draft, isWon } = read.output;

@@ -13,10 +13,10 @@ import { openRecord, type FullSession, type ReplayProtocols, type Session } from
 type Address = Pick<URL, 'search' | 'hash'>;
 type OpenedLink = { readonly ok: true; readonly session: FullSession } | LinkRefusal;
 
-export const ARMIES = [2, 3, 4, 5, 6, 7, 8, 9];
+export const ARMY_COUNTS = [2, 3, 4, 5, 6, 7, 8, 9];
 
-export const armiesIn = (search: string): number =>
-  ARMIES.find((count) => String(count) === new URLSearchParams(search).get('armies')) ?? 3;
+export const armyCountInQuery = (search: string): number =>
+  ARMY_COUNTS.find((count) => String(count) === new URLSearchParams(search).get('armies')) ?? 3;
 
 export const refusalText = ({ reason }: LinkRefusal): string =>
   reason === 'damaged' ? m.lasting_damaged() : m.lasting_too_large();
@@ -33,7 +33,7 @@ function sideLinesIn(hash: string): readonly SideLine[] {
 }
 
 /** Opens the game as it was played. A URL without a game opens an empty board. */
-export async function openGame(protocols: ReplayProtocols, { search, hash }: Address): Promise<OpenedLink> {
+export async function openLinkedGame(protocols: ReplayProtocols, { search, hash }: Address): Promise<OpenedLink> {
   const lines = unpackFragment(packedLinesIn(hash));
   if (!lines.ok && lines.reason === 'too-large') return lines;
   if (areLinesTooLong(sideLinesIn(hash))) return { ok: false, reason: 'too-large' };
@@ -43,7 +43,7 @@ export async function openGame(protocols: ReplayProtocols, { search, hash }: Add
     const query = new URLSearchParams(search);
     const namesMoment = Number(query.get('at')) > 0 || query.has('line') || query.has('fort');
     if (!lines.ok && (namesMoment || packedLinesIn(hash) !== '')) return DAMAGED_LINK;
-    const header = { format: RECORD_FORMAT, id: 'board', armies: armiesIn(search) } as const;
+    const header = { format: RECORD_FORMAT, id: 'board', armies: armyCountInQuery(search) } as const;
     return open(protocols, writeRecord({ header, events: [] }));
   }
   const record = unpackRecord(packed);
@@ -58,11 +58,11 @@ interface Selected {
 }
 
 /** The game, or the fort and the side line of it that the query selects. A whole night has no `game`. */
-export async function openSelected(
+export async function openLinkedSelection(
   protocols: ReplayProtocols,
   { search, hash }: Address,
 ): Promise<Selected | LinkRefusal> {
-  const whole = await openGame(protocols, { search, hash });
+  const whole = await openLinkedGame(protocols, { search, hash });
   if (!whole.ok) return whole;
   const query = new URLSearchParams(search);
   // Unlike /board, an embed's URL never has `at` for an empty board, so this one has lost its fragment.

@@ -1,6 +1,6 @@
 import { paxos } from '../../../shared/compat/paxos/index.ts';
 import { definePage } from '../../protocol.ts';
-import { faultWords } from '../../learning/puzzles/fault-words.ts';
+import { puzzleFaultWords } from '../../learning/puzzles/fault-words.ts';
 import state from './boards/state.ts';
 import thumbnail from './boards/Thumbnail.svelte';
 import dashboard from './class/dashboard.ts';
@@ -20,7 +20,7 @@ import settingsFields from './WishFields.svelte';
 
 export default definePage(paxos, table, {
   diagram,
-  replay: { ...replay, puzzleFault: (id: string) => faultWords(puzzleKit, id) },
+  replay: { ...replay, puzzleFault: (id: string) => puzzleFaultWords(puzzleKit, id) },
   dashboard,
   lecture,
   slide,

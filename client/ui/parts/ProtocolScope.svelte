@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import { provideProtocol, type Bundles } from '../../protocol.ts';
+  import { provideProtocol, type ProtocolBundles } from '../../protocol.ts';
 
   /** A context can be set only when a component is made, so `WithProtocol` makes this one for each protocol. */
-  let { children, ...bundles }: Bundles & { children: Snippet } = $props();
+  let { children, ...bundles }: ProtocolBundles & { children: Snippet } = $props();
 
   untrack(() => provideProtocol(bundles));
 </script>

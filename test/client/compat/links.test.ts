@@ -4,16 +4,16 @@ import { runInNewContext } from 'node:vm';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import BoardPage from '../../../client/pages/BoardPage.svelte';
 import EmbedPage from '../../../client/pages/EmbedPage.svelte';
-import { openGame, openSelected } from '../../../client/pages/board/open-link.ts';
+import { openLinkedGame, openLinkedSelection } from '../../../client/pages/board/open-link.ts';
 import { m } from '../../../client/platform/i18n/generated/messages.js';
 import { language } from '../../../client/platform/i18n/language.svelte.ts';
 import { terms } from '../../../client/platform/i18n/terms.svelte.ts';
 import { isTiedHere, recallAccount } from '../../../client/platform/net/campus-account.ts';
-import { hasTable } from '../../../client/protocol.ts';
+import { isPlayableProtocol } from '../../../client/protocol.ts';
 import type { Links } from '../../compat/transcript.ts';
 import { cleanup, fireEvent, OFFERED_PROTOCOLS, render, screen } from '../support/render.ts';
 
-const PROTOCOLS = OFFERED_PROTOCOLS.filter(hasTable);
+const PROTOCOLS = OFFERED_PROTOCOLS.filter(isPlayableProtocol);
 const RELEASES = readdirSync('test/compat/releases').flatMap((commit) => {
   const file = `test/compat/releases/${commit}/links.json`;
   return existsSync(file) ? [{ commit, ...(JSON.parse(readFileSync(file, 'utf8')) as Links) }] : [];
@@ -55,8 +55,8 @@ test('the fixtures include at least one release with permanent links', () => {
 describe.each(RELEASES)('a replay link from release $commit', ({ games, storage }) => {
   describe.each(games)('$title', ({ fragment, played, lines, views }) => {
     test('has the same events', async () => {
-      expect(await openGame(PROTOCOLS, urlOf(fragment))).toMatchObject({ session: { record: played } });
-      const opened = await openSelected(PROTOCOLS, urlOf(fragment));
+      expect(await openLinkedGame(PROTOCOLS, urlOf(fragment))).toMatchObject({ session: { record: played } });
+      const opened = await openLinkedSelection(PROTOCOLS, urlOf(fragment));
       expect(opened.lines.map(({ side }) => side.line)).toEqual(lines);
     });
 
@@ -64,7 +64,7 @@ describe.each(RELEASES)('a replay link from release $commit', ({ games, storage 
       const link = urlOf(query + fragment);
 
       test('has the same verdict', async () => {
-        const { verdict } = (await openSelected(PROTOCOLS, link)).game;
+        const { verdict } = (await openLinkedSelection(PROTOCOLS, link)).game;
         expect([verdict.outcome, verdict.violations.map(({ rule, seq }) => `${rule} at ${seq}`)]).toEqual([
           outcome,
           broken,
@@ -75,7 +75,7 @@ describe.each(RELEASES)('a replay link from release $commit', ({ games, storage 
         visit(`/board${query}${fragment}`);
         const shared = await sharedFromBoard();
         expect(placeIn(shared)).toEqual(placeIn(link));
-        expect((await openSelected(PROTOCOLS, shared)).game.verdict.outcome).toBe(outcome);
+        expect((await openLinkedSelection(PROTOCOLS, shared)).game.verdict.outcome).toBe(outcome);
       });
 
       test('opens at the same place when embedded', async () => {
@@ -108,7 +108,7 @@ describe.each(RELEASES)('a replay link from release $commit', ({ games, storage 
 
   test('what-if variations that the browser has saved are restored with their game', async () => {
     visit(`/board${battle.fragment.replace(/~.*/, '')}`, storage);
-    const opened = await openSelected(PROTOCOLS, await sharedFromBoard());
+    const opened = await openLinkedSelection(PROTOCOLS, await sharedFromBoard());
     expect(opened.lines.map(({ side }) => side.line)).toEqual(battle.lines);
   });
 

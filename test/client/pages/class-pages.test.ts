@@ -14,7 +14,7 @@ import { canTap, prompt, stamps, tap } from '../support/desk.ts';
 import { FakeLine, settled } from '../support/fake-socket.ts';
 import { gameView, roomView } from '../support/rooms.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
-import { Search } from '../../../client/learning/puzzles/search.svelte.ts';
+import { PuzzleSearch } from '../../../client/learning/puzzles/search.svelte.ts';
 import kit from '../../../client/protocols/paxos/puzzles/kit.ts';
 import { analyse } from '../../../shared/learning/puzzles/search.ts';
 import InClass from '../../../client/pages/InClass.svelte';
@@ -385,7 +385,7 @@ describe('while a game is on', () => {
       warmUp: { puzzle: 'accept-everything', moves: null },
     };
     // The search answers at once, without a worker.
-    vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge, moves = []) {
+    vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (this: PuzzleSearch, challenge, moves = []) {
       const search = analyse(kit.model, challenge, kit.model.positionsOf(challenge, moves));
       let step = search.next();
       while (!step.done) step = search.next();

@@ -6,7 +6,7 @@ import { progress } from '../../../client/learning/progress/progress.svelte.ts';
 import { PAGES } from '../../../client/pages/pages.ts';
 import PracticePage from '../../../client/pages/PracticePage.svelte';
 import QuestionCard from '../../../client/learning/questions/QuestionCard.svelte';
-import { nextSet, standingsOf } from '../../../client/learning/practice/standing.ts';
+import { nextSet, masteryByConcept } from '../../../client/learning/practice/standing.ts';
 import type { Concept } from '../../../shared/protocols/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../../shared/protocols/paxos/questions/generate.ts';
 import type { Question } from '../../../shared/protocols/paxos/questions/question.ts';
@@ -66,7 +66,7 @@ describe('a question card', () => {
 });
 
 describe('the next set', () => {
-  const next = (): readonly Concept[] => nextSet(standingsOf(paxos.outline, progress.kept));
+  const next = (): readonly Concept[] => nextSet(masteryByConcept(paxos.outline, progress.kept));
 
   test('starts with broken rules and wrong answers, and goes on to untried concepts', () => {
     progress.answered('majorities', true);

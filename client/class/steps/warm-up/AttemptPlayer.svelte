@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { Kit } from '../../../learning/puzzles/kit.ts';
+  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
@@ -10,7 +10,7 @@
 
   /** An attempt on the dashboard, with the controls that step through it. */
   interface Props {
-    kit: Kit;
+    kit: PuzzleKit;
     puzzle: string;
     attempt: ShownAttempt;
     onstep: (at: number) => void;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PuzzleAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { Kit } from '../../../learning/puzzles/kit.ts';
+  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Fitted from '../../../ui/parts/Fitted.svelte';
   import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
@@ -8,7 +8,7 @@
 
   /** One student's board in miniature. It is drawn only near the viewport, because a class may have hundreds. */
   interface Props {
-    kit: Kit;
+    kit: PuzzleKit;
     puzzle: string;
     name: string;
     attempt: Omit<PuzzleAttempt, 'student'>;

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { PuzzleAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { Kit } from '../../../learning/puzzles/kit.ts';
+  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import AttemptTile from './AttemptTile.svelte';
 
   /** How far the class has come in a puzzle, and a tile for each student. A change of status doesn't move a tile. */
   interface Props {
-    kit: Kit;
+    kit: PuzzleKit;
     puzzle: string;
     rows: readonly { readonly name: string; readonly attempt: PuzzleAttempt }[];
     onpick: (student: string) => void;

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { Kit } from '../../../learning/puzzles/kit.ts';
+  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import AttemptPlayer from './AttemptPlayer.svelte';
 
   /** One student's attempt in full, to replay or project. It follows their moves. */
   interface Props {
-    kit: Kit;
+    kit: PuzzleKit;
     puzzle: string;
     moves: readonly string[];
     onproject: (attempt: ShownAttempt) => void;

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import type { Kit } from '../../../learning/puzzles/kit.ts';
+  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { Search } from '../../../learning/puzzles/search.svelte.ts';
+  import { PuzzleSearch } from '../../../learning/puzzles/search.svelte.ts';
   import { PolledValue } from '../../../ui/parts/ticking.svelte.ts';
   import { puzzleTitle } from '../../../ui/words/by-id.ts';
   import { byName } from '../../model/by-name.ts';
@@ -20,7 +20,7 @@
 
   /** The dashboard during a puzzle. A different puzzle creates a new component. */
   interface Props extends DashboardProps {
-    kit: Kit;
+    kit: PuzzleKit;
     onroom: (code: string) => void;
   }
   let { model, view, kit, onroom }: Props = $props();
@@ -55,7 +55,7 @@
     }),
   );
 
-  const search = new Search(untrack(() => kit));
+  const search = new PuzzleSearch(untrack(() => kit));
   onMount(() => () => search.stop());
   $effect(() => {
     const { win } = search;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
-  import { ruleOf, type Kit } from '../../../learning/puzzles/kit.ts';
+  import { attackedLineOf, type PuzzleKit } from '../../../learning/puzzles/kit.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import SceneBoard from '../../../learning/puzzles/SceneBoard.svelte';
   import PlanCard from '../../../ui/parts/PlanCard.svelte';
@@ -9,7 +9,7 @@
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
 
   /** An attempt on the projector, beside the plan that it attacks. It never says whose it is. */
-  let { kit, id, attempt }: { kit: Kit; id: string; attempt: ShownAttempt } = $props();
+  let { kit, id, attempt }: { kit: PuzzleKit; id: string; attempt: ShownAttempt } = $props();
 
   const { puzzle, positions, scene, at, count, words, isWon } = $derived(attemptFrameOf(kit, id, attempt));
 </script>
@@ -20,7 +20,7 @@
     <p>{sentences([m.puzzle_goal(), kit.taskWords(id)])}</p>
   </header>
   <Fitted reflows>
-    <PlanCard plan={kit.planOf(puzzle, positions)} active={[ruleOf(kit, puzzle) ?? '']} folded={false} />
+    <PlanCard plan={kit.planOf(puzzle, positions)} active={[attackedLineOf(kit, puzzle) ?? '']} folded={false} />
   </Fitted>
   <Fitted reflows={false}><SceneBoard {scene} /></Fitted>
   <div class="caption" role="status">

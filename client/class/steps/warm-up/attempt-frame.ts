@@ -1,10 +1,10 @@
 import type { ShownAttempt } from '../../../../shared/class/model/puzzle-attempts.ts';
 import { startIn } from '../../../../shared/learning/puzzles/part.ts';
-import type { Kit } from '../../../learning/puzzles/kit.ts';
+import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 
 /** An attempt after `at` of its moves: the board, and the last move in words. */
-export function attemptFrameOf(kit: Kit, id: string, { moves, at = moves.length }: ShownAttempt) {
+export function attemptFrameOf(kit: PuzzleKit, id: string, { moves, at = moves.length }: ShownAttempt) {
   const { model } = kit;
   const puzzle = model.puzzle(id);
   const start = startIn(model, puzzle);

@@ -4,7 +4,7 @@
   import { movesNamed, positionsOf } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
   import type { Setup } from '../../../../shared/protocols/paxos/puzzles/position.ts';
   import NetworkPicture from '../../../learning/course/NetworkPicture.svelte';
-  import { broadcast, inValley } from '../../../learning/course/opening-messages.ts';
+  import { broadcast, valleySceneOf } from '../../../learning/course/opening-messages.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import SlideBoard from '../../../learning/puzzles/SlideBoard.svelte';
   import { sceneOf } from '../puzzles/scene.ts';
@@ -33,7 +33,7 @@
     {#await import('../march/NightPicture.svelte') then picture}<picture.default {night} />{/await}
   </div>
 {:else if slide === 'problem'}
-  <SlideBoard scene={inValley(DISAGREEMENT, m.term_red())} />
+  <SlideBoard scene={valleySceneOf(DISAGREEMENT, m.term_red())} />
 {:else if slide === 'purpose'}
   <div class="picture"><NetworkPicture messages={broadcast(1, '06:00', () => 'delivered')} /></div>
 {:else if story !== undefined}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Explorable from '../../../learning/course/Explorable.svelte';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
@@ -84,7 +84,7 @@
   let asked = $state.raw<(typeof QUESTIONS)[number]>();
   /** True while the student is away leading a log. They return to the end of this page. */
   let isAway = false;
-  keepPlace('replicated-log', {
+  keepPageState('replicated-log', {
     read: () => ({ step, log, delayed, tried }),
     restore: (place) => ({ step, log, delayed, tried } = place),
     isAtEnd: () => step === 'systems' && !isAway,

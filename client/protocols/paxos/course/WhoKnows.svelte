@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Seat } from '../../../../shared/engine/game/seats.ts';
   import Explorable from '../../../learning/course/Explorable.svelte';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
@@ -36,7 +36,7 @@
   let wrong = $state.raw<readonly Seat[] | null>(null);
   /** The seats that the last right answer named, and those that a wrong one has named since. */
   let settled = $state.raw<readonly Seat[]>([]);
-  keepPlace('who-knows', {
+  keepPageState('who-knows', {
     read: () => ({ delivered, answered, picked, settled }),
     restore(place) {
       ({ answered, picked, settled } = place);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { acceptorOf } from '../../../../shared/engine/game/seats.ts';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { seatLabel } from '../../../ui/words/seats.ts';
@@ -34,7 +34,7 @@
   let adopted = $state(false);
   let rival = $state<string | null>(null);
   // A reload asks the current question again, so its answer isn't kept.
-  keepPlace('why-highest', {
+  keepPageState('why-highest', {
     read: () => ({ index, marked, rows, picked }),
     restore: (place) => ({ index, marked, rows, picked } = place),
     isAtEnd: () => index === STEPS.length - 1,

@@ -1,7 +1,7 @@
 /** How the news that a time is chosen spreads: to the officer who proposed it, to one who asks, and to the generals. */
 import { acceptorOf, armiesOf, armyOf, isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Camp, Line, Scene, Stop } from '../../../learning/puzzles/scene.ts';
+import type { BoardCamp, CampLine, BoardScene, RoadSpot } from '../../../learning/puzzles/scene.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 
@@ -80,7 +80,7 @@ export interface WhoKnowsGuess {
 }
 
 /** Builds the board's scene. A letter's move id is its general's number. `guess` is passed during a question. */
-export function whoKnowsScene(delivered: DeliveredLetters, guess?: WhoKnowsGuess): Scene {
+export function whoKnowsScene(delivered: DeliveredLetters, guess?: WhoKnowsGuess): BoardScene {
   const arrived = KINDS.flatMap((kind) => delivered[kind].map((general) => ({ kind, general })));
   const last = arrived.at(-1);
   const road = last && roadOf(last.kind, last.general);
@@ -95,7 +95,7 @@ export function whoKnowsScene(delivered: DeliveredLetters, guess?: WhoKnowsGuess
       ? []
       : GENERALS.filter((general) => !delivered[kind].includes(general)).map((general) => letterOf(kind, general));
   // The gold "chosen" marks go in the valley rather than the notebooks, because no general can see that a time is chosen.
-  const traces = delivered.accept.map((general): Stop => ({
+  const traces = delivered.accept.map((general): RoadSpot => ({
     ...roadOf('accept', general),
     trace: { icon: 'check', isChosen: kind !== 'accept' },
   }));
@@ -116,13 +116,13 @@ export function whoKnowsScene(delivered: DeliveredLetters, guess?: WhoKnowsGuess
   };
 }
 
-function roadOf(kind: Kind, general: number): Stop {
+function roadOf(kind: Kind, general: number): RoadSpot {
   const camp = acceptorOf(general);
   if (kind === 'accepted') return { from: camp, to: 'P1', row: 1 };
   return kind === 'accept' ? { from: 'P1', to: camp, row: 0 } : { from: 'P2', to: camp, row: 1 };
 }
 
-function letterOf(kind: Kind, general: number, isHeld = false): Stop {
+function letterOf(kind: Kind, general: number, isHeld = false): RoadSpot {
   const road = roadOf(kind, general);
   const title = kind === 'announce' ? m.face_announce() : kindWords(kind === 'propose' ? 'accept' : kind);
   const detail = {
@@ -137,7 +137,7 @@ function letterOf(kind: Kind, general: number, isHeld = false): Stop {
   return { ...road, letter: { id: `${general}`, title, detail, label, look, isHeld } };
 }
 
-function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): readonly Line[] {
+function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): readonly CampLine[] {
   // Before the first question, a card would give its answer away.
   if (delivered.accept.length < QUORUM) return [];
   const isSettled = guess?.settled.includes(seat) ?? true;
@@ -147,7 +147,7 @@ function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGue
 }
 
 /** Every general promised #1 before the page begins, and accepting #2 promises it too. */
-function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: number): readonly Line[] {
+function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: number): readonly CampLine[] {
   const promised = [...prepare, ...propose].includes(general) ? SECOND_BALLOT : ballotLabel(PROPOSAL.n);
   const vote = propose.includes(general) ? SECOND_VOTE : accept.includes(general) ? VOTE : null;
   return [
@@ -157,7 +157,7 @@ function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: num
 }
 
 /** What an officer has proposed or been promised, and each reply. */
-function newsOf(delivered: DeliveredLetters, officer: Seat): readonly Line[] {
+function newsOf(delivered: DeliveredLetters, officer: Seat): readonly CampLine[] {
   const replies = repliesTo(delivered, officer);
   if (officer === 'P1' || delivered.propose.length > 0) {
     return [
@@ -168,7 +168,7 @@ function newsOf(delivered: DeliveredLetters, officer: Seat): readonly Line[] {
   if (replies.length === 0) return [{ label: m.knows_no_news() }];
   return [
     { badges: delivered.prepare.map(acceptorOf), entry: m.face_promised({ n: PROPOSAL.n + 1 }) },
-    ...replies.map(({ general, vote }): Line => ({
+    ...replies.map(({ general, vote }): CampLine => ({
       badges: [acceptorOf(general)],
       entry: vote === null ? m.face_no_report() : m.face_report({ pair: vote }),
       look: 'note',
@@ -176,7 +176,7 @@ function newsOf(delivered: DeliveredLetters, officer: Seat): readonly Line[] {
   ];
 }
 
-function campOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): Camp {
+function campOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): BoardCamp {
   const knowledge = knowledgeOf(delivered, seat, guess);
   // Knowledge is never lost, so a seat that is shown to know can't be unpicked.
   const isPicked = knowledge[0]?.look === 'known' ? undefined : guess?.picked.includes(seat);

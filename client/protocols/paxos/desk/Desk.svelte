@@ -20,7 +20,7 @@
   import PlayerBoard, { type StepwiseHelp } from '../../../game/seat/PlayerBoard.svelte';
   import Stamps from '../../../game/seat/Stamps.svelte';
   import { MoveSubmitter } from '../../../game/seat/submission.svelte.ts';
-  import { isChosenWell, noteShown } from '../../../learning/lessons/choices.ts';
+  import { wasRightFirstTry, noteAnswerShown } from '../../../learning/lessons/choices.ts';
   import { pseudocode } from '../../../platform/browser/pseudocode.svelte.ts';
   import { tabStorage } from '../../../platform/browser/storage.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -192,7 +192,8 @@
 
   function onsent(command: PlayerCommand): void {
     practice.done(command);
-    const isPraised = header.level !== 'exam' && isChosenWell(lessons, here.decisions, header.id, play.view, command);
+    const isPraised =
+      header.level !== 'exam' && wasRightFirstTry(lessons, here.decisions, header.id, play.view, command);
     drafts.clear();
     asides.clear();
     lastOrder = command.type === 'order' ? command.value : play.view.order;
@@ -206,7 +207,7 @@
     shownIn = `${situation} ${move.type}`;
     if (isSent) return;
     practice.shown();
-    noteShown(lessons, here.decisions, header.id, play.view, move);
+    noteAnswerShown(lessons, here.decisions, header.id, play.view, move);
   }
 
   function press(row: Row, cell: Cell): CellAction | undefined {

@@ -5,7 +5,7 @@
   import { PUZZLES, roundMoves } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import type { RepairProps } from '../../../learning/puzzles/kit.ts';
-  import type { Scene } from '../../../learning/puzzles/scene.ts';
+  import type { BoardScene } from '../../../learning/puzzles/scene.ts';
   import Rewind from './Rewind.svelte';
   import { reportLine, sceneOf } from './scene.ts';
 
@@ -24,14 +24,14 @@
     const asked = acceptorOf(general);
     const report = reportLine(PUZZLE.plan, { general, accepted: { n: 1, value: '06:00' } });
 
-    const withReport = (scene: Scene): Scene => ({
+    const withReport = (scene: BoardScene): BoardScene => ({
       ...scene,
       campOf(seat) {
         const camp = scene.campOf(seat);
         return seat === 'P2' ? { ...camp, lines: [...camp.lines, report] } : camp;
       },
     });
-    const seeing = (...seats: readonly Seat[]): Scene => ({
+    const seeing = (...seats: readonly Seat[]): BoardScene => ({
       ...chosen,
       campOf(seat) {
         const camp = chosen.campOf(seat);

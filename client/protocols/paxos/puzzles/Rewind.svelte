@@ -3,7 +3,7 @@
   import type { RepairProps } from '../../../learning/puzzles/kit.ts';
   import Note from '../../../learning/puzzles/Note.svelte';
   import Screen from '../../../learning/puzzles/Screen.svelte';
-  import type { Scene } from '../../../learning/puzzles/scene.ts';
+  import type { BoardScene } from '../../../learning/puzzles/scene.ts';
 
   interface Answer {
     readonly id: string;
@@ -11,12 +11,12 @@
     /** Why this answer is wrong. The right answer has none. */
     readonly objection?: string;
     /** What comes of a wrong answer, if the board can show it. */
-    readonly scene?: Scene;
+    readonly scene?: BoardScene;
   }
 
   interface Question {
     readonly words: string;
-    readonly scene: Scene;
+    readonly scene: BoardScene;
     /** The move whose letter the question is about. */
     readonly hinted?: string;
     readonly answers: readonly Answer[];

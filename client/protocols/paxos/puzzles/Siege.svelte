@@ -5,35 +5,35 @@
   import { movesNamed } from '../../../../shared/protocols/paxos/puzzles/moves.ts';
   import type { Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
   import { SIEGE_CHALLENGE } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import AttackScreen from '../../../learning/puzzles/AttackScreen.svelte';
-  import { Attempt } from '../../../learning/puzzles/attempt.svelte.ts';
-  import type { Kit } from '../../../learning/puzzles/kit.ts';
+  import { PuzzleAttack } from '../../../learning/puzzles/attempt.svelte.ts';
+  import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
   import Screen from '../../../learning/puzzles/Screen.svelte';
   import { m } from '../../../platform/i18n/generated/messages.js';
 
   /** Names the finished plan, and lets the student attack it: in vain as the red army, and then by breaking a rule. */
-  let { kit: puzzleKit }: { kit: Kit<Types> } = $props();
+  let { kit: puzzleKit }: { kit: PuzzleKit<Types> } = $props();
 
   const CHEAT: Challenge = { ...SIEGE_CHALLENGE, plan: { ...SIEGE_CHALLENGE.plan, pick: 'own' } };
 
   /** General 3 never saw a prepare for #2, and refuses #1 all the same. */
   const showsRaise = ({ last }: Position): boolean =>
     last?.move.general === 3 && last.reply?.kind === 'reject' && last.reply.promised === 2;
-  const kit = untrack((): Kit<Types> => ({
+  const kit = untrack((): PuzzleKit<Types> => ({
     ...puzzleKit,
     remark: (_, position) => (showsRaise(position) ? m.siege_raise() : null),
   }));
-  const fair = new Attempt(kit, SIEGE_CHALLENGE);
-  const cheat = new Attempt(kit, CHEAT);
+  const fair = new PuzzleAttack(kit, SIEGE_CHALLENGE);
+  const cheat = new PuzzleAttack(kit, CHEAT);
 
   let stage = $state<'reveal' | 'fair' | 'cheat'>('reveal');
   /** An officer has heard from a majority, and so had to adopt the chosen time. */
   const hasHeld = $derived(fair.position.last?.proposed !== undefined);
 
-  keepPlace('paxos', {
+  keepPageState('paxos', {
     read: () => ({ stage, fair: fair.moveIds, cheat: cheat.moveIds }),
     restore(place) {
       stage = place.stage;

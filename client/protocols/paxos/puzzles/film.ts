@@ -12,8 +12,8 @@ import {
   type Setup,
 } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Prediction } from '../../../learning/puzzles/kit.ts';
-import type { News } from '../../../learning/puzzles/scene.ts';
+import type { MovePrediction } from '../../../learning/puzzles/kit.ts';
+import type { ChosenNews } from '../../../learning/puzzles/scene.ts';
 import { ballotLabel } from '../words/letters.ts';
 import { lateLetterWords, proposalLabel, turnWords } from './words.ts';
 
@@ -54,7 +54,7 @@ export function predictionOf(
   { plan }: Setup,
   positions: readonly Position[],
   isTurningPoint: boolean,
-): Prediction | null {
+): MovePrediction | null {
   const [before, after] = positions.slice(-2);
   const { move, request, reply, proposed } = after?.last ?? {};
   if (before === undefined || move?.officer === undefined || move.general === undefined) return null;
@@ -98,7 +98,7 @@ export function predictionOf(
 }
 
 /** Explains why an army attacks at a time that its own officer didn't propose, and why another stays behind. */
-export function dawnNewsOf(record: SessionRecord, { generals }: Position): News | null {
+export function dawnNewsOf(record: SessionRecord, { generals }: Position): ChosenNews | null {
   const events = record.events.filter(isProtocolEvent);
   const letters = events.flatMap((one) => (one.type === 'sent' && one.letter.kind === 'announce' ? [one.letter] : []));
   const [first] = letters;

@@ -5,7 +5,7 @@ import { hasPromises } from '../../../../shared/protocols/paxos/puzzles/plan.ts'
 import type { Position } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { HEAD_STARTS, type RepairId } from '../../../../shared/protocols/paxos/puzzles/puzzles.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { puzzleWordsIn, type Kit } from '../../../learning/puzzles/kit.ts';
+import { puzzleWordsIn, type PuzzleKit } from '../../../learning/puzzles/kit.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { planSections } from '../words/plan.ts';
 import AskFirst from './AskFirst.svelte';
@@ -56,7 +56,7 @@ function failureWords(repair: string): string {
   return messageFor(`puzzle_fix_${repair}_verdict`) ?? '';
 }
 
-const kit: Kit<Types> = {
+const kit: PuzzleKit<Types> = {
   model: puzzles,
   searchScript,
   sceneOf,

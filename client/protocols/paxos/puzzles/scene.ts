@@ -15,7 +15,14 @@ import {
   type Setup,
 } from '../../../../shared/protocols/paxos/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Action, Camp, Line, Mark, Scene, Stop } from '../../../learning/puzzles/scene.ts';
+import type {
+  BoardMove,
+  BoardCamp,
+  CampLine,
+  AcceptanceMark,
+  BoardScene,
+  RoadSpot,
+} from '../../../learning/puzzles/scene.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 import { proposalLabel, replyLabel } from './words.ts';
@@ -26,7 +33,7 @@ interface Game extends Setup {
   readonly position: Position;
 }
 
-export function sceneOf(setup: Setup, positions: readonly Position[]): Scene {
+export function sceneOf(setup: Setup, positions: readonly Position[]): BoardScene {
   const game = { ...setup, positions, position: positions.at(-1) ?? opening(setup) };
   const { generals, officers, powers: { raid = 0, cut = 0, timeout = 0, restart = 0 } = {} } = setup.cast;
   const { move, request, reply } = game.position.last ?? {};
@@ -48,26 +55,26 @@ export function sceneOf(setup: Setup, positions: readonly Position[]): Scene {
 }
 
 /** Empty if the move isn't legal. */
-function offered(game: Game, move: Move, words: Omit<Action, 'id'>): readonly Action[] {
+function offered(game: Game, move: Move, words: Omit<BoardMove, 'id'>): readonly BoardMove[] {
   const id = moveId(move);
   return legalMove(game, game.position, id) === undefined ? [] : [{ id, ...words }];
 }
 
 const isChosen = ({ position }: Game, pair: Pair): boolean => position.chosen.some((one) => samePair(one, pair));
 
-function markOf(game: Game, vote: Pair): Mark | undefined {
+function markOf(game: Game, vote: Pair): AcceptanceMark | undefined {
   if (isChosen(game, vote)) return 'chosen';
   return misleadingVotes(game, game.positions).some((one) => samePair(one, vote)) ? 'unmatched' : undefined;
 }
 
-function generalCamp(game: Game, general: number): Camp {
+function generalCamp(game: Game, general: number): BoardCamp {
   const { plan, positions, position } = game;
   const { promised, accepted, isCut } = generalIn(position, general);
   const who = seatLabel(acceptorOf(general));
   const votes = positions.map((one) => generalIn(one, general).accepted);
   const earlierAt = votes.findLastIndex((vote) => vote && !samePair(vote, accepted));
   const earlier = votes[earlierAt];
-  const lines: Line[] = [];
+  const lines: CampLine[] = [];
   if (hasPromises(plan)) lines.push({ label: m.puzzle_promised(), entry: promised ? ballotLabel(promised) : '–' });
   if (isCut) lines.push({ entry: m.puzzle_is_cut(), look: 'alarm' });
   else if (accepted === null) lines.push({ label: earlier ? m.puzzle_no_memory() : m.puzzle_no_vote() });
@@ -96,7 +103,7 @@ function generalCamp(game: Game, general: number): Camp {
   };
 }
 
-function officerCamp(game: Game, officer: number): Camp {
+function officerCamp(game: Game, officer: number): BoardCamp {
   const who = seatLabel(proposerOf(officer));
   const [wish, n] = [
     m.puzzle_wants({ value: officerIn(game.position, officer).wish }),
@@ -124,7 +131,7 @@ function officerCamp(game: Game, officer: number): Camp {
 }
 
 /** `idle` describes an officer who hasn't started. */
-function officerLines(game: Game, officer: number, idle: string): readonly Line[] {
+function officerLines(game: Game, officer: number, idle: string): readonly CampLine[] {
   const { n, value, heard, isCut } = officerIn(game.position, officer);
   if (isCut) return [{ entry: m.puzzle_is_cut(), look: 'alarm' }];
   if (n === 0) return [{ entry: idle, look: 'note' }];
@@ -137,12 +144,12 @@ function officerLines(game: Game, officer: number, idle: string): readonly Line[
 }
 
 /** A reply to a prepare, on the card of the officer who asked. */
-export function reportLine(plan: Plan, { general, accepted }: Report): Line {
+export function reportLine(plan: Plan, { general, accepted }: Report): CampLine {
   const entry = accepted === null ? m.face_no_report() : m.face_report({ pair: proposalLabel(plan, accepted) });
   return { badges: [acceptorOf(general)], entry, look: 'note' };
 }
 
-function stragglerOf(game: Game, officer: number, general: number): Action | undefined {
+function stragglerOf(game: Game, officer: number, general: number): BoardMove | undefined {
   const letter = officerIn(game.position, officer).stragglers.find((one) => one.general === general);
   if (letter === undefined) return undefined;
   const detail = ballotLabel(letter.n);
@@ -152,7 +159,7 @@ function stragglerOf(game: Game, officer: number, general: number): Action | und
   return offered(game, { kind: 'late', officer, general }, { title: m.puzzle_old(), detail, label })[0];
 }
 
-function stopOf(game: Game, officer: number, general: number): Stop {
+function stopOf(game: Game, officer: number, general: number): RoadSpot {
   const { n, value, held, acceptedBy } = officerIn(game.position, officer);
   const straggler = stragglerOf(game, officer, general);
   const stop = { from: proposerOf(officer), to: acceptorOf(general), row: officer - 1, straggler };

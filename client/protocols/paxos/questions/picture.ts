@@ -8,7 +8,7 @@ import type { Notebook } from '../../../../shared/protocols/paxos/notebook.ts';
 import type { Option, PosedQuestion, Position, Prompt } from '../../../../shared/protocols/paxos/questions/question.ts';
 import type { Line } from '../../../ui/board/Notebook.svelte';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Entry, OptionFace, Picture } from '../../../learning/questions/presenter.ts';
+import type { PictureEvent, OptionFace, QuestionPicture } from '../../../learning/questions/presenter.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, letterFaceOf, kindWords, pairSign, requestWords } from '../words/letters.ts';
 import { questionHeading } from './words.ts';
@@ -22,7 +22,7 @@ const ON_KNOWLEDGE: ReadonlySet<Form> = new Set(['is-chosen', 'is-open', 'has-ac
 /** Whether to show the definition of "chosen". These forms use the word without testing it, so that gives nothing away. */
 const definesChosen = (form: Form): boolean => form.startsWith('is-') || form.startsWith('duel-');
 
-export function pictureOf({ prompt, position }: PosedQuestion): Picture | null {
+export function pictureOf({ prompt, position }: PosedQuestion): QuestionPicture | null {
   if (prompt.form === 'two-generals') return null;
   const picture = pictureOfPosition(position, prompt.form);
   const wish = prompt.form === 'allowed-times' ? [m.question_wish(prompt)] : [];
@@ -31,7 +31,7 @@ export function pictureOf({ prompt, position }: PosedQuestion): Picture | null {
 }
 
 /** Shows as much of a position as a question of this form needs. */
-export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Position, form: Form): Picture {
+export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Position, form: Form): QuestionPicture {
   const whole = storyOf(seat, letters, form);
   const isLong = ON_KNOWLEDGE.has(form) && whole.length > MANY_CARDS;
   const telling = letters.filter(({ kind }) => kind !== 'prepare' && kind !== 'reject');
@@ -52,7 +52,7 @@ export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Po
   };
 }
 
-export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: PlayerSnapshot): Picture {
+export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: PlayerSnapshot): QuestionPicture {
   const answered = letter as Letter | undefined;
   const letters = [...(held.letters as readonly Letter[]), ...(answered ? [answered] : [])];
   const notebook = isAcceptor(seat) ? (held.notebook as Notebook) : null;
@@ -75,8 +75,8 @@ function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | n
 }
 
 /** The same letter sent to several seats is one entry. */
-function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly Entry[] {
-  const story: Entry[] = [];
+function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly PictureEvent[] {
+  const story: PictureEvent[] = [];
   for (const letter of letters) {
     const { title, detail } = letterFaceOf(letter);
     // When the question asks for a report, earlier promises must not show it.
@@ -90,7 +90,7 @@ function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly E
   return story;
 }
 
-function slipOf(letter: Letter | undefined): Picture['open'] {
+function slipOf(letter: Letter | undefined): QuestionPicture['open'] {
   if (letter === undefined || !isRequest(letter)) return null;
   return { from: letter.from, kind: kindWords(letter.kind), words: requestWords(letter) };
 }

@@ -20,19 +20,19 @@
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import AttackScreen from '../../../learning/puzzles/AttackScreen.svelte';
-  import { Attempt } from '../../../learning/puzzles/attempt.svelte.ts';
+  import { PuzzleAttack } from '../../../learning/puzzles/attempt.svelte.ts';
   import Note from '../../../learning/puzzles/Note.svelte';
   import PuzzleFrame from '../../../learning/puzzles/PuzzleFrame.svelte';
   import ReplayLink from '../../../learning/puzzles/ReplayLink.svelte';
   import Screen from '../../../learning/puzzles/Screen.svelte';
   import Battle from '../../../learning/workshop/Battle.svelte';
   import DesignEditor from '../../../learning/workshop/DesignEditor.svelte';
-  import { faultWords } from '../../../learning/workshop/kit.ts';
+  import { designFaultWords } from '../../../learning/workshop/kit.ts';
   import { kit } from './kit.ts';
 
   const linked = readSandboxQuery(queryParam);
   let sandbox = $state.raw(linked.sandbox);
-  let attempt = $state.raw(new Attempt(kit.board, challengeOf(linked.sandbox), linked.moves));
+  let attempt = $state.raw(new PuzzleAttack(kit.board, challengeOf(linked.sandbox), linked.moves));
   let stage = $state<'rules' | 'attack'>(linked.moves.length > 0 && linked.isWhole ? 'attack' : 'rules');
   let isSearching = $state(false);
   let isSharing = $state(false);
@@ -52,7 +52,7 @@
 
   function change(changes: Partial<Sandbox>): void {
     sandbox = { ...sandbox, ...changes };
-    attempt = new Attempt(kit.board, challengeOf(sandbox));
+    attempt = new PuzzleAttack(kit.board, challengeOf(sandbox));
   }
 
   function rewrite(line: string, choice: string): void {
@@ -64,7 +64,7 @@
     isSharing = true;
   }
 
-  function keep(shown: Attempt<Types>): void {
+  function keep(shown: PuzzleAttack<Types>): void {
     [attempt, stage, isSearching] = [shown, 'attack', false];
   }
 </script>
@@ -130,7 +130,7 @@
       won={{
         heading: m.puzzle_won({ count: attempt.moves.length }),
         words: attempt.isWon
-          ? faultWords(kit, sandbox.design, {
+          ? designFaultWords(kit, sandbox.design, {
               line: kit.lineAtFault(sandbox.design, attempt.challenge, attempt.moves),
               goal: 'split',
             })

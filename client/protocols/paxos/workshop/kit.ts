@@ -8,8 +8,8 @@ import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts'
 import { WORKSHOP_DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
 import { keepsLocks, readDesign, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { linesIn, nearestAnswer, type Task, type WorkshopKit } from '../../../learning/workshop/kit.ts';
-import { blankWork, type Work } from '../../../learning/workshop/stored-work.ts';
+import { editableLines, nearestAnswer, type Task, type WorkshopKit } from '../../../learning/workshop/kit.ts';
+import { blankSavedWork, type SavedWork } from '../../../learning/workshop/stored-work.ts';
 import board from '../puzzles/kit.ts';
 
 export const WORKSHOP_TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, Task>> = {
@@ -94,14 +94,14 @@ export const kit: WorkshopKit<Types, Design> = {
 const EARLIER_START = 'numbers=shared,ask=3,value=own,raise=no';
 
 /** Earlier releases stored `SEED BATTLES AIDED DESIGN`, even if the student had only looked at the starting design. */
-function readEarlierWork(stored: string, task: Task, isDone: boolean): Work | null {
+function readEarlierWork(stored: string, task: Task, isDone: boolean): SavedWork | null {
   const [, count = '', aided, text] = stored.split(' ');
   if (text === undefined) return null;
   const { design, faults } = readDesign(workshop, text);
   const battles = Math.max(0, Number.parseInt(count) || 0);
   const start = writeDesign(workshop, { ...TEXTBOOK, ...task.locked }) || EARLIER_START;
   if (faults.length > 0 || !keepsLocks(task, design) || (battles === 0 && text === start)) return null;
-  const draft = Object.fromEntries(Object.entries(design).filter(([line]) => linesIn(kit, task).includes(line)));
+  const draft = Object.fromEntries(Object.entries(design).filter(([line]) => editableLines(kit, task).includes(line)));
   const isWon = isDone && battles > 0 && nearestAnswer(kit, task, draft).differing.length === 0;
-  return { ...blankWork(), draft, battles, isAided: aided === 'aided', isWon };
+  return { ...blankSavedWork(), draft, battles, isAided: aided === 'aided', isWon };
 }

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import { Dawn } from '../../../learning/puzzles/dawn.svelte.ts';
+  import { DawnAnimation } from '../../../learning/puzzles/dawn.svelte.ts';
   import DawnNote from '../../../learning/puzzles/DawnNote.svelte';
-  import type { Play } from '../../../learning/puzzles/scene.ts';
+  import type { Controls } from '../../../learning/puzzles/scene.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Gate from './Gate.svelte';
@@ -19,13 +19,13 @@
    * Raft's board. Each server has a row, with its log on the hill and its letters in the valley. At dawn the letters
    * give their room to the map. `--board-size` sets the text size.
    */
-  let { view, onmove, hinted, picking, ending, stars }: Play & { view: BoardView } = $props();
+  let { view, onmove, hinted, picking, ending, stars }: Controls & { view: BoardView } = $props();
 
   /** The least width of a step, in ems. */
   const STEP = 2;
 
   const low = new MediaQuery('max-height: 500px');
-  const dawn = new Dawn(() => ending);
+  const dawn = new DawnAnimation(() => ending);
   const { servers, turn, hidesLogs = false, hidesCopies = false } = $derived(view);
   /** The last move is hidden during a question about the next one, because its tick would look like the answer. */
   const last = $derived(hinted !== undefined && onmove === undefined ? undefined : view.last);

@@ -1,5 +1,5 @@
 /** A position of Raft as plain data for `RaftBoard`, which knows no rules. Servers go by their index, and steps count from 1. */
-import type { Action } from '../../../learning/puzzles/scene.ts';
+import type { BoardMove } from '../../../learning/puzzles/scene.ts';
 
 export interface EntryView {
   readonly term: number;
@@ -25,7 +25,7 @@ export interface ServerView {
   readonly isFaulty?: boolean | undefined;
   readonly outage?: 'down' | 'cut-off' | undefined;
   /** At most two buttons, with a word on each. */
-  readonly powers?: readonly Action[] | undefined;
+  readonly powers?: readonly BoardMove[] | undefined;
 }
 
 export type LetterBody =

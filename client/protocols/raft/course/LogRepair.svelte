@@ -2,7 +2,7 @@
   import { NAMES, termAt } from '../../../../shared/protocols/raft/position.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Letter from '../board/Letter.svelte';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -18,7 +18,7 @@
   let appends = $state.raw<readonly string[]>([]);
   const { challenge, positions, position, replies, isRepaired } = $derived(logRepairAfter(follower, appends));
   const isOver = $derived(follower === B && isRepaired);
-  keepPlace('log-repair', {
+  keepPageState('log-repair', {
     read: () => ({ follower, appends }),
     restore: (place) => ({ follower, appends } = place),
     isAtEnd: () => isOver,

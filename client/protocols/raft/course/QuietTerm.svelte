@@ -2,7 +2,7 @@
   import { RAFT } from '../../../../shared/protocols/raft/design.ts';
   import { game } from '../../../../shared/protocols/raft/moves.ts';
   import { moveId, type Challenge } from '../../../../shared/protocols/raft/position.ts';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
@@ -60,7 +60,7 @@
       hidesLogs: position.orders.length === 0,
     };
   });
-  keepPlace('quiet-term', {
+  keepPageState('quiet-term', {
     read: () => ({ moves }),
     restore: (place) => ({ moves } = place),
     isAtEnd: () => step === 'end',

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { RAFT } from '../../../../shared/protocols/raft/design.ts';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
@@ -21,7 +21,7 @@
 
   let panel = $state(0);
   let isComparing = $state(false);
-  keepPlace('raft-paper', {
+  keepPageState('raft-paper', {
     read: () => ({ panel, isComparing }),
     restore: (place) => ({ panel, isComparing } = place),
     isAtEnd: () => isComparing,

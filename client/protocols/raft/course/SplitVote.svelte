@@ -1,7 +1,7 @@
 <script lang="ts">
   import { prefersReducedMotion, Tween } from 'svelte/motion';
   import { NAMES, type Each, type Id } from '../../../../shared/protocols/raft/position.ts';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -50,7 +50,7 @@
   let rule = $state<Rule | null>(null);
   let rolls = $state(0);
   const isOver = $derived(rule === 'dice' && !isSplitVote(waits));
-  keepPlace('split-vote', {
+  keepPageState('split-vote', {
     read: () => ({ act, moves, waits, wasted, hasRun, rule, rolls }),
     restore: (place) => ({ act, moves, waits, wasted, hasRun, rule, rolls } = place),
     isAtEnd: () => isOver,

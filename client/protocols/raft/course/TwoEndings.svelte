@@ -1,6 +1,6 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
-  import { keepPlace } from '../../../learning/course/keep-place.svelte.ts';
+  import { keepPageState } from '../../../learning/course/keep-place.svelte.ts';
   import NextInCourse from '../../../learning/lessons/NextInCourse.svelte';
   import { progress } from '../../../learning/progress/progress.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -43,7 +43,7 @@
   let moves = $state.raw<readonly string[]>([]);
   let idea = $state<IdleLeaderOption | null>(null);
   let isHinted = $state(false);
-  keepPlace('two-endings', {
+  keepPageState('two-endings', {
     read: () => ({ found, moves, idea }),
     restore: (place) => ({ found, moves, idea } = place),
     isAtEnd: () => idea === 'empty',

@@ -9,7 +9,7 @@ import {
 } from '../../../../shared/protocols/raft/position.ts';
 import { puzzles, type Types } from '../../../../shared/protocols/raft/puzzles.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { puzzleWordsIn, type Hint, type Kit } from '../../../learning/puzzles/kit.ts';
+import { puzzleWordsIn, type Hint, type PuzzleKit } from '../../../learning/puzzles/kit.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { placeName } from '../board/places.ts';
@@ -67,7 +67,7 @@ function limitsOf({ terms, orders, entries = 0 }: Challenge, positions: readonly
   return m.raft_board_orders_left({ terms, count: Math.max(0, orders - (positions.at(-1)?.orders.length ?? 0)) });
 }
 
-const kit: Kit<Types> = {
+const kit: PuzzleKit<Types> = {
   model: puzzles,
   searchScript,
   sceneOf: (challenge, positions) =>

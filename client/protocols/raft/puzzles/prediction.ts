@@ -12,7 +12,7 @@ import {
   type Position,
 } from '../../../../shared/protocols/raft/position.ts';
 import { puzzles } from '../../../../shared/protocols/raft/puzzles.ts';
-import type { Prediction } from '../../../learning/puzzles/kit.ts';
+import type { MovePrediction } from '../../../learning/puzzles/kit.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { listed, sentences } from '../../../ui/words/text.ts';
 import { faultyLine, hasSameEffectUnder } from './plan.ts';
@@ -30,13 +30,13 @@ const namesOf = (ids: readonly Id[]): string =>
   ids.length === 0 ? m.raft_predict_nobody() : listed(ids.map((id) => NAMES[id]));
 
 /** The student answers by tapping generals. */
-function tapped(ids: readonly Id[]): Pick<Prediction, 'options' | 'answer' | 'isTapped'> {
+function tapped(ids: readonly Id[]): Pick<MovePrediction, 'options' | 'answer' | 'isTapped'> {
   const groups = Array.from({ length: 2 ** GENERALS.length }, (_, bits) => GENERALS.filter((id) => bits & (1 << id)));
   return { isTapped: true, options: groups.map(namesOf), answer: namesOf(ids) };
 }
 
 /** The options are sorted by length, so that their order gives nothing away. */
-function amongLogs(answer: Log, others: readonly Log[]): Pick<Prediction, 'options' | 'answer'> {
+function amongLogs(answer: Log, others: readonly Log[]): Pick<MovePrediction, 'options' | 'answer'> {
   const wordsOf = (log: Log): string => placesIn(log) || m.raft_predict_nothing();
   const logs = [...others, answer].toSorted((a, b) => a.length - b.length);
   return { options: [...new Set(logs.map(wordsOf))], answer: wordsOf(answer) };
@@ -60,7 +60,7 @@ function refusersOf({ challenge, before }: PlayedTurn, letter: Delivery): readon
 /** Outlines the letter on its way to both others. */
 const toBoth = (letter: Delivery): string => [letter, toOtherAddressee(letter)].map(moveId).join(' ');
 
-function whoLeads(turn: PlayedTurn, { from, to }: Delivery): Prediction {
+function whoLeads(turn: PlayedTurn, { from, to }: Delivery): MovePrediction {
   const ids = GENERALS.filter((id) => turn.after.generals[id].role === 'leader');
   return {
     ...tapped(ids),
@@ -72,7 +72,7 @@ function whoLeads(turn: PlayedTurn, { from, to }: Delivery): Prediction {
   };
 }
 
-function whoRefuses(turn: PlayedTurn, letter: Delivery): Prediction {
+function whoRefuses(turn: PlayedTurn, letter: Delivery): MovePrediction {
   const ids = refusersOf(turn, letter);
   return {
     ...tapped(ids),
@@ -82,7 +82,7 @@ function whoRefuses(turn: PlayedTurn, letter: Delivery): Prediction {
   };
 }
 
-function whoCouldWin({ challenge: { plan }, before: { generals } }: PlayedTurn, letter: Delivery): Prediction {
+function whoCouldWin({ challenge: { plan }, before: { generals } }: PlayedTurn, letter: Delivery): MovePrediction {
   const { from } = letter;
   const backersOf = (id: Id): readonly Id[] =>
     GENERALS.filter((voter) => voter !== id && isEligible(plan.whom, voteRequestOf(generals[id]), generals[voter]));
@@ -100,7 +100,7 @@ function whoCouldWin({ challenge: { plan }, before: { generals } }: PlayedTurn, 
   };
 }
 
-function howManyVotes(turn: PlayedTurn, letter: Delivery): Prediction {
+function howManyVotes(turn: PlayedTurn, letter: Delivery): MovePrediction {
   const [who, count] = [NAMES[letter.from], GENERALS.length - refusersOf(turn, letter).length];
   return {
     move: toBoth(letter),
@@ -111,7 +111,7 @@ function howManyVotes(turn: PlayedTurn, letter: Delivery): Prediction {
   };
 }
 
-function whichLog(turn: PlayedTurn, letter: Delivery): Prediction {
+function whichLog(turn: PlayedTurn, letter: Delivery): MovePrediction {
   const { to, step } = letter;
   const [{ log }, sent] = [turn.before.generals[to], letterSourceLog(turn.before, letter).slice(0, step)];
   return {
@@ -121,7 +121,7 @@ function whichLog(turn: PlayedTurn, letter: Delivery): Prediction {
   };
 }
 
-function whatIsLost(turn: PlayedTurn, { to, step }: Delivery): Prediction {
+function whatIsLost(turn: PlayedTurn, { to, step }: Delivery): MovePrediction {
   const [{ log }, erased] = [turn.before.generals[to], entriesErasedBy(turn, to)];
   return {
     ...amongLogs(erased, [[], log.slice(step), log.slice(step - 1)]),
@@ -133,7 +133,7 @@ function whatIsLost(turn: PlayedTurn, { to, step }: Delivery): Prediction {
 const marches = ({ before, after }: PlayedTurn, id: Id): boolean =>
   after.generals[id].route.length > before.generals[id].route.length;
 
-function howFar(turn: PlayedTurn, id: Id): Prediction {
+function howFar(turn: PlayedTurn, id: Id): MovePrediction {
   const [waits, goes] = [m.raft_predict_waits(), m.raft_predict_goes()];
   return {
     question: afterMove(turn, m.raft_predict_order({ who: NAMES[id] })),
@@ -143,7 +143,7 @@ function howFar(turn: PlayedTurn, id: Id): Prediction {
   };
 }
 
-function whetherMarches(turn: PlayedTurn, id: Id): Prediction {
+function whetherMarches(turn: PlayedTurn, id: Id): MovePrediction {
   const [yes, no] = [m.raft_predict_yes(), m.raft_predict_no()];
   return {
     question: afterMove(turn, m.raft_predict_march({ who: NAMES[id] })),
@@ -153,7 +153,7 @@ function whetherMarches(turn: PlayedTurn, id: Id): Prediction {
   };
 }
 
-function whatIsForgotten(turn: PlayedTurn, id: Id): Prediction {
+function whatIsForgotten(turn: PlayedTurn, id: Id): MovePrediction {
   const [nothing, vote, entries] = [m.raft_predict_nothing(), m.raft_predict_its_vote(), m.raft_predict_its_entries()];
   const keepsVote = turn.before.generals[id].votedFor === turn.after.generals[id].votedFor;
   const answer = !keepsVote ? vote : entriesErasedBy(turn, id).length > 0 ? entries : nothing;
@@ -166,7 +166,7 @@ function whatIsForgotten(turn: PlayedTurn, id: Id): Prediction {
 }
 
 /** Null if the faulty line doesn't affect this kind of move. */
-function questionOn(turn: PlayedTurn): Prediction | null {
+function questionOn(turn: PlayedTurn): MovePrediction | null {
   const { challenge, move } = turn;
   const line = faultyLine(challenge);
   if ('at' in move) {
@@ -190,7 +190,7 @@ export function predictionOf(
   challenge: Challenge,
   positions: readonly Position[],
   isTurningPoint: boolean,
-): Prediction | null {
+): MovePrediction | null {
   const turn = lastTurn(challenge, positions);
   if (turn === null || challenge.puzzle === undefined) return null;
   if (!isTurningPoint && hasSameEffectUnder(turn, puzzles.repaired(challenge, challenge.puzzle).plan)) return null;

@@ -8,7 +8,7 @@ import {
   type Position,
 } from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Prediction } from '../../../learning/puzzles/kit.ts';
+import type { MovePrediction } from '../../../learning/puzzles/kit.ts';
 import { cast } from '../cast.ts';
 import { kindWords } from '../words.ts';
 import { turnWords } from './words.ts';
@@ -26,7 +26,7 @@ export function highlight(challenge: Challenge, positions: readonly Position[]):
 }
 
 /** Asks about a vote that reaches the officer, or about a time-out that makes the plan decide. */
-export function predictionOf(challenge: Challenge, positions: readonly Position[]): Prediction | null {
+export function predictionOf(challenge: Challenge, positions: readonly Position[]): MovePrediction | null {
   const [before, after] = positions.slice(-2);
   if (before === undefined || !after?.move) return null;
   const { kind, camp } = after.move;

@@ -1,13 +1,13 @@
 import { puzzles, type Types } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { puzzleWordsIn, type Kit } from '../../../learning/puzzles/kit.ts';
+import { puzzleWordsIn, type PuzzleKit } from '../../../learning/puzzles/kit.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import { highlight, predictionOf } from './film.ts';
 import { timeoutRemark, sceneOf } from './scene.ts';
 import { hints, lossWords, planOf, turnWords } from './words.ts';
 import searchScript from './search.worker.ts?worker&url';
 
-const kit: Kit<Types> = {
+const kit: PuzzleKit<Types> = {
   model: puzzles,
   searchScript,
   sceneOf,

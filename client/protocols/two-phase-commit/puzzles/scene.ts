@@ -10,27 +10,27 @@ import {
   type Position,
 } from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Action, Camp, Line, Scene, Stop } from '../../../learning/puzzles/scene.ts';
+import type { BoardMove, BoardCamp, CampLine, BoardScene, RoadSpot } from '../../../learning/puzzles/scene.ts';
 import { capitalised } from '../../../ui/words/text.ts';
 import { kindWords, stateWords } from '../words.ts';
 import { isAboutDoubt, moveWords } from './words.ts';
 
 /** A vote waits near its general, and the officer's letter near the officer. */
-const voteFrom = (camp: number): Stop => ({ from: seatOfCamp(camp), to: seatOfCamp(0), row: 0 });
-const letterTo = (camp: number): Stop => ({ from: seatOfCamp(0), to: seatOfCamp(camp), row: 1 });
+const voteFrom = (camp: number): RoadSpot => ({ from: seatOfCamp(camp), to: seatOfCamp(0), row: 0 });
+const letterTo = (camp: number): RoadSpot => ({ from: seatOfCamp(0), to: seatOfCamp(camp), row: 1 });
 
-export function sceneOf(challenge: Challenge, positions: readonly Position[]): Scene {
+export function sceneOf(challenge: Challenge, positions: readonly Position[]): BoardScene {
   const position = positions.at(-1) ?? GAME.opening(challenge);
 
   /** Empty if the move isn't legal. */
-  function offered(move: Move, title: string): readonly Action[] {
+  function offered(move: Move, title: string): readonly BoardMove[] {
     const id = GAME.moveId(move);
     return GAME.legalMove(challenge, position, id)
       ? [{ id, title, label: capitalised(moveWords(move, position)) }]
       : [];
   }
 
-  function stopsOf(camp: number): readonly Stop[] {
+  function stopsOf(camp: number): readonly RoadSpot[] {
     const { letter, vote } = campIn(position, camp);
     const [up] = offered({ kind: 'deliver', camp }, letter ? kindWords(letter.kind) : '');
     const [down] = offered({ kind: 'vote', camp }, vote ? kindWords(vote.kind) : '');
@@ -41,7 +41,7 @@ export function sceneOf(challenge: Challenge, positions: readonly Position[]): S
     ];
   }
 
-  const campOf = (camp: number): Camp => ({
+  const campOf = (camp: number): BoardCamp => ({
     lines: [{ entry: stateWords(campIn(position, camp).state) }, standingOf(challenge, position, camp)],
     room: 2,
     kept: 'notebook',
@@ -85,7 +85,7 @@ export function timeoutRemark(challenge: Challenge, position: Position): string 
   return isOffered && !isAboutDoubt(challenge) ? m.tpc_puzzle_new_time_out() : null;
 }
 
-function standingOf({ ready }: Challenge, position: Position, camp: number): Line {
+function standingOf({ ready }: Challenge, position: Position, camp: number): CampLine {
   if (campIn(position, camp).isDown) return { entry: m.tpc_puzzle_down(), look: 'alarm' };
   if (camp > 0) return ready[camp - 1] ? { label: m.tpc_puzzle_ready() } : { entry: m.tpc_puzzle_unready() };
   if (position.yes.length === 0) return { label: m.tpc_puzzle_no_votes() };

@@ -5,7 +5,7 @@ import type { LetterKind, Notebook, NotebookState } from '../../../../shared/pro
 import { outline } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import type { Option, PosedQuestion } from '../../../../shared/protocols/two-phase-commit/questions/question.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Entry, OptionFace, Picture } from '../../../learning/questions/presenter.ts';
+import type { PictureEvent, OptionFace, QuestionPicture } from '../../../learning/questions/presenter.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { cast } from '../cast.ts';
 import { kindHintWords, kindWords, meansWords, stateWords } from '../words.ts';
@@ -13,7 +13,7 @@ import { kindHintWords, kindWords, meansWords, stateWords } from '../words.ts';
 const faceOf = (kind: LetterKind) => ({ title: kindWords(kind), detail: kindHintWords(kind) });
 const notebookLines = (state: NotebookState) => [{ label: m.tpc_notebook_state(), entry: stateWords(state) }];
 
-export function pictureOf({ prompt, position }: PosedQuestion): Picture {
+export function pictureOf({ prompt, position }: PosedQuestion): QuestionPicture {
   const { armies, seat, history, notebook, down } = position;
   const raidAt = history.findLastIndex(({ type }) => type === 'raid');
   const last = history.at(-1);
@@ -27,7 +27,7 @@ export function pictureOf({ prompt, position }: PosedQuestion): Picture {
       ...(down.length > 0 ? [m.tpc_question_down({ who: listed(down.map(cast.label)) })] : []),
       ...(prompt.form === 'which-protocol' ? [m.tpc_question_paxos()] : []),
     ],
-    story: history.map((entry, index): Entry => {
+    story: history.map((entry, index): PictureEvent => {
       if (entry.type === 'raid') return { title: m.tpc_question_raid(), detail: m.tpc_question_raid_burns() };
       if (entry.type === 'sent') return { ...faceOf(entry.kind), to: entry.to };
       const { from, kind } = entry;
@@ -40,7 +40,7 @@ export function pictureOf({ prompt, position }: PosedQuestion): Picture {
   };
 }
 
-export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: PlayerSnapshot): Picture {
+export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: PlayerSnapshot): QuestionPicture {
   const move = command as PlayerCommand;
   const sent = move.type === 'send' ? move.kind : move.type === 'answer' ? move.reply?.kind : undefined;
   const letters = [...held.letters, ...(letter ? [letter] : [])];

@@ -6,7 +6,7 @@ import type { ProtocolEvent } from '../../../../shared/protocols/two-phase-commi
 import { accountOf, type Account } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import { isProtocolEvent } from '../../../../shared/protocols/two-phase-commit/record.ts';
 import { advance, newReferee, type Referee } from '../../../../shared/protocols/two-phase-commit/referee.ts';
-import { faultWords } from '../../../learning/puzzles/fault-words.ts';
+import { puzzleFaultWords } from '../../../learning/puzzles/fault-words.ts';
 import type { ReplayPart, SeatCard } from '../../../replay/viewer/replay-part.ts';
 import kit from '../puzzles/kit.ts';
 import { storyOf } from '../verdict/story.ts';
@@ -27,7 +27,7 @@ function standings(index: SessionIndex): (seat: Seat, seq: number) => SeatCard |
 
 export default {
   stops: replayStops,
-  puzzleFault: (id) => faultWords(kit, id),
+  puzzleFault: (id) => puzzleFaultWords(kit, id),
   phases: replayPhases,
   standings,
   account: accountOf,

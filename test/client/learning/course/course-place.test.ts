@@ -8,7 +8,7 @@ import { progress } from '../../../../client/learning/progress/progress.svelte.t
 import CoursePage from '../../../../client/pages/CoursePage.svelte';
 import LessonPage from '../../../../client/pages/LessonPage.svelte';
 import PuzzlePage from '../../../../client/pages/PuzzlePage.svelte';
-import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
 import SeatBar from '../../../../client/game/seat/SeatBar.svelte';
 import { CHAPTERS } from '../../../../shared/learning/course/course.ts';
 import { roomView } from '../../support/rooms.ts';
@@ -24,7 +24,7 @@ const place = () => document.querySelector('.course-place')?.textContent.replace
 async function open(Page, id: string) {
   vi.spyOn(navigation.route, 'params', 'get').mockReturnValue({ id });
   vi.spyOn(navigation, 'queryParam').mockReturnValue(null);
-  vi.spyOn(Search.prototype, 'start').mockReturnValue(() => undefined);
+  vi.spyOn(PuzzleSearch.prototype, 'start').mockReturnValue(() => undefined);
   render(Page);
   await vi.dynamicImportSettled();
   await screen.findAllByRole('heading', { level: 1 });

@@ -12,7 +12,7 @@ import {
   itemToRevisit,
   EXAM_COVERAGE,
 } from '../../../../client/protocols/paxos/course/exam.ts';
-import { attemptIn } from '../../../../client/learning/course/exam.ts';
+import { parseExamAttempt } from '../../../../client/learning/course/exam.ts';
 import { explanationWords, questionHeading } from '../../../../client/protocols/paxos/questions/words.ts';
 import { COURSE_ITEMS } from '../../../../shared/learning/course/course.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
@@ -130,7 +130,7 @@ describe('the page', () => {
     vi.useRealTimers();
   });
 
-  const stored = () => attemptIn(drawExam, recall('exam'));
+  const stored = () => parseExamAttempt(drawExam, recall('exam'));
   const text = (): string => document.body.textContent;
   const press = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
   const pick = (id?: string) => fireEvent.click(document.querySelector(`[data-option="${id}"]`) ?? document.body);
@@ -155,7 +155,7 @@ describe('the page', () => {
   test.each([null, 'null', '{', '{"seed":1,"answers":[]}', '{"seed":"1","answers":["no such option"]}'])(
     'ignores the stored attempt %s',
     (given) => {
-      expect(attemptIn(drawExam, given)).toBeNull();
+      expect(parseExamAttempt(drawExam, given)).toBeNull();
     },
   );
 

@@ -1,10 +1,10 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import { offsetOf, placeOf, valueAt, withAt, writeJson } from '../../../../client/learning/lessons/json-text.ts';
+import { offsetOf, rangeOfPath, valueAt, withAt, writeJson } from '../../../../client/learning/lessons/json-text.ts';
 
 const found = (text: string, path: string) => {
-  const { from, to } = placeOf(text, path);
+  const { from, to } = rangeOfPath(text, path);
   return text.slice(from, to);
 };
 

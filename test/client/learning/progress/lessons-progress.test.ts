@@ -1,15 +1,15 @@
 /** How far a learner has come, whatever the browser does to it. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
-  merged,
+  mergeProgress,
   NO_PROGRESS,
-  starsOf,
-  progressIn,
+  earnedStarsOf,
+  parseProgress,
   PROGRESS_FORMAT,
-  type Progress,
+  type StoredProgress,
 } from '../../../../client/learning/progress/stored-progress.ts';
-import { toPractise } from '../../../../client/learning/lessons/recommendation.ts';
-import { LearnerProgress, type Result } from '../../../../client/learning/progress/progress.svelte.ts';
+import { ruleToPractise } from '../../../../client/learning/lessons/recommendation.ts';
+import { LearnerProgress, type LessonGameResult } from '../../../../client/learning/progress/progress.svelte.ts';
 import { OFFERED_PROTOCOLS } from '../../support/render.ts';
 
 beforeEach(() => {
@@ -19,7 +19,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const result = (rest: Partial<Result> = {}): Result => ({
+const result = (rest: Partial<LessonGameResult> = {}): LessonGameResult => ({
   lesson: 'one-officer',
   session: 'g1',
   reached: 2,
@@ -67,7 +67,7 @@ describe('LearnerProgress', () => {
     new LearnerProgress().note(result());
     expect(new LearnerProgress().climbed('one-officer')).toMatchObject({ times: 2, done: 1767603600000 });
     const newer = { ...NO_PROGRESS, lessons: { 'one-officer': { times: 3, best: 2, goals: 2 } } };
-    expect(merged(newer, old).lessons['one-officer']).toMatchObject({ times: 3, done: 1767603600000 });
+    expect(mergeProgress(newer, old).lessons['one-officer']).toMatchObject({ times: 3, done: 1767603600000 });
   });
 
   test('a game counts once, after a reload as well', () => {
@@ -174,7 +174,7 @@ describe('progressIn', () => {
   test.each(['', 'null', '[]', '7', '"x"', '{}', '{"format":"three-armies.progress/2"}'])(
     '%s is not a progress file',
     (text) => {
-      expect(progressIn(text)).toBeNull();
+      expect(parseProgress(text)).toBeNull();
     },
   );
 
@@ -196,7 +196,7 @@ describe('progressIn', () => {
       sessions: ['g1', 5, 'x'.repeat(200)],
       name: 'Ada',
     });
-    expect(progressIn(text)).toEqual({
+    expect(parseProgress(text)).toEqual({
       format: PROGRESS_FORMAT,
       lessons: {
         'one-officer': { times: 2, best: 1, goals: 2 },
@@ -218,19 +218,19 @@ describe('progressIn', () => {
 });
 
 test('merging takes the better of each value, in either order', () => {
-  const one: Progress = {
+  const one: StoredProgress = {
     ...NO_PROGRESS,
     lessons: { a: { times: 3, best: 1, goals: 2, fewest: 5 } },
     mistakes: { G4: 2 },
   };
-  const other: Progress = {
+  const other: StoredProgress = {
     ...NO_PROGRESS,
     lessons: { a: { times: 1, best: 2, goals: 2 } },
     mistakes: { G4: 1, O1: 1 },
   };
   const both = { lessons: { a: { times: 3, best: 2, goals: 2, fewest: 5 } }, mistakes: { G4: 2, O1: 1 } };
-  expect(merged(one, other)).toMatchObject(both);
-  expect(merged(other, one)).toMatchObject(both);
+  expect(mergeProgress(one, other)).toMatchObject(both);
+  expect(mergeProgress(other, one)).toMatchObject(both);
 });
 
 describe('puzzles and course pages', () => {
@@ -247,7 +247,7 @@ describe('puzzles and course pages', () => {
   test('keep every star that was earned, here or in an imported file', () => {
     const [none, progress] = [{ solved: true, par: false, unaided: false }, new LearnerProgress()];
     const imported = (item: object) => progress.add(JSON.stringify({ ...NO_PROGRESS, items: { 'one-reply': item } }));
-    const shown = () => starsOf(new LearnerProgress().finished('one-reply') ?? {});
+    const shown = () => earnedStarsOf(new LearnerProgress().finished('one-reply') ?? {});
     expect(shown()).toBeNull();
     for (const stars of [undefined, null, 3, { par: 'yes' }]) imported({ fewest: 8, stars });
     expect(shown()).toEqual(none);
@@ -288,8 +288,8 @@ test('a finished `assemble` from an earlier release counts for the workshop', ()
 
 describe('what comes next', () => {
   test('the rule that was broken most is practised', () => {
-    expect(toPractise(OFFERED_PROTOCOLS, {})).toBeNull();
-    const practise = toPractise(OFFERED_PROTOCOLS, { L1: 1, O1: 3 });
+    expect(ruleToPractise(OFFERED_PROTOCOLS, {})).toBeNull();
+    const practise = ruleToPractise(OFFERED_PROTOCOLS, { L1: 1, O1: 3 });
     expect(practise?.rule).toBe('O1');
     expect(practise?.protocol.outline.id).toBe('paxos');
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { differencesOf } from '../../../../client/learning/puzzles/differences.ts';
+import { textDifferences } from '../../../../client/learning/puzzles/differences.ts';
 
 test.each([
   ['whole words', ['Use the first report', 'Use the fittest report'], ['first', 'fittest']],
@@ -8,7 +8,7 @@ test.each([
   ['nothing in unlike choices', ['a majority', 'every general'], []],
   ['nothing in a single choice', ['Raise the promise'], []],
 ])('the differences between options are marked: %s', (_, texts, marked) => {
-  const gaps = differencesOf(texts);
+  const gaps = textDifferences(texts);
   expect(gaps.map(({ words }) => words)).toEqual(marked);
   for (const [at, { before, words, after }] of gaps.entries()) expect(before + words + after).toBe(texts[at]);
 });

@@ -2,7 +2,7 @@
 import { cleanup, render } from '../../support/render.ts';
 import { afterEach, describe, expect, test } from 'vitest';
 import RepairChoice from '../../../../client/learning/puzzles/RepairChoice.svelte';
-import { gapOf } from '../../../../client/learning/workshop/kit.ts';
+import { gapOfLine } from '../../../../client/learning/workshop/kit.ts';
 import { m } from '../../../../client/platform/i18n/generated/messages.js';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import paxosKit from '../../../../client/protocols/paxos/puzzles/kit.ts';
@@ -45,7 +45,7 @@ const QUESTIONS = [
   ),
   ...Object.entries(workshop.choices).map(([line, choices]) => [
     `the line “${line}” of Paxos’s workshop`,
-    () => choices.map((choice) => gapOf(workshop, { ...workshop.textbook, [line]: choice }, line).words),
+    () => choices.map((choice) => gapOfLine(workshop, { ...workshop.textbook, [line]: choice }, line).words),
   ]),
   ...[
     ['blind_ask', 'blind_wait', 'blind_quit'],

@@ -4,10 +4,10 @@ import { tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import paxosKit from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
+import type { PuzzleKit } from '../../../../client/learning/puzzles/kit.ts';
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
 import PuzzleStages from '../../../../client/learning/puzzles/PuzzleStages.svelte';
-import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
 import PlanCard from '../../../../client/ui/parts/PlanCard.svelte';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import {
@@ -31,7 +31,7 @@ afterEach(() => {
 });
 
 const kitOf = (id: PuzzleId) =>
-  (protocolOfPuzzle(PROTOCOLS, id).outline.id === 'paxos' ? paxosKit : commitKit) as unknown as Kit;
+  (protocolOfPuzzle(PROTOCOLS, id).outline.id === 'paxos' ? paxosKit : commitKit) as unknown as PuzzleKit;
 const press = (name: string | RegExp) => tap(screen.getByRole('button', { name }));
 const text = () => document.body.textContent;
 const ATTACK = 's10.d11.d12.s20.d21.d22';
@@ -41,7 +41,7 @@ const analyses = new Map();
 
 function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
   // There is no worker here.
-  vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge) {
+  vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (this: PuzzleSearch, challenge) {
     const key = JSON.stringify([id, challenge]);
     if (!analyses.has(key)) analyses.set(key, runSearch(analyse(kitOf(id).model, challenge, [])));
     this.result = analyses.get(key);
@@ -49,7 +49,7 @@ function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
   });
   localStorage.setItem(`puzzle:${id}`, stored);
   const run = new PuzzleRun(kitOf(id), id, atSummary);
-  render(PuzzleStages, { run, search: new Search(run.kit) });
+  render(PuzzleStages, { run, search: new PuzzleSearch(run.kit) });
   return run;
 }
 
@@ -59,7 +59,7 @@ test.each([
 ])('the win %s is headed “%s”', (moves, name) => {
   const run = open('accept-everything', `attack ${moves}`);
   cleanup();
-  const search = new Search(run.kit);
+  const search = new PuzzleSearch(run.kit);
   search.start(run.puzzle);
   render(PuzzleStages, { run, search });
   expect(screen.getByRole('heading', { name })).toBeTruthy();

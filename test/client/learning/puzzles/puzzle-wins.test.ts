@@ -4,13 +4,13 @@ import { createRawSnippet, flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import AttackScreen from '../../../../client/learning/puzzles/AttackScreen.svelte';
-import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte.ts';
 import PuzzleBoard from '../../../../client/learning/puzzles/PuzzleBoard.svelte';
-import { endingOf } from '../../../../client/learning/puzzles/ending.ts';
+import { puzzleEndingOf } from '../../../../client/learning/puzzles/ending.ts';
 import FilmScreen from '../../../../client/learning/puzzles/FilmScreen.svelte';
-import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
+import type { PuzzleKit } from '../../../../client/learning/puzzles/kit.ts';
 import { readingTime } from '../../../../client/learning/puzzles/pace.ts';
-import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { judgeText } from '../../../../shared/engine/judge/judge.ts';
@@ -28,11 +28,12 @@ const FIRST = PUZZLES['accept-everything'];
 const WIN = 's10 d11 d12 s20 d22 d23';
 const nothing = createRawSnippet(() => ({ render: () => '<i></i>' }));
 
-const after = (challenge: object, ids: string, using: Kit = kit) => Attempt.after(using, challenge, ids.split(/[ .]/));
+const after = (challenge: object, ids: string, using: PuzzleKit = kit) =>
+  PuzzleAttack.after(using, challenge, ids.split(/[ .]/));
 const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
 const count = (selector: string) => document.querySelectorAll(selector).length;
 
-function play(attempt: Attempt, ids: string): void {
+function play(attempt: PuzzleAttack, ids: string): void {
   for (const move of kit.model.movesNamed(attempt.challenge, ids.split(' '), attempt.position)) attempt.play(move);
 }
 
@@ -42,14 +43,14 @@ function wait(ms: number): void {
   flushSync();
 }
 
-function attack(attempt: Attempt): void {
+function attack(attempt: PuzzleAttack): void {
   const won = { heading: 'Won', words: 'Why', stars: attempt.stars(6) };
   render(AttackScreen, { attempt, intro: 'Intro', won, onward: nothing });
 }
 
 // The search answers at once, without a worker.
 beforeEach(() => {
-  vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge, moves) {
+  vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (this: PuzzleSearch, challenge, moves) {
     this.result = finish(analyse(kit.model, challenge, kit.model.positionsOf(challenge, moves)));
     return () => this.stop();
   });
@@ -62,9 +63,9 @@ afterEach(() => {
 });
 
 describe('at dawn', () => {
-  const dawnOf = ({ kit: using, challenge, positions }: Attempt) =>
-    endingOf(OFFERED_PROTOCOLS, using, challenge, positions);
-  const ordersOf = (attempt: Attempt) =>
+  const dawnOf = ({ kit: using, challenge, positions }: PuzzleAttack) =>
+    puzzleEndingOf(OFFERED_PROTOCOLS, using, challenge, positions);
+  const ordersOf = (attempt: PuzzleAttack) =>
     dawnOf(attempt).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
 
   test.each([WIN, 's10 d11 d12 s20 d21 d22'])('after %s, each officer sends its own army, and dawn says so', (ids) => {
@@ -87,7 +88,7 @@ describe('at dawn', () => {
     if (!puzzle.isImpossible) games.push(finish(searchForWin(model, puzzle)).moves);
     if (using === kit && !puzzle.isImpossible) games.push(...seedsFrom(1, 20).map((seed) => randomWin(puzzle, seed)));
     for (const moves of games) {
-      const attempt = new Attempt(using, puzzle, moves);
+      const attempt = new PuzzleAttack(using, puzzle, moves);
       const { verdict } = judgeText(PROTOCOLS, writeRecord(model.recordOf(puzzle, attempt.positions, id)));
       const { won, orders, words, news } = dawnOf(attempt);
       if (using === commitKit) {
@@ -111,7 +112,7 @@ describe('at dawn', () => {
 
   test('the film of every Paxos repair is a valid record, and the right one ends in a victory', () => {
     for (const puzzle of Object.values(PUZZLES).filter(({ flaw }) => flaw !== null)) {
-      const { allMoves } = new Attempt(kit, puzzle, shortestWin(puzzle));
+      const { allMoves } = new PuzzleAttack(kit, puzzle, shortestWin(puzzle));
       for (const repair of puzzle.flaw.repairs) {
         const challenge = kit.model.repaired(puzzle, repair);
         const { positions } = kit.model.rematch(puzzle, allMoves, challenge);
@@ -121,7 +122,7 @@ describe('at dawn', () => {
           repair,
         ).toEqual(positions.at(-1).chosen.map(({ value }) => value));
         if (repair === puzzle.flaw.right)
-          expect(endingOf(OFFERED_PROTOCOLS, kit, challenge, positions), repair).toMatchObject({
+          expect(puzzleEndingOf(OFFERED_PROTOCOLS, kit, challenge, positions), repair).toMatchObject({
             won: true,
             words: `${verdict.chosen[0].value} was chosen`,
           });
@@ -193,7 +194,8 @@ describe('at dawn', () => {
 });
 
 test('a card distinguishes a forgotten acceptance from a replaced one', () => {
-  const linesOf = ({ challenge, positions }: Attempt) => kit.sceneOf(challenge, positions).campOf('A2').lines.slice(-2);
+  const linesOf = ({ challenge, positions }: PuzzleAttack) =>
+    kit.sceneOf(challenge, positions).campOf('A2').lines.slice(-2);
   expect(linesOf(after(PUZZLES['memory-only'], 's10 d11 d12 d11 d12 r02'))).toEqual([
     { label: 'nothing to report' },
     { label: 'forgot', entry: '#1 06:00', look: 'chosen struck' },
@@ -203,7 +205,8 @@ test('a card distinguishes a forgotten acceptance from a replaced one', () => {
 });
 
 describe('the cards', () => {
-  const show = ({ challenge, positions }: Attempt) => render(PuzzleBoard, { scene: kit.sceneOf(challenge, positions) });
+  const show = ({ challenge, positions }: PuzzleAttack) =>
+    render(PuzzleBoard, { scene: kit.sceneOf(challenge, positions) });
   const textsOf = (selector) => [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
 
   test.each([
@@ -299,7 +302,7 @@ describe('a lost position', () => {
 });
 
 describe('a film', () => {
-  const film = (attempt: Attempt, more = {}) =>
+  const film = (attempt: PuzzleAttack, more = {}) =>
     render(FilmScreen, {
       kit,
       heading: 'Film',
@@ -314,7 +317,7 @@ describe('a film', () => {
 
   test('of 14 moves takes about 12 seconds, and every caption can be read', () => {
     vi.useFakeTimers();
-    film(new Attempt(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])));
+    film(new PuzzleAttack(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])));
     const shown = new Map<string, number>();
     for (wait(0); caption() !== ''; wait(50)) shown.set(caption(), (shown.get(caption()) ?? 0) + 50);
     expect(shown.size).toBeGreaterThan(3);
@@ -325,7 +328,7 @@ describe('a film', () => {
 
   test('that is narrated leaves its introduction by the third move, and every caption can be read', () => {
     vi.useFakeTimers();
-    film(new Attempt(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])), { isNarrated: true });
+    film(new PuzzleAttack(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])), { isNarrated: true });
     const shown = new Map<string, number>();
     for (wait(0); caption() !== ''; wait(50)) shown.set(caption(), (shown.get(caption()) ?? 0) + 50);
     expect([...shown.keys()][1]).toMatch(/^General \d promises #1 /);

@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readMarkdown } from '../../../../client/ui/parts/markdown/markdown-nodes.ts';
-import { asTable, isPicture } from '../../../../client/learning/questions/pasted.ts';
+import { pastedTableOf, isPastedPicture } from '../../../../client/learning/questions/pasted.ts';
 
 const TABLE = '<style>td { color: black }</style><table><tr><td>n</td></tr></table>';
-const tableOf = (text: string, html = TABLE) => asTable({ text, html, fileNames: [] });
+const tableOf = (text: string, html = TABLE) => pastedTableOf({ text, html, fileNames: [] });
 
 test.each([
   ['cells', 'text', 'n\tq\r\n3\t2\r\n', TABLE],
@@ -18,7 +18,7 @@ test.each([
   ['a picture with its address', 'a picture', 'https://example.org/a?size=2', ''],
   ['a file', 'a picture', 'C:\\My slides\\image.png', ''],
 ])('copying %s pastes %s', (_, expected, text, html) => {
-  expect(isPicture({ text, html, fileNames: ['image.png'] }) ? 'a picture' : 'text').toBe(expected);
+  expect(isPastedPicture({ text, html, fileNames: ['image.png'] }) ? 'a picture' : 'text').toBe(expected);
 });
 
 test.each([

@@ -8,10 +8,10 @@ import { turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
 import { planLines } from '../../../../client/protocols/paxos/words/plan.ts';
 import { kit, WORKSHOP_TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/paxos/workshop/PaxosWorkshop.svelte';
-import { Bench } from '../../../../client/learning/workshop/bench.svelte.ts';
-import { faultWords } from '../../../../client/learning/workshop/kit.ts';
-import { blankWork } from '../../../../client/learning/workshop/stored-work.ts';
-import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { WorkshopSession } from '../../../../client/learning/workshop/bench.svelte.ts';
+import { designFaultWords } from '../../../../client/learning/workshop/kit.ts';
+import { blankSavedWork } from '../../../../client/learning/workshop/stored-work.ts';
+import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
 import SearchStatus from '../../../../client/learning/puzzles/SearchStatus.svelte';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
 import {
@@ -52,7 +52,7 @@ function battle(design, down) {
 }
 
 const IDS = Object.keys(WORKSHOP_TASKS);
-const benchFor = (id, isDone = false) => new Bench(kit, id, WORKSHOP_TASKS[id], isDone);
+const benchFor = (id, isDone = false) => new WorkshopSession(kit, id, WORKSHOP_TASKS[id], isDone);
 
 function fill(bench, changes = {}) {
   for (const line of bench.blanks) bench.write(line, { ...TEXTBOOK, ...changes }[line]);
@@ -107,7 +107,7 @@ test('every choice reads differently, and every defeat by one changed line has a
     expect(new Set(texts.filter(Boolean)).size).toBe(choices.length);
     for (const design of designs.slice(1).filter(({ accept }) => accept !== 'exactly')) {
       const fault = battle(design, 1);
-      expect([fault.line, faultWords(kit, design, fault)]).toEqual([line, expect.stringMatching(/\.$/)]);
+      expect([fault.line, designFaultWords(kit, design, fault)]).toEqual([line, expect.stringMatching(/\.$/)]);
     }
   }
 });
@@ -155,9 +155,9 @@ describe('coming back', () => {
     ['never-raise', 'x'],
     ['never-raise', '1 1 - raise=maybe'],
     ['never-raise', '1 1 - ask=3'],
-    ['never-raise', JSON.stringify({ ...blankWork(), draft: { raise: 'yes' } })],
-    ['workshop', JSON.stringify({ ...blankWork(), draft: { ask: '0' } })],
-    ['workshop', JSON.stringify({ ...blankWork(), draft: { ask: '2' }, isWon: true })],
+    ['never-raise', JSON.stringify({ ...blankSavedWork(), draft: { raise: 'yes' } })],
+    ['workshop', JSON.stringify({ ...blankSavedWork(), draft: { ask: '0' } })],
+    ['workshop', JSON.stringify({ ...blankSavedWork(), draft: { ask: '2' }, isWon: true })],
   ])('%s starts blank if it was only looked at, damaged or erased from the course: %s', (id, stored) => {
     localStorage.setItem(`workshop:${id}`, stored);
     expect(benchFor(id).work).toMatchObject({ battles: 0, isWon: false });
@@ -197,7 +197,7 @@ describe('the page', () => {
   test('the right choice has no fixed place', async () => {
     const places = new Set();
     for (let seed = 0; seed < 12; seed += 1) {
-      localStorage.setItem('workshop:workshop', JSON.stringify({ ...blankWork(), seed: `${seed}` }));
+      localStorage.setItem('workshop:workshop', JSON.stringify({ ...blankSavedWork(), seed: `${seed}` }));
       render(Workshop, { id: 'workshop' });
       await tap(document.querySelector('.editor button'));
       places.add(
@@ -224,7 +224,7 @@ describe('the page', () => {
     [{ value: 'first' }, 'Officer 3 adopts 06:00.'],
   ])('the attack on %o stops at its decisive move, with its letters still on the board', async (changes, move) => {
     // There is no worker here.
-    vi.spyOn(Search.prototype, 'start').mockImplementation(function (challenge) {
+    vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (challenge) {
       this.result = { found: solve(challenge) };
       return () => undefined;
     });

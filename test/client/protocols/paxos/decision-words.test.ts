@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { lessons } from '../../../../shared/protocols/paxos/lessons/lessons.ts';
-import { isChosenWell, noteChoice } from '../../../../client/learning/lessons/choices.ts';
+import { wasRightFirstTry, noteChoice } from '../../../../client/learning/lessons/choices.ts';
 import { whyRightWords } from '../../../../client/protocols/paxos/lessons/decision-words.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import { paxos, prepare, proposedTo } from '../../support/seated-game.ts';
@@ -35,7 +35,7 @@ test('a general reads why a letter was refused, or a number promised', () => {
 test('only the first choice at a decision is praised', () => {
   const { view } = paxos('P1').play;
   const decisions = [{ by: 'P1', act: 'prepare', n: 2 }] as const;
-  const well = (n: number): boolean => isChosenWell(lessons, decisions, 'g', view, prepare(n));
+  const well = (n: number): boolean => wasRightFirstTry(lessons, decisions, 'g', view, prepare(n));
   expect([well(1), well(4)]).toEqual([false, false]);
   noteChoice(lessons, decisions, 'g', view, prepare(4));
   expect([well(1), well(4)]).toEqual([false, true]);

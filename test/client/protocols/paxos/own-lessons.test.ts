@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { KeyValueStorage } from '../../../../client/platform/browser/storage.ts';
 import { writeJson } from '../../../../client/learning/lessons/json-text.ts';
-import { idIn, OwnLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
+import { lessonIdIn, OwnLessons } from '../../../../client/learning/lessons/own-lessons.svelte.ts';
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import { LessonImporter } from '../../../../client/protocols/paxos/lessons/edit/lesson-intake.svelte.ts';
 import { nameOf, newLessonText } from '../../../../client/protocols/paxos/lessons/edit/new-lesson.ts';
@@ -93,8 +93,8 @@ describe('new lessons', () => {
       const own = shelf();
       const text = newLessonText(own, lesson);
       own.add(text);
-      expect(idIn(text)).toBe(`${lesson.id}-2`);
-      expect(idIn(newLessonText(own, lesson))).toBe(`${lesson.id}-3`);
+      expect(lessonIdIn(text)).toBe(`${lesson.id}-2`);
+      expect(lessonIdIn(newLessonText(own, lesson))).toBe(`${lesson.id}-3`);
       expect(parseLesson(text)).toEqual({ ok: true, lesson: { ...lesson, id: `${lesson.id}-2` } });
     },
   );
@@ -138,7 +138,7 @@ describe('importing lessons', () => {
     expect(own.all).toHaveLength(1);
     const [, , third, fourth] = intake.brought;
     if (third) intake.keepBoth(third);
-    expect(own.all.map(({ text }) => idIn(text))).toEqual(['our-own-2', 'our-own']);
+    expect(own.all.map(({ text }) => lessonIdIn(text))).toEqual(['our-own-2', 'our-own']);
     if (fourth) intake.replace(fourth);
     expect(own.withId('our-own')?.text).toBe(other);
     expect(intake.brought.map(({ fate }) => fate.state)).toEqual(['kept', 'kept', 'kept', 'kept']);

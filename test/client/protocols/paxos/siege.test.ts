@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
 import { tabStorage } from '../../../../client/platform/browser/storage.ts';
 import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
@@ -10,7 +10,7 @@ import { FIRST_TRACK, trackProgressOf } from '../../../../shared/learning/course
 import { seedsFrom } from '../../../support/seeds.ts';
 
 // There is no worker here.
-beforeEach(() => void vi.spyOn(Search.prototype, 'start').mockReturnValue(() => undefined));
+beforeEach(() => void vi.spyOn(PuzzleSearch.prototype, 'start').mockReturnValue(() => undefined));
 afterEach(() => {
   cleanup();
   progress.clear();

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, screen } from '@testing-library/svelte';
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
-import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte.ts';
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
 import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
@@ -23,7 +23,7 @@ const linesOf = (challenge) => kit.planOf(challenge).flatMap(({ lines }) => line
 /** Presses each move's control, after unfolding the letters if it has to. */
 async function playOnBoard(challenge, ids) {
   cleanup();
-  const attempt = new Attempt(kit, challenge);
+  const attempt = new PuzzleAttack(kit, challenge);
   const scene = () => kit.sceneOf(challenge, attempt.positions);
   const onmove = (id) => attempt.play(model.legalMove(challenge, attempt.position, id));
   const { rerender } = render(SceneBoard, { scene: scene(), onmove });
@@ -72,7 +72,7 @@ test.each(outline.puzzles)('%s is won on the board, and each repair has its own 
 });
 
 test.each(outline.puzzles.slice(0, 8))('the shortest win of %s needs no letter from a pile', (id) => {
-  const attempt = new Attempt(kit, model.puzzle(id));
+  const attempt = new PuzzleAttack(kit, model.puzzle(id));
   for (const move of runSearch(searchForWin(model, attempt.challenge)).moves) {
     cleanup();
     render(SceneBoard, { scene: kit.sceneOf(attempt.challenge, attempt.positions), onmove: () => {} });
@@ -100,7 +100,7 @@ test.each([
   ['tA vAB1 oA rA tA vAB2', 'Its old entries keep their terms'],
   ['tA vAB1 oA tB vBC2 oB aBA2-1', 'A drops Mill, which was never committed'],
 ])('the last move of %s is told with its reason', (ids, words) => {
-  const { challenge, positions } = Attempt.after(kit, attackChallenge(RAFT), ids.split(' '));
+  const { challenge, positions } = PuzzleAttack.after(kit, attackChallenge(RAFT), ids.split(' '));
   expect(kit.turnWords(challenge, positions)).toContain(words);
 });
 
@@ -138,18 +138,20 @@ test.each([
   [{ count: 'any-term' }, 'tA tA vAB2 vAC1', /C votes for A\.$/],
 ])('a plan with %o gives its own reason for the last move of %s', (changes, ids, words) => {
   const challenge = { plan: { ...RAFT, ...changes }, start: [], terms: 4, raids: true, keepsRequests: true };
-  const { positions } = Attempt.after(kit, challenge, ids.split(' '));
+  const { positions } = PuzzleAttack.after(kit, challenge, ids.split(' '));
   expect(kit.turnWords(challenge, positions)).toMatch(words);
 });
 
 test('Figure 8 shows an old entry’s term, the loss of a committed entry, and why a new entry ends the attack', async () => {
   const puzzle = model.puzzle('figure-8');
-  const after = (ids) => Attempt.after(kit, puzzle, `vAB3 aAB3-1 ${ids}`.split(' ')).positions;
+  const after = (ids) => PuzzleAttack.after(kit, puzzle, `vAB3 aAB3-1 ${ids}`.split(' ')).positions;
   await playOnBoard(puzzle, ['vAB3']);
   expect(control('aAB3-1').textContent).toMatch(/A, term 3\s+term 1\s+Mill\s+step 1/);
   expect(kit.turnWords(puzzle, after('tC vCB4 aCB4-1'))).toContain('B’s log loses Mill.');
   expect(kit.lossWords(puzzle, after('oA aAB3-2'))).toContain('A majority hold Pass');
-  expect(kit.lossWords(puzzle, Attempt.after(kit, puzzle, ['aCB2-1']).positions)).toContain('neither will vote for it');
+  expect(kit.lossWords(puzzle, PuzzleAttack.after(kit, puzzle, ['aCB2-1']).positions)).toContain(
+    'neither will vote for it',
+  );
 });
 
 test('a vote request shows where the candidate’s log ends, once voters look at it', async () => {
@@ -172,7 +174,7 @@ test('an append labels the term of its entry, and of the one before', async () =
 test('a stale leader stays only because the refusal is captured, which the board and the words both say', async () => {
   const ids = 'tA vAB1 oA tB aAB1-1'.split(' ');
   const told = (more) =>
-    kit.turnWords(attackChallenge(RAFT), Attempt.after(kit, attackChallenge(RAFT), [...ids, ...more]).positions);
+    kit.turnWords(attackChallenge(RAFT), PuzzleAttack.after(kit, attackChallenge(RAFT), [...ids, ...more]).positions);
   await playOnBoard(attackChallenge(RAFT), ids);
   expect(screen.getByLabelText('Letters to A').textContent).toMatch(/B, term 2\s+refused\s+captured/);
   expect(told([])).toContain('would make A step down, but it is captured');
@@ -181,7 +183,7 @@ test('a stale leader stays only because the refusal is captured, which the board
 
 test('a move whose letters all go straight into a pile says so', () => {
   const puzzle = model.puzzle('march-at-once');
-  const remark = (ids) => kit.remark(puzzle, Attempt.after(kit, puzzle, ids.split(' ')).position, false);
+  const remark = (ids) => kit.remark(puzzle, PuzzleAttack.after(kit, puzzle, ids.split(' ')).position, false);
   expect(remark('oA tC')).toMatch(/^C’s new letter is idle/);
   expect(['oA', 'oA tB', 'oA tC tC', 'tB vBC2 oB'].map(remark)).toEqual([null, null, null, null]);
 });

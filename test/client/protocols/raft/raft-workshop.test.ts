@@ -1,13 +1,13 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, expect, test, vi } from 'vitest';
 import { progress } from '../../../../client/learning/progress/progress.svelte.ts';
-import { Search } from '../../../../client/learning/puzzles/search.svelte.ts';
+import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
 import { playMoves } from '../../../../client/protocols/raft/course/played.ts';
 import { raftWorkshopKit, raftWorkshopTask } from '../../../../client/protocols/raft/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/raft/workshop/RaftWorkshop.svelte';
-import { Bench } from '../../../../client/learning/workshop/bench.svelte.ts';
-import { faultWords } from '../../../../client/learning/workshop/kit.ts';
-import { blankWork } from '../../../../client/learning/workshop/stored-work.ts';
+import { WorkshopSession } from '../../../../client/learning/workshop/bench.svelte.ts';
+import { designFaultWords } from '../../../../client/learning/workshop/kit.ts';
+import { blankSavedWork } from '../../../../client/learning/workshop/stored-work.ts';
 import { trackWith } from '../../../../shared/learning/course/course.ts';
 import { runSearch, searchForWin } from '../../../../shared/learning/puzzles/search.ts';
 import { designPasses, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
@@ -38,7 +38,7 @@ test('any design but an answer loses, for a stated reason, and the server refuse
     if (ANSWERS.includes(text)) continue;
     const win = raftWorkshopKit.storedAttack(attack);
     const line = raftWorkshopKit.lineAtFault(design, win ? attack : outage, win ?? []);
-    expect(faultWords(raftWorkshopKit, design, { line, goal: win ? 'split' : 'outage' }), text).toMatch(/\.$/);
+    expect(designFaultWords(raftWorkshopKit, design, { line, goal: win ? 'split' : 'outage' }), text).toMatch(/\.$/);
     expect(designPasses(raftWorkshopKit, 'raft-workshop', text), text).toBe(false);
   }
 });
@@ -52,7 +52,7 @@ test.each(raftWorkshopTask.answers)(
   async (changes) => {
     const draft = { ...designOf(([first]) => first), ...changes };
     progress.finish('raft-workshop');
-    localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft, isWon: true }));
+    localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankSavedWork(), draft, isWon: true }));
     render(Workshop, { id: 'raft-workshop' });
     const { length } = Object.keys(changes);
     screen.getByText(length === 0 ? 'You have built Raft' : /a Raft of your own/);
@@ -67,16 +67,18 @@ test('each blank is a rule that the core path teaches, and the other lines are g
   const puzzles = trackWith('raft').items.filter(({ core, kind }) => core && kind === 'puzzle');
   // The first election, in `quiet-term`, teaches how many votes a leader needs.
   const taught = new Set(['need', ...puzzles.map(({ id }) => raftWorkshopKit.model.puzzle(id).flaw.line)]);
-  expect(new Set(new Bench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).blanks)).toEqual(taught);
+  expect(new Set(new WorkshopSession(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).blanks)).toEqual(
+    taught,
+  );
   render(Workshop, { id: 'raft-workshop' });
   await tap(screen.getByRole('button', { name: /^Save to disk your term, vote and log.*Given/ }));
   await tap(screen.getByRole('button', { name: /^only your term and log/ }));
   expect(screen.getAllByText('Given')).toHaveLength(1);
-  expect(new Bench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).design.store).toBe('lose-vote');
+  expect(new WorkshopSession(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).design.store).toBe('lose-vote');
 });
 
 test('a hint after a defeat repairs a faulty line, and not a given one', () => {
-  const bench = new Bench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false);
+  const bench = new WorkshopSession(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false);
   for (const line of bench.blanks) bench.write(line, { ...RAFT, write: 'cut' }[line]);
   bench.face();
   bench.lose({ line: 'write', goal: 'split' });
@@ -103,11 +105,11 @@ test.each([
 ])(
   'a capped search with need=%s is undecided, and offers the next test only if that defeats the design',
   async (need, leadsOn) => {
-    vi.spyOn(Search.prototype, 'start').mockImplementation(function (challenge) {
+    vi.spyOn(PuzzleSearch.prototype, 'start').mockImplementation(function (challenge) {
       this.result = { found: runSearch(searchForWin(raftWorkshopKit.model, challenge, undefined, 50)), undo: null };
     });
     const draft = { ...designOf(([first]) => first), need };
-    localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankWork(), draft }));
+    localStorage.setItem('workshop:raft-workshop', JSON.stringify({ ...blankSavedWork(), draft }));
     render(Workshop, { id: 'raft-workshop' });
     await tap(screen.getByRole('button', { name: 'Face the red army' }));
     screen.getByText(/^Undecided/);

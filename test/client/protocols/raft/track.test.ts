@@ -2,12 +2,12 @@
 import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { createRawSnippet } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte.ts';
 import { PuzzleRun } from '../../../../client/learning/puzzles/puzzle-run.svelte.ts';
 import RepairChoice from '../../../../client/learning/puzzles/RepairChoice.svelte';
 import RepairPrediction from '../../../../client/learning/puzzles/RepairPrediction.svelte';
 import SceneBoard from '../../../../client/learning/puzzles/SceneBoard.svelte';
-import { gapOf } from '../../../../client/learning/workshop/kit.ts';
+import { gapOfLine } from '../../../../client/learning/workshop/kit.ts';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import kit from '../../../../client/protocols/raft/puzzles/kit.ts';
 import { raftWorkshopKit, raftWorkshopTask } from '../../../../client/protocols/raft/workshop/kit.ts';
@@ -24,7 +24,7 @@ afterEach(cleanup);
 
 const { model } = kit;
 const CORE = trackWith('raft').items.filter(({ core }) => core);
-const after = (id, moves) => Attempt.after(kit, model.puzzle(id), moves.split(' '));
+const after = (id, moves) => PuzzleAttack.after(kit, model.puzzle(id), moves.split(' '));
 const tap = (name) => fireEvent.click(screen.getByRole('button', { name }));
 
 test('at most three puzzles come without a played page or picture between them', () => {
@@ -152,7 +152,7 @@ describe.each(['en', 'zh'])('in %s, the right option', (locale) => {
 
   test('of a workshop’s blank is never the longest by a clear margin', () => {
     for (const [line, choices] of Object.entries(CHOICES).filter(([one]) => !raftWorkshopTask.given.includes(one))) {
-      const texts = choices.map((choice) => gapOf(raftWorkshopKit, { ...RAFT, [line]: choice }, line).words);
+      const texts = choices.map((choice) => gapOfLine(raftWorkshopKit, { ...RAFT, [line]: choice }, line).words);
       expect(leadOf(texts), line).toBeLessThan(1.1);
     }
   });
@@ -185,7 +185,7 @@ test('a prediction doesn’t show how the previous letter was answered', () => {
 
 test('a general’s march on a rival’s entry of the same term is explained, and fits the workshop’s rule', () => {
   const challenge = { plan: { ...RAFT, votes: 'many' }, start: [], terms: 1 };
-  const { positions } = Attempt.after(kit, challenge, 'tA tB vAC1 vBC1 oA oB aBC1-1 aAC1-1 mAC1-1'.split(' '));
+  const { positions } = PuzzleAttack.after(kit, challenge, 'tA tB vAC1 vBC1 oA oB aBC1-1 aAC1-1 mAC1-1'.split(' '));
   expect(kit.highlight(challenge, positions)).toMatch(/C’s step 1 differs from A’s, but has the same term.*to Ford/);
   const lines = raftWorkshopKit.board.planOf(challenge).flatMap((section) => section.lines);
   expect(lines.find(({ id }) => id === 'follow').text).toContain('term matches');

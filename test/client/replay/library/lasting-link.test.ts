@@ -5,8 +5,8 @@ import { Marked } from 'marked';
 import { inflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { playBattle } from '../../../../bench/support/battle-table.ts';
-import { openGame, openSelected } from '../../../../client/pages/board/open-link.ts';
-import { hasTable } from '../../../../client/protocol.ts';
+import { openLinkedGame, openLinkedSelection } from '../../../../client/pages/board/open-link.ts';
+import { isPlayableProtocol } from '../../../../client/protocol.ts';
 import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import { packFragment, unpackFragment } from '../../../../client/replay/library/packing.ts';
 import { anonymise } from '../../../../client/replay/library/share/anonymise.ts';
@@ -27,7 +27,7 @@ import { seedsFrom } from '../../../support/seeds.ts';
 import { sloppyGame } from '../../../support/sloppy-game.ts';
 import { exampleSession } from '../../support/replays.ts';
 
-const PROTOCOLS = OFFERED_PROTOCOLS.filter(hasTable);
+const PROTOCOLS = OFFERED_PROTOCOLS.filter(isPlayableProtocol);
 const addressOf = (link) => new URL(`http://localhost/board${link}`);
 const unpacked = (link) => JSON.stringify(link.split('#')[1].split('~').map(unpackFragment));
 const lettersIn = ({ events }) => events.flatMap((event) => event.letter?.id ?? event.reply?.id ?? []);
@@ -65,7 +65,7 @@ async function expectRestored(given, seed) {
   for (const line of [null, { from, events: record.events.slice(from) }]) {
     const link = lastingLinkTo(protocol, { played: record, line, ...place });
     const shown = await open(line ? recordOfLine(record, line) : record);
-    const { session } = await openSelected(PROTOCOLS, addressOf(link));
+    const { session } = await openLinkedSelection(PROTOCOLS, addressOf(link));
     expect(replayPlaceIn(addressOf(link).search, session)).toEqual(place);
     expect(verdictOf(session)).toEqual(verdictOf(shown));
     expect(tellingOf(session)).toEqual(tellingOf(shown));
@@ -127,7 +127,9 @@ test('no text of an imported record is published, wherever it is', async () => {
   ];
   const link = lastingLinkTo(protocol, { played: marked, line: { ...extra, from: 0, events } });
   expect(unpacked(link)).not.toMatch(/Clementine|20260042/);
-  expect(verdictOf((await openGame(PROTOCOLS, addressOf(link))).session).outcome).toBe(protocol.judge(played).outcome);
+  expect(verdictOf((await openLinkedGame(PROTOCOLS, addressOf(link))).session).outcome).toBe(
+    protocol.judge(played).outcome,
+  );
 });
 
 test('a linked side line keeps which events were made by hand, and which moves it corrects', () => {
@@ -146,7 +148,7 @@ test('a linked side line keeps which events were made by hand, and which moves i
 });
 
 test('a published link stays readable', async () => {
-  const { session } = await openGame(
+  const { session } = await openLinkedGame(
     PROTOCOLS,
     addressOf(
       '#1dJFx8iWOuw7CMAxF_8VzCq0QQurGzoBYEUNoXYjaPOoYqVDl37HV7ejaPr73FSx5hxnagwHbdZj49pkQWmBc-BnjCEYwsCQZkyXLKMkQyVvN-E2I1ebYEXaR-n0jC66X4eTCWA1zPy-nxr6O4QfFyEO5a-q6Fu836aesegMTMiNBu27HF9UMFL3wVZmj0FlpdEE3EmkhrRPEWMrjDw',
@@ -210,7 +212,7 @@ describe('a link that passes through text', () => {
   const ADDED = ['&theme=dark', '&amp;theme=dark', '?utm_source=chat', '#top', ':~:text=move'];
 
   test.each([...ENDS, ...ADDED])('opens with %s after its game', async (end) => {
-    expect((await openGame(PROTOCOLS, addressOf(links[0] + end))).ok).toBe(true);
+    expect((await openLinkedGame(PROTOCOLS, addressOf(links[0] + end))).ok).toBe(true);
   });
 
   test.each([
@@ -227,7 +229,7 @@ describe('a link that passes through text', () => {
     const { pathname, search, hash } = addressOf(altered);
     // A page that is open already sees a new fragment before any repair.
     for (const address of [addressOf(altered), new URL(repairAddress(pathname + search + hash), 'http://localhost')])
-      expect((await openSelected(PROTOCOLS, address)).game?.side.line.from).toBe(1);
+      expect((await openLinkedSelection(PROTOCOLS, address)).game?.side.line.from).toBe(1);
   });
 });
 
@@ -240,7 +242,7 @@ test('each shared board has an id of its own, under which a reader’s lines are
 });
 
 describe('a link is refused', () => {
-  const reasonOf = async (link) => (await openSelected(PROTOCOLS, addressOf(link))).reason;
+  const reasonOf = async (link) => (await openLinkedSelection(PROTOCOLS, addressOf(link))).reason;
 
   test('if it is cut short or altered', async () => {
     const link = lastingLinkTo(protocol, { played, line: { from: 1, events: played.events.slice(1, 3) } });

@@ -5,8 +5,8 @@ import { library } from '../../../../client/replay/library/library.ts';
 import { storyOfGame } from '../../../../client/replay/viewer/story-of-game.ts';
 import ReplayPage from '../../../../client/pages/ReplayPage.svelte';
 import kit from '../../../../client/protocols/paxos/puzzles/kit.ts';
-import { Attempt } from '../../../../client/learning/puzzles/attempt.svelte.ts';
-import type { Kit } from '../../../../client/learning/puzzles/kit.ts';
+import { PuzzleAttack } from '../../../../client/learning/puzzles/attempt.svelte.ts';
+import type { PuzzleKit } from '../../../../client/learning/puzzles/kit.ts';
 import commitKit from '../../../../client/protocols/two-phase-commit/puzzles/kit.ts';
 import { writeRecord } from '../../../../shared/engine/game/record.ts';
 import { startIn } from '../../../../shared/learning/puzzles/part.ts';
@@ -22,10 +22,10 @@ afterEach(() => {
 });
 
 /** Stores the shortest win of a puzzle under a record's id. */
-function store(using: Kit, puzzle: string, id = `puzzle-${puzzle}`) {
+function store(using: PuzzleKit, puzzle: string, id = `puzzle-${puzzle}`) {
   const challenge = using.model.puzzle(puzzle);
   const { moves } = finish(searchForWin(using.model, challenge, startIn(using.model, challenge))) as never;
-  const { allMoves } = new Attempt(using, challenge, moves);
+  const { allMoves } = new PuzzleAttack(using, challenge, moves);
   const positions = using.model.positionsOf(challenge, allMoves);
   const record = using.model.recordOf(challenge, positions, id);
   const card = { id: 'some', origin: 'puzzle', name: 'A puzzle', seat: null, protocol: record.header.protocol };

@@ -1,6 +1,6 @@
 /** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
-import { offsetOf, placeOf, valueAt, withAt, type TextRange } from '../../../../learning/lessons/json-text.ts';
+import { offsetOf, rangeOfPath, valueAt, withAt, type TextRange } from '../../../../learning/lessons/json-text.ts';
 import { jsonIn } from '../../../../learning/lessons/own-lessons.svelte.ts';
 import type { EditableSettings } from '../../../../game/room/settings/settings-editor.svelte.ts';
 import { CALM_VALLEY } from '../../../../../shared/engine/game/network.ts';
@@ -98,7 +98,7 @@ export class EditedLesson implements EditableSettings {
   }
 
   placeOf({ code, path, params }: LessonFault): TextRange {
-    if (code !== 'not-json') return path === '' ? { from: 0, to: 0 } : placeOf(this.text, path);
+    if (code !== 'not-json') return path === '' ? { from: 0, to: 0 } : rangeOfPath(this.text, path);
     const from = offsetOf(this.text, Number(params['line']), Number(params['column']));
     return { from, to: from + 1 };
   }

@@ -7,7 +7,12 @@ import { lessons } from '../../../../../shared/protocols/paxos/lessons/lessons.t
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import { localized } from '../../../../ui/words/lesson-texts.ts';
 import { writeJson, valueAt, withAt } from '../../../../learning/lessons/json-text.ts';
-import { idIn, jsonIn, type OwnLesson, type OwnLessons } from '../../../../learning/lessons/own-lessons.svelte.ts';
+import {
+  lessonIdIn,
+  jsonIn,
+  type OwnLesson,
+  type OwnLessons,
+} from '../../../../learning/lessons/own-lessons.svelte.ts';
 
 const LONGEST_ID = 40;
 
@@ -49,7 +54,7 @@ export function newLessonText(own: OwnLessons, lesson = FRAME): string {
 
 /** Gives the lesson an unused id. Returns the text unchanged if its id is already free. */
 export function withFreeId(text: string, own: OwnLessons): string {
-  const id = idIn(text) ?? FRAME.id;
+  const id = lessonIdIn(text) ?? FRAME.id;
   const isFree = (one: string): boolean =>
     chapterOfLesson(one) === null && !lessons.builtIn.some(({ id }) => id === one) && own.withId(one) === null;
   let next = id;

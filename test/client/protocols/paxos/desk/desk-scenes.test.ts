@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { lessons } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
 import { language } from '../../../../../client/platform/i18n/language.svelte.ts';
-import { slipsIn } from '../../../../../client/learning/lessons/choices.ts';
+import { lessonMistakesIn } from '../../../../../client/learning/lessons/choices.ts';
 import { progress } from '../../../../../client/learning/progress/progress.svelte.ts';
 import { promptedMove } from '../../../../../shared/protocols/paxos/play/scene/moves.ts';
 import { cuedQuestion } from '../../../../../shared/learning/lessons/scene-questions.ts';
@@ -122,7 +122,7 @@ describe('a lesson’s decision', () => {
       await game.wait();
     }
     const { header } = game.view();
-    return { game, slips: () => slipsIn(lessons, builtIn('crossing').decisions, header.id).length };
+    return { game, slips: () => lessonMistakesIn(lessons, builtIn('crossing').decisions, header.id).length };
   }
 
   test('is asked without its answer, and praised until the next letter if it is right at the first try', async () => {
