@@ -13,13 +13,13 @@ import type { ClassState } from './model/class.ts';
 import { worksheetScore } from './marks/scope-marks.ts';
 import { lastMeeting, sittingOf } from './state/sittings.ts';
 
-export interface WorkArchive {
+export interface ArchiveShelf {
   /** By student or person. */
   readonly work: ReadonlyMap<string, Work>;
   readonly quizzes: Quizzes;
 }
 
-export const EMPTY_ARCHIVE: WorkArchive = { work: new Map(), quizzes: new Map() };
+export const EMPTY_SHELF: ArchiveShelf = { work: new Map(), quizzes: new Map() };
 
 export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 'assignments'>): readonly Scope[] {
   return [
@@ -29,7 +29,7 @@ export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 
 }
 
 /** The scope's work that is ready to be shelved. The previous meeting's stays, because the current one and its homework read it. */
-export function workToArchive(protocols: Outlined, state: ClassState, scope: Scope): WorkArchive | null {
+export function workToArchive(protocols: Outlined, state: ClassState, scope: Scope): ArchiveShelf | null {
   if ('meeting' in scope && isRecent(state, scope.meeting)) return null;
   const isSettled = ([who, own]: readonly [string, Work]) =>
     'meeting' in scope || isFinal(protocols, state, scope, who, own);
@@ -48,7 +48,7 @@ function isRecent(state: ClassState, sitting: number): boolean {
 }
 
 /** Adds newly settled work to a shelf. Adding the same work again changes nothing. */
-export function addToArchive({ deleted }: ClassState, shelf: WorkArchive, settled: WorkArchive): WorkArchive {
+export function addToShelf({ deleted }: ClassState, shelf: ArchiveShelf, settled: ArchiveShelf): ArchiveShelf {
   const work = new Map(shelf.work);
   for (const [who, own] of settled.work) work.set(who, joined(work.get(who), own));
   return {
@@ -62,7 +62,7 @@ export function withoutArchived(
   protocols: Outlined,
   state: ClassState,
   scope: Scope,
-  settled: WorkArchive,
+  settled: ArchiveShelf,
   length: number,
 ): ClassState {
   const work = new Map(workIn(state.portfolio, scope));
@@ -86,9 +86,9 @@ export function withoutArchived(
 }
 
 /** The state with all the work of this scope. */
-export function withArchive(state: ClassState, scope: Scope, shelf: WorkArchive): ClassState {
+export function withShelfRecalled(state: ClassState, scope: Scope, shelf: ArchiveShelf): ClassState {
   const own = workIn(state.portfolio, scope);
-  const all = addToArchive(state, shelf, { work: own, quizzes: state.quizzes });
+  const all = addToShelf(state, shelf, { work: own, quizzes: state.quizzes });
   // Homework keeps its place in the state, and so its order.
   const work = 'meeting' in scope ? all.work : new Map([...own].map(([who, one]) => [who, all.work.get(who) ?? one]));
   const whole = { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), work), quizzes: all.quizzes };

@@ -1,13 +1,13 @@
 /** Keeps a class quick to open: it takes snapshots, moves finished work to caches ("shelves"), and loads those on request. */
 import { scopeKey, workIn, type Scope } from '../../class/model/evidence.ts';
 import {
-  EMPTY_ARCHIVE,
+  EMPTY_SHELF,
   scopesOf,
   workToArchive,
-  addToArchive,
+  addToShelf,
   withoutArchived,
-  withArchive,
-  type WorkArchive,
+  withShelfRecalled,
+  type ArchiveShelf,
 } from '../../class/shelves.ts';
 import { trimClassState } from '../../class/class.ts';
 import type { ClassState } from '../../class/model/class.ts';
@@ -122,7 +122,7 @@ export class ClassArchive {
       const length = state.shelves.get(key);
       const isAtHand = who !== undefined && 'assignment' in scope && !workIn(state.portfolio, scope).get(who)?.shelved;
       if (length === undefined || isAtHand) return state;
-      if (shelf !== undefined && shelf.length >= length) return withArchive(state, scope, shelf);
+      if (shelf !== undefined && shelf.length >= length) return withShelfRecalled(state, scope, shelf);
     }
   }
 
@@ -146,8 +146,8 @@ export class ClassArchive {
       const { length } = this.#end;
       const settled = workToArchive(protocols, state, scope);
       if (settled === null) continue;
-      const before: WorkArchive = state.shelves.has(scopeKey(scope)) ? await this.#shelf(scope) : EMPTY_ARCHIVE;
-      await writeShelf(store, code, scope, { ...addToArchive(state, before, settled), length });
+      const before: ArchiveShelf = state.shelves.has(scopeKey(scope)) ? await this.#shelf(scope) : EMPTY_SHELF;
+      await writeShelf(store, code, scope, { ...addToShelf(state, before, settled), length });
       this.#shelves.delete(scopeKey(scope));
       this.#log.trim((now) => withoutArchived(protocols, now, scope, settled, length));
     }
@@ -184,7 +184,7 @@ export class ClassArchive {
       throw new Error(`the log of class ${code} has been deleted or cut short`);
     const { state, length } = whole;
     const shelf = {
-      ...addToArchive(state, EMPTY_ARCHIVE, workToArchive(protocols, state, scope) ?? EMPTY_ARCHIVE),
+      ...addToShelf(state, EMPTY_SHELF, workToArchive(protocols, state, scope) ?? EMPTY_SHELF),
       length,
     };
     await writeShelf(store, code, scope, shelf).catch((error: unknown) => {

@@ -5,7 +5,7 @@
 import { peopleIn } from '../../class/state/assignments.ts';
 import type { Person } from '../../class/model/people.ts';
 import { scopeKey, type Scope } from '../../class/model/evidence.ts';
-import type { WorkArchive } from '../../class/shelves.ts';
+import type { ArchiveShelf } from '../../class/shelves.ts';
 import { NO_CLASS } from '../../class/class.ts';
 import type { ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
@@ -124,7 +124,7 @@ export function writeSnapshot(protocols: Outlined, store: Store, code: string, s
 }
 
 /** `length`: the lines that the log had when the shelf was written. */
-export type StoredShelf = WorkArchive & { readonly length: number };
+export type StoredShelf = ArchiveShelf & { readonly length: number };
 
 export async function readShelf(store: Store, code: string, scope: Scope): Promise<StoredShelf | null> {
   return (await readCache<StoredShelf>(store, shelfStream(code, scopeKey(scope))))?.value ?? null;
