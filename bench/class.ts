@@ -7,7 +7,7 @@
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { LIMITS } from '../server/limits/limits.ts';
-import type * as Plans from '../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS } from '../shared/class/model/agenda.ts';
 import { buildIfStale } from '../tools/build.ts';
 import { ROOT } from '../tools/command.ts';
 import { FullHall } from './support/full-hall.ts';
@@ -37,7 +37,6 @@ const newFolder = temporaryFolders('bench-class-');
 /** Returns a function that runs `use` on a new server of this checkout. */
 async function hallsIn(checkout: string) {
   const { WIRE_VERSION } = await importFrom<{ readonly WIRE_VERSION: number }>(checkout, 'shared/wire/wire.ts');
-  const { BATTLE_PLANS } = await importFrom<typeof Plans>(checkout, 'shared/class/model/plan.ts');
   return async <Figures>(use: (hall: FullHall) => Promise<Figures>): Promise<Figures> => {
     const server = await ServerProcess.start({
       name: checkout,
@@ -45,7 +44,7 @@ async function hallsIn(checkout: string) {
       env: { DATA: newFolder(), LOG_LEVEL: 'warn' },
     });
     const stopBusy = keepCoreBusy(values.busy ? BUSY_PROCESSES : 0);
-    const hall = new FullHall(server, WIRE_VERSION, BATTLE_PLANS.free);
+    const hall = new FullHall(server, WIRE_VERSION, BATTLE_AGENDAS.free);
     try {
       return await use(hall);
     } finally {

@@ -12,7 +12,7 @@ import { configFrom } from '../../server/config.ts';
 import { judgeDesignsInThread } from '../../server/judge/judge-in-thread.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
 import { MARKING_SCHEME } from '../../shared/class/model/marks.ts';
-import { BATTLE_AGENDAS, type StepKind } from '../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, type StepKind } from '../../shared/class/model/agenda.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { conceptOfRule, conceptsOf, type Concept } from '../../shared/learning/questions/concepts.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { isTeachable } from '../../shared/class/protocol.ts';
 import { masterySet } from '../../shared/class/state/assignments.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { BATTLE_AGENDAS, type MeetingStep } from '../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '../../shared/class/model/agenda.ts';
 import { Dice } from '../../shared/engine/game/dice.ts';
 import type { PlayerEvent } from '../../shared/engine/game/redact.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';

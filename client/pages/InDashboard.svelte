@@ -8,13 +8,13 @@
   import { provideClassReplays } from '../class/model/replays.ts';
   import { withRosterNames } from '../class/model/roster-names.ts';
   import DashboardFrame from '../class/dashboard/DashboardFrame.svelte';
-  import { offersPlayOrTeach } from '../class/dashboard/plan/just-play.ts';
-  import PlanBar from '../class/dashboard/plan/PlanBar.svelte';
-  import PlanEditor from '../class/dashboard/plan/PlanEditor.svelte';
-  import PlanSheet from '../class/dashboard/plan/PlanSheet.svelte';
+  import { offersPlayOrTeach } from '../class/dashboard/agenda/just-play.ts';
+  import AgendaBar from '../class/dashboard/agenda/AgendaBar.svelte';
+  import AgendaEditor from '../class/dashboard/agenda/AgendaEditor.svelte';
+  import AgendaSheet from '../class/dashboard/agenda/AgendaSheet.svelte';
   import SettingsTab from '../class/dashboard/settings/SettingsTab.svelte';
   import { classProtocols, loadedProtocolOf } from '../class/model/class-protocols.ts';
-  import TeachTab from '../class/dashboard/plan/TeachTab.svelte';
+  import TeachTab from '../class/dashboard/agenda/TeachTab.svelte';
   import RoomFull from '../class/rooms/RoomFull.svelte';
   import StudentMarks from '../class/dashboard/gradebook/StudentMarks.svelte';
   import StudentsTab from '../class/dashboard/students/StudentsTab.svelte';
@@ -259,7 +259,7 @@
         {:else}<SettingsTab {model} {view} {place} {onplace} />{/if}
       </div>
       {#if !view.otherSection}
-        <PlanBar
+        <AgendaBar
           {model}
           {view}
           isHidden={!isPresenting &&
@@ -270,9 +270,9 @@
           onread={() => (readsPlan = true)}
         />
       {/if}
-      {#if edited}<PlanEditor {model} {view} meeting={edited} onclose={() => (edited = undefined)} />{/if}
+      {#if edited}<AgendaEditor {model} {view} meeting={edited} onclose={() => (edited = undefined)} />{/if}
       {#if readsPlan && protocol.lecture}
-        <PlanSheet {view} lecture={protocol.lecture} onclose={() => (readsPlan = false)} />
+        <AgendaSheet {view} lecture={protocol.lecture} onclose={() => (readsPlan = false)} />
       {/if}
     {/if}
   </DashboardFrame>

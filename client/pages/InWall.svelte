@@ -17,7 +17,7 @@
   import { PolledValue } from '../ui/parts/ticking.svelte.ts';
   import { refusalWords } from '../ui/words/refusals.ts';
   import RoomNote from '../ui/parts/RoomNote.svelte';
-  import { StepNavigator } from '../class/dashboard/plan/pace.svelte.ts';
+  import { StepNavigator } from '../class/dashboard/agenda/step-navigator.svelte.ts';
   import { stepTimeLeft } from '../class/model/step-times.ts';
   import { roomWords } from '../class/rooms/seat-options.ts';
   import WallCode from '../class/projector/WallCode.svelte';

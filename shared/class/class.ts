@@ -11,7 +11,7 @@ import type {
 } from './model/class.ts';
 import { refuse, type ClassDecision, type DecisionContext } from './model/decision.ts';
 import type { Student } from './model/people.ts';
-import { withCampaignBriefing, withNextPuzzles } from './model/plan.ts';
+import { withCampaignBriefing, withNextPuzzles } from './model/agenda.ts';
 import type { Policy } from './model/policy.ts';
 import { answerKeysPart } from './parts/answer-keys.ts';
 import { attemptsPart } from './parts/attempts.ts';
@@ -20,7 +20,7 @@ import { homeworkPart } from './parts/homework.ts';
 import { marksPart } from './parts/marks.ts';
 import { materialPart } from './parts/material.ts';
 import { meetingListPart } from './parts/meeting-list.ts';
-import { agendaPart, repeatedAgenda } from './parts/plan.ts';
+import { agendaPart, repeatedAgenda } from './parts/agenda.ts';
 import { roomsPart } from './parts/rooms.ts';
 import { rosterPart } from './parts/roster.ts';
 import { sectionsPart } from './parts/sections.ts';

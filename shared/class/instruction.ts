@@ -7,7 +7,7 @@ import { decideClass, newCommandContext, POLICY } from './class.ts';
 import { rulesOf } from './steps/table.ts';
 import type { SubjectSource } from './steps/step-rules.ts';
 import { schemeAfter } from './parts/marks.ts';
-import { stepChangeFor, effectOnGames, roomsForStep } from './parts/plan.ts';
+import { stepChangeFor, effectOnGames, roomsForStep } from './parts/agenda.ts';
 import { roomsToSeat } from './seats.ts';
 
 /** The members are functions of the state, because other commands can change it while the host waits for the store. */

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { calendarDay, isOnItsDay } from '../class/calendar-day.ts';
 import { homeworkSchemas, homeworkTitleSchema } from '../class/homework-schemas.ts';
 import { materialSchema } from '../class/material/schema.ts';
-import { PINNED_SCREENS } from '../class/model/plan.ts';
+import { PINNED_SCREENS } from '../class/model/agenda.ts';
 import { number, wholeNumber, seat } from '../engine/game/schemas.ts';
 import { lessonId } from '../learning/lessons/schema.ts';
 import { allPuzzles } from '../learning/puzzles/puzzles.ts';

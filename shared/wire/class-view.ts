@@ -15,7 +15,7 @@ import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
 import type { Role } from '../learning/lessons/goals.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Result } from '../learning/lessons/result.ts';
-import type { StepView, AgendaView } from '../class/model/plan.ts';
+import type { StepView, AgendaView } from '../class/model/agenda.ts';
 import type { RuleId, Warning } from '../engine/game/verdict.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { ClassSettings } from '../class/parts/rooms.ts';

@@ -1,7 +1,7 @@
 /** One meeting in full, as the teaching team fetches it. Frames carry only its summary, because the projector gets them too. */
 import type { Tallies } from '../class/model/discussion.ts';
 import type { MeetingSummary } from '../class/model/meetings.ts';
-import type { AgendaView } from '../class/model/plan.ts';
+import type { AgendaView } from '../class/model/agenda.ts';
 import type { ClassQuestion } from '../class/model/questions.ts';
 import type { Section } from '../class/model/sections.ts';
 import type { ClassState } from '../class/model/class.ts';

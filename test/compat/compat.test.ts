@@ -12,7 +12,7 @@ import { databaseFileIn, openDataFolder } from '../../server/store/open-data-fol
 import { openPostgres } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { readClassFile } from '../../shared/class/material/class-file.ts';
-import { readAgendaFile } from '../../shared/class/plan-file.ts';
+import { readAgendaFile } from '../../shared/class/agenda-file.ts';
 import { findItem } from '../../shared/learning/course/course.ts';
 import { areasOf } from '../../shared/learning/lab/role.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';

@@ -65,8 +65,25 @@ const MODULES = [
   ),
   ...['share/lasting-link', 'share/anonymise', 'saved-lines'].map((file) => `client/replay/library/${file}.ts`),
   ...['shared/engine/replay/side-line.ts', 'shared/protocols/paxos/replay/play-on.ts'],
-  ...['client/platform/net/campus-account.ts', 'shared/protocols/labs.ts'],
+  ...['client/platform/net/campus-account.ts', 'shared/protocols/labs.ts', 'shared/class/agenda-file.ts'],
 ];
+
+/** The recorders call each export by the name that it first had. These have been renamed since. */
+const RENAMED = {
+  readRecord: 'parseRecord',
+  csvOf: 'actRowsCsv',
+  writePlan: 'writeAgendaFile',
+  ROLES: 'LAB_ROLES',
+  ITEMS: 'COURSE_ITEMS',
+  linkTo: 'lastingLinkTo',
+  playOn: 'applyReaderAction',
+  noteStarted: 'noteClassStarted',
+  openDatabase: 'openPostgres',
+  lessonWith: 'findBuiltInLesson',
+  settingsOf: 'lessonRoomSettings',
+  fetchDetails: 'fetchDetailColumns',
+  byAlias: 'indexByAlias',
+};
 
 /** Room and class codes, sessions, tokens, links, the secrets of a sign-in, and letter ids. */
 const RANDOM_ID =
@@ -165,6 +182,7 @@ export async function loadRelease(name: string): Promise<ReleaseCode> {
   for (const [key, value] of Object.entries(browser)) Object.defineProperty(globalThis, key, { value });
   const modules = existing(MODULES).map((file) => import(pathToFileURL(file).href) as Promise<object>);
   const code = Object.assign({}, ...(await Promise.all(modules))) as Record<string, unknown>;
+  for (const [first, latest] of Object.entries(RENAMED)) if (latest in code) code[first] = code[latest];
   const release = { actRows: code['actsOf'], ...code, ...withProtocolsBound(code) } as ReleaseCode;
   await release.loadAllProtocols?.();
   return release;

@@ -4,7 +4,7 @@ import { InProcessServer } from '../../bench/support/in-process-server.ts';
 import { SimulatedDashboard } from '../../bench/support/simulated-dashboard.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { STAGES } from '../../shared/class/model/discussion.ts';
-import { AGENDAS } from '../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../shared/class/model/agenda.ts';
 import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
 import { battleSettings, storySettings } from '../../shared/engine/room/battle.ts';
 import { campaignSettings } from '../../shared/engine/room/campaign.ts';

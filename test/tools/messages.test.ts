@@ -176,7 +176,7 @@ const SETTING_KEYS = PROTOCOLS.flatMap(({ outline }) => Object.values(settingTab
 
 const COMMIT = 'shared/protocols/two-phase-commit';
 const GOALS = [...unionMembers('shared/learning/lessons/lesson.ts', 'Goal', 'kind'), 'budget'];
-const PLAN_FAULTS = unionMembers('shared/class/plan-file.ts', 'AgendaFault', 'code');
+const PLAN_FAULTS = unionMembers('shared/class/agenda-file.ts', 'AgendaFault', 'code');
 const COMMIT_LETTERS = unionMembers(`${COMMIT}/letters.ts`, 'LetterKind');
 const COMMIT_OUTCOMES = unionMembers(`${COMMIT}/referee.ts`, 'Outcome');
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { NO_MATERIAL } from '../../../shared/class/model/material.ts';
-  import { digestOf, digestOfTopics } from '../../../shared/class/plan-edits.ts';
+  import { digestOf, digestOfTopics } from '../../../shared/class/agenda-edits.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { newId } from '../../platform/net/new-id.ts';
   import { sentences } from '../../ui/words/text.ts';

@@ -3,7 +3,7 @@ import { courseTask } from '../../../shared/class/course-work.ts';
 import type { TaskInput } from '../../../shared/class/model/homework.ts';
 import type { Material } from '../../../shared/class/model/material.ts';
 import type { MeetingSummary } from '../../../shared/class/model/meetings.ts';
-import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/agenda.ts';
 import { questionSet } from '../../../shared/class/state/assignments.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import { CHAPTERS, type ChapterId } from '../../../shared/learning/course/course.ts';

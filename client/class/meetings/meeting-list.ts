@@ -1,6 +1,6 @@
 import type { MeetingKey, MeetingSummary } from '../../../shared/class/model/meetings.ts';
-import { minutesOf, presetAgendas, type MeetingStep } from '../../../shared/class/model/plan.ts';
-import { digestOf } from '../../../shared/class/plan-edits.ts';
+import { minutesOf, presetAgendas, type MeetingStep } from '../../../shared/class/model/agenda.ts';
+import { digestOf } from '../../../shared/class/agenda-edits.ts';
 import { positionIn } from '../../../shared/class/state/meeting-list.ts';
 import { currentTraits, traitsOf } from '../../../shared/class/steps/traits.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';

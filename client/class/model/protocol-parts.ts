@@ -7,7 +7,7 @@ import {
   type Slide,
   type MeetingStep,
   type StepKind,
-} from '../../../shared/class/model/plan.ts';
+} from '../../../shared/class/model/agenda.ts';
 import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';

@@ -12,7 +12,7 @@
   import WithAnyProtocol from '../../ui/parts/WithAnyProtocol.svelte';
   import VotePhone from './discuss/VotePhone.svelte';
   import PhoneSlide from './PhoneSlide.svelte';
-  import type { StepKind } from '../../../shared/class/model/plan.ts';
+  import type { StepKind } from '../../../shared/class/model/agenda.ts';
 
   /**
    * What a student sees at each kind of step. It is apart from the steps' modules, so

@@ -1,7 +1,7 @@
 /** What a kind of step supplies to the instructor's pages. Each function that returns text reads the current language. */
 import type { Snippet, Component } from 'svelte';
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
-import type { StepKind, StepOf } from '../../../shared/class/model/plan.ts';
+import type { StepKind, StepOf } from '../../../shared/class/model/agenda.ts';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { DashboardProps } from '../model/class-model.svelte.ts';
 import type { ClassProtocol } from '../model/class-protocols.ts';

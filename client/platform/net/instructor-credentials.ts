@@ -1,5 +1,5 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
-import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/plan.ts';
+import { BATTLE_AGENDAS, type MeetingStep } from '../../../shared/class/model/agenda.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { siteAddress } from '../browser/public-url.svelte.ts';
 import { newToken } from './new-token.ts';

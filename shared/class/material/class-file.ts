@@ -15,7 +15,7 @@ import {
   refuse,
   type Pictures,
   type AgendaFault,
-} from '../plan-file.ts';
+} from '../agenda-file.ts';
 import { stepRefusal } from '../steps/table.ts';
 import { materialSchema } from './schema.ts';
 

@@ -7,7 +7,7 @@ import type { Material } from '../model/material.ts';
 import type { MeetingAgenda, MeetingSummary } from '../model/meetings.ts';
 import type { KeyedOwn, OwnQuestion } from '../model/questions.ts';
 import type { ClassState } from '../model/class.ts';
-import { withoutId } from '../plan-file.ts';
+import { withoutId } from '../agenda-file.ts';
 import type { ClassProtocols } from '../protocol.ts';
 import { positionIn } from '../state/meeting-list.ts';
 

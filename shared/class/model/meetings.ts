@@ -1,5 +1,5 @@
 /** The list of a class's meetings. One that is only prepared has an id, and gets its number when the class reaches it. */
-import type { MeetingStep, StoredStep } from './plan.ts';
+import type { MeetingStep, StoredStep } from './agenda.ts';
 import type { Section } from './sections.ts';
 
 /** In characters. It also limits the name of a class. */

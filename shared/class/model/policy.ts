@@ -1,7 +1,7 @@
 /** The ways in which a command's behaviour depends on the sender's release. `POLICY` in `../class.ts` is the current policy. */
 import type { Outline } from '../../engine/game/outline.ts';
 import type { SeatPlace, Student } from './people.ts';
-import type { StoredStep } from './plan.ts';
+import type { StoredStep } from './agenda.ts';
 
 type Places = ReadonlyMap<Student, SeatPlace>;
 

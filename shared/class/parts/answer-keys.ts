@@ -8,7 +8,7 @@ import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts
 import { scopeKey, workIn, type Correction } from '../model/evidence.ts';
 import type { ColumnId } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
-import type { StoredStep } from '../model/plan.ts';
+import type { StoredStep } from '../model/agenda.ts';
 import { rightOptions, type KeyedOwn, type OwnQuestion } from '../model/questions.ts';
 import type { Authorship } from '../model/team.ts';
 import { correctedOptions, ownQuestionsIn, withCurrentKeys } from '../state/answer-keys.ts';

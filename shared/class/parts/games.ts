@@ -4,7 +4,7 @@ import type { ClassPart } from '../model/class-part.ts';
 import type { ClassState } from '../model/class.ts';
 import { done, refuse } from '../model/decision.ts';
 import type { Scope } from '../model/evidence.ts';
-import { gamesAt, agendaStepAt } from '../model/plan.ts';
+import { gamesAt, agendaStepAt } from '../model/agenda.ts';
 import { attemptRoomsOf } from '../state/assignments.ts';
 import { findClassGame, type ClassGameEntry } from '../state/games.ts';
 import { playActivity } from '../state/turnout.ts';

@@ -15,8 +15,8 @@ import {
   type PreparedMeeting,
   type Schedule,
 } from '../model/meetings.ts';
-import { withIds, type Agenda, type MeetingStep, type StoredStep } from '../model/plan.ts';
-import { digestOf } from '../plan-edits.ts';
+import { withIds, type Agenda, type MeetingStep, type StoredStep } from '../model/agenda.ts';
+import { digestOf } from '../agenda-edits.ts';
 import { findMeeting, meetingsIn, meetingSummaries, positionIn, withKnownDay } from '../state/meeting-list.ts';
 import { sittingOf } from '../state/sittings.ts';
 import { firstStepRefusal } from '../steps/table.ts';

@@ -8,7 +8,7 @@ import type { ClassPart, Deciding } from '../model/class-part.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import type { LeftoverPolicy, SeatPlace, Student } from '../model/people.ts';
-import type { StoredStep } from '../model/plan.ts';
+import type { StoredStep } from '../model/agenda.ts';
 import { moveByHand, seatStudents, swapStudents } from '../seats.ts';
 import { attemptRoomsOf } from '../state/assignments.ts';
 import { hasSittingBegun, outlineInPlay } from '../state/games.ts';

@@ -9,7 +9,7 @@ import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassState } from '../model/class.ts';
 import { done, refuse, type ClassDecision } from '../model/decision.ts';
 import type { EnrolledStudent, Student } from '../model/people.ts';
-import { gamesAt, agendaStepAt } from '../model/plan.ts';
+import { gamesAt, agendaStepAt } from '../model/agenda.ts';
 import { meetingProtocol } from '../protocol.ts';
 import { deletePeople, withdrawStudent } from '../seats.ts';
 import { everyStudent, isStudent, studentByToken, teacherByToken } from '../state/students.ts';

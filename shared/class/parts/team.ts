@@ -3,7 +3,7 @@ import { withItem } from '../collections.ts';
 import { logAsEvent, type ClassPart } from '../model/class-part.ts';
 import type { ClassEvent } from '../model/class.ts';
 import { done } from '../model/decision.ts';
-import type { StoredStep } from '../model/plan.ts';
+import type { StoredStep } from '../model/agenda.ts';
 import type { Colleague } from '../model/team.ts';
 import { teacherByToken } from '../state/students.ts';
 import { adoptTickets } from './marks.ts';

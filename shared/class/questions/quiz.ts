@@ -25,7 +25,7 @@ import { answerEvidence, isUnanswered, optionOf, workIn, type Evidence, type Sco
 import { MOST_SET_QUESTIONS } from '../model/homework.ts';
 import type { SchemeField } from '../model/marks.ts';
 import type { Student } from '../model/people.ts';
-import { TICKET_GRACE_MS } from '../model/plan.ts';
+import { TICKET_GRACE_MS } from '../model/agenda.ts';
 import { isGradedByTicket, schemeOf, sittingOf, timeSince } from '../state/sittings.ts';
 import { conceptBlueprint, coveringBlueprint, nextAdaptiveConcept } from './blueprint.ts';
 import { conceptAfter, type Mastery } from './mastery.ts';

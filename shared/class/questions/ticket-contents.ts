@@ -3,7 +3,7 @@ import type { Outline } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
 import type { Evidence } from '../model/evidence.ts';
-import type { StoredStep } from '../model/plan.ts';
+import type { StoredStep } from '../model/agenda.ts';
 import { keyOwnQuestion, type KeyedOwn } from '../model/questions.ts';
 import type { ClassState } from '../model/class.ts';
 import { sittingOf, ticketSittings } from '../state/sittings.ts';

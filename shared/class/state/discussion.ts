@@ -10,7 +10,7 @@ import {
   type Votes,
   type VoteTally,
 } from '../model/discussion.ts';
-import { stepId } from '../model/plan.ts';
+import { stepId } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 import { currentTraits } from '../steps/traits.ts';

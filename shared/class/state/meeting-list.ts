@@ -2,7 +2,7 @@
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import { grouped } from '../collections.ts';
 import type { DateChange, MeetingDate, MeetingKey, MeetingAgenda, MeetingSummary } from '../model/meetings.ts';
-import type { StoredStep } from '../model/plan.ts';
+import type { StoredStep } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
 

@@ -3,7 +3,7 @@ import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import { protocolIdOf, protocolIn } from '../../engine/game/protocol-id.ts';
 import { classPuzzlesOf, type PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { ClassState } from '../model/class.ts';
-import { namedPuzzle } from '../model/plan.ts';
+import { namedPuzzle } from '../model/agenda.ts';
 import { sittingOf } from './sittings.ts';
 
 /** Unless a step names one, each meeting on a protocol has that protocol's next puzzle. */

@@ -15,7 +15,7 @@ import {
   type Scope,
   type Work,
 } from '../model/evidence.ts';
-import { gamesAt, agendaStepAt, stepId, type Agenda } from '../model/plan.ts';
+import { gamesAt, agendaStepAt, stepId, type Agenda } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
 import { traitsOf } from '../steps/traits.ts';
 import { schemeOf } from './sittings.ts';

@@ -10,7 +10,7 @@ import { defaultSettings, type RoomSettings } from '../../engine/room/settings.t
 import type { ClassEvent, ClassState } from '../model/class.ts';
 import type { Activity, BattleScored } from '../model/evidence.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { areGamesPaused, agendaStepAt, stepId, type BattlesStep } from '../model/plan.ts';
+import { areGamesPaused, agendaStepAt, stepId, type BattlesStep } from '../model/agenda.ts';
 import { studentsOnSeat, isOnlooker, placesIn, type RoomPlaces } from '../state/seating.ts';
 import { playActivityRules } from './playing.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';

@@ -1,6 +1,6 @@
 /** The briefing: the protocol's built-in slides. */
 import * as v from 'valibot';
-import { SLIDES, type BriefStep } from '../model/plan.ts';
+import { SLIDES, type BriefStep } from '../model/agenda.ts';
 import { stepNotesSchema, stepSchema, type StepRules } from './step-rules.ts';
 
 export const briefStepRules: StepRules<BriefStep> = {

@@ -6,7 +6,7 @@ import { CAMPAIGN_PACES, newSeed, MIN_PLAYERS_FOR_RED, nightOf } from '../../eng
 import { defaultSettings } from '../../engine/room/settings.ts';
 import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import type { SeatPlace, Student } from '../model/people.ts';
-import { areGamesPaused, stepId, type MissionsStep } from '../model/plan.ts';
+import { areGamesPaused, stepId, type MissionsStep } from '../model/agenda.ts';
 import {
   botSeatsIn,
   GROUP_SIZE,

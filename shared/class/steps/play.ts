@@ -10,7 +10,7 @@ import { defaultSettings, type RoomSettings } from '../../engine/room/settings.t
 import { botSeatFor, move, nextRoundIfPlayed } from '../seats.ts';
 import { eventsOf } from '../model/decision.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
-import type { PlayStep } from '../model/plan.ts';
+import type { PlayStep } from '../model/agenda.ts';
 import type { ClassProtocol } from '../protocol.ts';
 import { commanderToReseat } from './missions.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';

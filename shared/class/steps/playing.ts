@@ -2,7 +2,7 @@
 import { closeActivity, type OpenActivity } from '../marks/counting.ts';
 import type { ClassState } from '../model/class.ts';
 import { playActivity } from '../state/turnout.ts';
-import { gamesAt } from '../model/plan.ts';
+import { gamesAt } from '../model/agenda.ts';
 import type { ActivityRules } from './step-rules.ts';
 
 /** The step's activity. Elapsed time alone never makes it count if the step is optional, or the class has only returned to it. */

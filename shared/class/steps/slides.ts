@@ -1,6 +1,6 @@
 /** A step that shows the instructor's own slides. */
 import * as v from 'valibot';
-import { SLIDE_LIMITS, type SlidesStep } from '../model/plan.ts';
+import { SLIDE_LIMITS, type SlidesStep } from '../model/agenda.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 
 const slide = v.pipe(v.string(), v.maxLength(SLIDE_LIMITS.text));

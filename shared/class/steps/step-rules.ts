@@ -5,7 +5,7 @@ import type { Named } from '../../engine/game/protocol-id.ts';
 import { number, wholeNumber } from '../../engine/game/schemas.ts';
 import { allConcepts } from '../../learning/questions/concepts.ts';
 import type { ClassEvent, ClassState, StudentCommand, ClassCommand } from '../model/class.ts';
-import { AGENDA_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/plan.ts';
+import { AGENDA_LIMITS, type SlidePlace, type StepView, type StoredStep } from '../model/agenda.ts';
 import { QUESTION_LIMITS, type OwnQuestion } from '../model/questions.ts';
 import type { SettingsSources } from '../../engine/room/settings-schema.ts';
 import type { OpenActivity } from '../marks/counting.ts';

@@ -2,7 +2,14 @@
 import * as v from 'valibot';
 import { hasSeats, type Outline } from '../../engine/game/outline.ts';
 import { classPuzzlesOf } from '../../learning/puzzles/puzzles.ts';
-import { AGENDA_LIMITS, stepId, type MeetingStep, type StepKind, type StepOf, type StoredStep } from '../model/plan.ts';
+import {
+  AGENDA_LIMITS,
+  stepId,
+  type MeetingStep,
+  type StepKind,
+  type StepOf,
+  type StoredStep,
+} from '../model/agenda.ts';
 import { briefStepRules } from './brief.ts';
 import { missionsStepRules, missionsPart } from './missions.ts';
 import { play } from './play.ts';

@@ -1,7 +1,7 @@
 /** The exit ticket, and the wrap-up during which it can be finished. `questions/quiz.ts` poses and marks its questions. */
 import * as v from 'valibot';
 import { allConcepts, type Concept } from '../../learning/questions/concepts.ts';
-import type { StepBase, TicketStep } from '../model/plan.ts';
+import type { StepBase, TicketStep } from '../model/agenda.ts';
 import { parseQuizId } from '../model/evidence.ts';
 import { QUESTION_LIMITS, type KeyedOwn, type QuizEntry, type QuizCommand, type Quizzes } from '../model/questions.ts';
 import { closeTicket, decideQuiz, hasSeenTicket, quizAtStep } from '../questions/quiz.ts';

@@ -1,5 +1,5 @@
 /** A vote on the instructor's own question, and a discussion of moments from the games. */
-import { stepId, type StepBase, type VoteStep } from '../model/plan.ts';
+import { stepId, type StepBase, type VoteStep } from '../model/agenda.ts';
 import { keyOwnQuestion, withoutKey, type ClassQuestion } from '../model/questions.ts';
 import {
   currentDiscussion,

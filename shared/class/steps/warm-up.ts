@@ -15,7 +15,7 @@ import type { ClassEvent, ClassState, CommandOf } from '../model/class.ts';
 import { workIn, scopeKey, type Activity, type Portfolio } from '../model/evidence.ts';
 import { contentsOf } from '../model/homework.ts';
 import type { Student } from '../model/people.ts';
-import { namedPuzzle, stepId, type Agenda, type StoredStep, type WarmUpStep } from '../model/plan.ts';
+import { namedPuzzle, stepId, type Agenda, type StoredStep, type WarmUpStep } from '../model/agenda.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';
 import { defaultPuzzle, activityPuzzleOf, stepPuzzleOf } from '../state/puzzle-work.ts';
 import { meetingsIn } from '../state/meeting-list.ts';

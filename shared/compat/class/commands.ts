@@ -1,7 +1,7 @@
 /** The class commands that only older clients send, with their schemas. */
 import * as v from 'valibot';
 import type { ClassCommand, StudentCommand } from '../../class/model/class.ts';
-import { AGENDA_LIMITS } from '../../class/model/plan.ts';
+import { AGENDA_LIMITS } from '../../class/model/agenda.ts';
 import type { BaseProtocols } from '../../full-protocol.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 import { findProtocol } from '../../engine/game/protocol-id.ts';

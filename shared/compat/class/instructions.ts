@@ -2,19 +2,19 @@
 import { decideClass, newCommandContext, POLICY } from '../../class/class.ts';
 import { withProtocol } from '../../class/parts/rooms.ts';
 import { prepareCommand, type PreparedCommand } from '../../class/instruction.ts';
-import { effectOnGames, repeatedAgenda, roomsForStep } from '../../class/parts/plan.ts';
+import { effectOnGames, repeatedAgenda, roomsForStep } from '../../class/parts/agenda.ts';
 import { isStale } from '../../class/parts/meeting-list.ts';
 import { nextRound, placedByHand } from '../../class/seats.ts';
 import type { ClassCommand, ClassEvent, ClassState } from '../../class/model/class.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
-import { areGamesPaused, stepId, withNextPuzzles, type StoredStep } from '../../class/model/plan.ts';
+import { areGamesPaused, stepId, withNextPuzzles, type StoredStep } from '../../class/model/agenda.ts';
 import type { Policy } from '../../class/model/policy.ts';
-import { digestOf } from '../../class/plan-edits.ts';
+import { digestOf } from '../../class/agenda-edits.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
 import { currentDiscussion, stageAfter } from '../../class/state/discussion.ts';
 import { isCurrentMeeting } from '../../class/state/meeting-list.ts';
 import { placesIn } from '../../class/state/seating.ts';
-import { shownSteps } from '../../class/state/shown-plan.ts';
+import { shownSteps } from '../../class/state/shown-agenda.ts';
 import { gameKindIn } from '../../class/steps/traits.ts';
 import {
   CLASS_BATTLES_SINCE,
@@ -32,7 +32,7 @@ import type { PolledGames } from '../poll/model.ts';
 import { activePoll, startPoll, showPollResults, endPoll } from '../poll/poll.ts';
 import { oldRotation } from '../rounds/rotation.ts';
 import { oldStepChangeFor, oldStepEndsGames, takeOldStep } from '../rounds/rounds.ts';
-import { withoutRounds, withStoredFields } from '../rounds/stored-plans.ts';
+import { withoutRounds, withStoredFields } from '../rounds/stored-agendas.ts';
 import { decideSheets, NO_SHEETS } from '../sheets/sheets.ts';
 import { isRetiredCommand, type AnyClassCommand, type RetiredCommand } from './commands.ts';
 import { acceptStored, asClassDecision, refuse, type StoredClass, type StoredDecision } from './log.ts';

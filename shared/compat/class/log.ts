@@ -8,7 +8,7 @@ import type { ClassWithPolls, PollEvent } from '../poll/model.ts';
 import { evolvePolls, withoutGuessesOf } from '../poll/evolve.ts';
 import { evolveSheets, NO_SHEETS, withoutSheetsOf, type ClassWithSheets, type SheetEvent } from '../sheets/sheets.ts';
 import type { ClassDecision } from '../../class/model/decision.ts';
-import { SLIDES } from '../../class/model/plan.ts';
+import { SLIDES } from '../../class/model/agenda.ts';
 
 export type StoredClass = ClassWithPolls & ClassWithSheets;
 export type StoredEvent = ClassEvent | PollEvent | SheetEvent;

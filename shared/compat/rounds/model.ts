@@ -1,5 +1,5 @@
 /** The steps and commands of a class that is run in rounds. */
-import type { StoredStep } from '../../class/model/plan.ts';
+import type { StoredStep } from '../../class/model/agenda.ts';
 
 /** Each kind's scene on the projector. `result`: the poll's answers and the ground truth. */
 export const SCENE_BY_OLD_KIND = {

@@ -1,9 +1,9 @@
 /** The `step` command, with which older clients take a class through its rounds. */
 import { openDiscussion } from '../../class/steps/vote.ts';
-import { takeStep, type StepChange } from '../../class/parts/plan.ts';
+import { takeStep, type StepChange } from '../../class/parts/agenda.ts';
 import { nextRoundIfPlayed } from '../../class/seats.ts';
 import type { ClassEvent, ClassState } from '../../class/model/class.ts';
-import { gamesAt, areGamesPaused, type Agenda, type StoredStep } from '../../class/model/plan.ts';
+import { gamesAt, areGamesPaused, type Agenda, type StoredStep } from '../../class/model/agenda.ts';
 import { applyStepSettings, reseatCommanders } from '../../class/steps/play.ts';
 import { rulesOf } from '../../class/steps/table.ts';
 import { acceptStored, refuse, type StoredDecision } from '../class/log.ts';

@@ -4,7 +4,7 @@
  */
 import type { ClassState } from '../../class/model/class.ts';
 import type { MeetingKey } from '../../class/model/meetings.ts';
-import { AGENDA_LIMITS, type MeetingStep, type StoredStep } from '../../class/model/plan.ts';
+import { AGENDA_LIMITS, type MeetingStep, type StoredStep } from '../../class/model/agenda.ts';
 import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
 import { sittingOf } from '../../class/state/sittings.ts';
 import type { Outlined } from '../../engine/game/outline.ts';

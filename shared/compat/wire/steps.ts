@@ -3,10 +3,10 @@
  * was hidden from it is restored.
  */
 import type { ClassCommand, ClassState } from '../../class/model/class.ts';
-import type { MeetingStep, StepKind, StoredStep } from '../../class/model/plan.ts';
-import { canonicalJson, digestOf } from '../../class/plan-edits.ts';
+import type { MeetingStep, StepKind, StoredStep } from '../../class/model/agenda.ts';
+import { canonicalJson, digestOf } from '../../class/agenda-edits.ts';
 import { findMeeting, meetingsIn } from '../../class/state/meeting-list.ts';
-import { shownSteps } from '../../class/state/shown-plan.ts';
+import { shownSteps } from '../../class/state/shown-agenda.ts';
 import { sittingOf } from '../../class/state/sittings.ts';
 import { isPlayActivity } from '../../class/state/turnout.ts';
 import type { Outlined } from '../../engine/game/outline.ts';

@@ -1,7 +1,7 @@
 /** The fields of a class's views that only older clients read. They name only the kinds of step that those clients know. */
 import { memo } from '../../class/collections.ts';
 import type { Student } from '../../class/model/people.ts';
-import type { Agenda } from '../../class/model/plan.ts';
+import type { Agenda } from '../../class/model/agenda.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { ClassView } from '../../wire/class-view.ts';

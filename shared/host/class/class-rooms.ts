@@ -4,7 +4,7 @@ import { meetingProtocol } from '../../class/protocol.ts';
 import { isAnswerSecret } from '../../class/state/discussion.ts';
 import type { Student } from '../../class/model/people.ts';
 import { decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
-import { areGamesPaused } from '../../class/model/plan.ts';
+import { areGamesPaused } from '../../class/model/agenda.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { Room } from '../room/room.ts';

@@ -5,7 +5,7 @@ import { defaultSettings } from '../../engine/room/settings.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { InternalClassCommand } from '../../class/model/class.ts';
 import type { ClassSettings } from '../../class/parts/rooms.ts';
-import { presetAgendas, type StoredStep } from '../../class/model/plan.ts';
+import { presetAgendas, type StoredStep } from '../../class/model/agenda.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { Registry } from '../base/registry.ts';

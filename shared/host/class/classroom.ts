@@ -3,7 +3,7 @@
  * reconciled. They are reconciled again whenever the class or a room is loaded. So no change is lost between the two
  * logs.
  */
-import type { ShownAgenda } from '../../class/model/plan.ts';
+import type { ShownAgenda } from '../../class/model/agenda.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import type { CheckedCommand, Worksheet } from '../../class/model/homework.ts';
@@ -51,7 +51,7 @@ import { meetingsIn } from '../../class/state/meeting-list.ts';
 import type { MeetingWithSteps } from '../../wire/meeting-view.ts';
 import { decideClassInternal, decideStudent } from '../../class/class.ts';
 import { prepareCommand, type PreparedCommand } from '../../class/instruction.ts';
-import { shownAgenda, shownSteps } from '../../class/state/shown-plan.ts';
+import { shownAgenda, shownSteps } from '../../class/state/shown-agenda.ts';
 import { WIRE_VERSION } from '../../wire/wire.ts';
 
 /** A class as loaded from the store. */

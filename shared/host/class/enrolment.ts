@@ -7,7 +7,7 @@ import type { InternalClassCommand } from '../../class/model/class.ts';
 import type { Student, RecordId } from '../../class/model/people.ts';
 import { withoutWaitingFor } from '../../class/students/accounts.ts';
 import { changesTo, conflictsOf, type CellEdit } from '../../class/students/adjustments.ts';
-import { digestOf } from '../../class/plan-edits.ts';
+import { digestOf } from '../../class/agenda-edits.ts';
 import { rosterEffect } from '../../class/students/roster-effect.ts';
 import { withRoster, type SelfIdentification } from '../../class/students/identify.ts';
 import { everyStudent, isStudent, studentByToken } from '../../class/state/students.ts';

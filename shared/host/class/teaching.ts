@@ -1,14 +1,14 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
 import type { PreparedCommand } from '../../class/instruction.ts';
-import { gameStepId } from '../../class/parts/plan.ts';
+import { gameStepId } from '../../class/parts/agenda.ts';
 import type { DecisionContext } from '../../class/model/decision.ts';
 import type { SubjectToOpen } from '../../class/model/discussion.ts';
 import type { ClassEvent, ClassState } from '../../class/model/class.ts';
-import { areGamesPaused, stepId } from '../../class/model/plan.ts';
+import { areGamesPaused, stepId } from '../../class/model/agenda.ts';
 import { meetingProtocol } from '../../class/protocol.ts';
 import type { ShortlistEntry } from '../../class/questions/discussion-views.ts';
 import { isDiscussStep } from '../../class/state/discussion.ts';
-import { shownAgenda } from '../../class/state/shown-plan.ts';
+import { shownAgenda } from '../../class/state/shown-agenda.ts';
 import { sectionLookup } from '../../class/students/sections.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Answer } from '../base/stream-writer.ts';

@@ -1,5 +1,5 @@
 /** A class at its instructor's desk, as short as a test can say it: real rooms, each on a line that the test holds. */
-import { agenda, FIRST_STEP } from './plan.ts';
+import { agenda, FIRST_STEP } from './agenda.ts';
 import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { GameEvent } from '../../../shared/protocols/paxos/play/events.ts';

@@ -3,7 +3,7 @@ import type { StudentDiscussion } from '../../../shared/class/questions/discussi
 import type { Question } from '../../../shared/protocols/paxos/questions/question.ts';
 import { marksOf } from '../../../shared/class/marks/marks.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { agenda, FIRST_STEP } from './plan.ts';
+import { agenda, FIRST_STEP } from './agenda.ts';
 import { CLASS_DEFAULTS } from '../../support/class-state.ts';
 import type { DashboardView, StudentView } from '../../../shared/wire/class-view.ts';
 import { KEEPING } from './retention.ts';

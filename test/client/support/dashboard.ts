@@ -1,5 +1,5 @@
 /** A class as its instructor sees it, and a model of it that notes what it is asked. */
-import { agenda, FIRST_STEP } from './plan.ts';
+import { agenda, FIRST_STEP } from './agenda.ts';
 import { vi } from 'vitest';
 import type { ClassModel } from '../../../client/class/model/class-model.svelte.ts';
 import type { ClassCommand } from '../../../shared/class/model/class.ts';

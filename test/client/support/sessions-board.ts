@@ -1,5 +1,5 @@
 /** The board of a class's sessions, with a server that answers when the test says so. */
-import { agenda, FIRST_STEP } from './plan.ts';
+import { agenda, FIRST_STEP } from './agenda.ts';
 import { cleanup, fireEvent, render, screen, within } from './render.ts';
 import { tick } from 'svelte';
 import { vi } from 'vitest';

@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { AGENDAS } from '../../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../../shared/class/model/agenda.ts';
 import { Client, RELEASES } from './clients.ts';
 import { openMixedClass } from './mixed-class.ts';
 import { numberOf } from '../release-numbers.ts';

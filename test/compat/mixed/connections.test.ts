@@ -1,7 +1,7 @@
 /** What becomes of students' seats and connections in a class that a program of a released wire version runs beside today's pages. */
 import { describe, expect, test } from 'vitest';
 import { MARKING_SCHEME } from '../../../shared/class/model/marks.ts';
-import { withIds } from '../../../shared/class/model/plan.ts';
+import { withIds } from '../../../shared/class/model/agenda.ts';
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import { BattleClass } from '../../support/battle-class.ts';
 import { seedsFrom } from '../../support/seeds.ts';

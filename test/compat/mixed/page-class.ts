@@ -1,7 +1,7 @@
 /** Seeded classes as today's pages make them. Whatever the pages learn to store belongs here, so that older programs meet it. */
 import { newToken } from '../../../server/system/random-ids.ts';
 import { MARKING_SCHEME } from '../../../shared/class/model/marks.ts';
-import { withIds } from '../../../shared/class/model/plan.ts';
+import { withIds } from '../../../shared/class/model/agenda.ts';
 import type { Dice } from '../../../shared/engine/game/dice.ts';
 import { BattleClass } from '../../support/battle-class.ts';
 

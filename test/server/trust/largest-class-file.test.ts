@@ -4,7 +4,7 @@ import { writeClassFile } from '../../../shared/class/material/class-file.ts';
 import { MOST_ASSIGNMENTS, MOST_LESSONS } from '../../../shared/class/model/homework.ts';
 import { MOST_UPLOADS } from '../../../shared/class/model/marks.ts';
 import { MOST_MEETINGS } from '../../../shared/class/model/meetings.ts';
-import { AGENDA_LIMITS } from '../../../shared/class/model/plan.ts';
+import { AGENDA_LIMITS } from '../../../shared/class/model/agenda.ts';
 import { QUESTION_LIMITS } from '../../../shared/class/model/questions.ts';
 import { readPicture } from '../../../shared/class/pictures.ts';
 import { PICTURE_LIMITS } from '../../../shared/files/picture.ts';

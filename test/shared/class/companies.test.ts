@@ -1,7 +1,7 @@
 /** Seating where a room's game grows with its company. */
 import { expect, test } from 'vitest';
 import { placesIn, seatGroup, settingsIn } from '../../../shared/class/state/seating.ts';
-import { AGENDAS } from '../../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../../shared/class/model/agenda.ts';
 import { decideAnyClassInternal, decideAnyClass, newRoomsFor } from '../../support/class-decisions.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';

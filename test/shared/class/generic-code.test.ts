@@ -4,17 +4,19 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { STEP_KINDS } from '../../../shared/class/steps/table.ts';
 
-/** `model/plan.ts` lists the kinds, and builds the prepared plans from them. */
-const GENERIC = globSync('shared/class/**/*.ts', { ignore: ['shared/class/steps', 'shared/class/model/plan.ts'] });
+/** `model/agenda.ts` lists the kinds, and builds the prepared agendas from them. */
+const GENERIC = globSync('shared/class/**/*.ts', { ignore: ['shared/class/steps', 'shared/class/model/agenda.ts'] });
 
 const matching = (files, pattern) => files.filter((file) => pattern.test(readFileSync(file, 'utf8')));
 
 test('generic code imports no step', () => {
-  expect(GENERIC).toContain('shared/class/parts/plan.ts');
+  expect(GENERIC).toContain('shared/class/parts/agenda.ts');
   expect(matching(GENERIC, /\/steps\/(?!table|traits|step-rules)/)).toEqual([]);
 });
 
 test('neither generic code nor the host compares a step with a kind', () => {
-  const comparison = new RegExp(`(\\bstep|steps\\[.*\\]|stepAt\\(.*\\))\\??\\.kind [!=]== '(${STEP_KINDS.join('|')})'`);
+  const comparison = new RegExp(
+    `(\\bstep|steps\\[.*\\]|agendaStepAt\\(.*\\))\\??\\.kind [!=]== '(${STEP_KINDS.join('|')})'`,
+  );
   expect(matching([...GENERIC, ...globSync('shared/host/**/*.ts')], comparison)).toEqual([]);
 });

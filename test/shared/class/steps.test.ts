@@ -1,15 +1,15 @@
 /** Moving through a plan in both directions, and editing it on the way. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { gamesOf } from '../../../shared/class/parts/plan.ts';
+import { gamesOf } from '../../../shared/class/parts/agenda.ts';
 import { decideClass, evolveClass, NO_CLASS } from '../../../shared/class/class.ts';
-import { digestOf } from '../../../shared/class/plan-edits.ts';
-import { AGENDAS, FALLBACK_STEPS } from '../../../shared/class/model/plan.ts';
+import { digestOf } from '../../../shared/class/agenda-edits.ts';
+import { AGENDAS, FALLBACK_STEPS } from '../../../shared/class/model/agenda.ts';
 import { isTeachable } from '../../../shared/class/protocol.ts';
 import { conceptsOf } from '../../../shared/learning/questions/concepts.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { agendaSchema, STEP_KINDS } from '../../../shared/class/steps/table.ts';
-import { upgradeAgenda } from '../../../shared/compat/rounds/stored-plans.ts';
+import { upgradeAgenda } from '../../../shared/compat/rounds/stored-agendas.ts';
 import { packSteps, unpackRequest } from '../../../shared/compat/wire/step-ids.ts';
 import { oldDashboardView } from '../../../shared/compat/wire/views.ts';
 import { defaultSettings } from '../../../shared/engine/room/settings.ts';
@@ -17,7 +17,7 @@ import { WIRE_VERSION } from '../../../shared/wire/wire.ts';
 import { paxos } from '../../../shared/protocols/paxos/index.ts';
 import { twoPhaseCommit } from '../../../shared/protocols/two-phase-commit/index.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
-import { shownAgenda } from '../../../shared/class/state/shown-plan.ts';
+import { shownAgenda } from '../../../shared/class/state/shown-agenda.ts';
 import { newRoomsFor } from '../../support/class-decisions.ts';
 
 const QUESTION = { text: 'Why?', options: ['Because', 'No'], answer: 0 };

@@ -8,7 +8,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { loadedProtocolOf, classProtocols, dashboardProtocols } from '../../model/class-protocols.ts';
   import RehearsalBadge from '../../student/RehearsalBadge.svelte';
-  import { copyRehearsalEdits } from '../../model/unsaved-plan.ts';
+  import { copyRehearsalEdits } from '../../model/unsaved-agenda.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import OpenClass from '../OpenClass.svelte';
   import { isDemo } from '../../../platform/net/demo-class.ts';

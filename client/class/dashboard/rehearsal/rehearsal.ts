@@ -3,12 +3,12 @@
  * is a rehearsal. Only this browser knows which class it rehearses.
  */
 import type { RehearsalStatus } from '../../../../shared/class/parts/team.ts';
-import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
+import type { MeetingStep } from '../../../../shared/class/model/agenda.ts';
 import type { Outline } from '../../../../shared/engine/game/outline.ts';
 import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import { forget, recall, remember } from '../../../platform/browser/storage.ts';
-import { rehearsedMeeting, rehearsedSteps } from '../../model/unsaved-plan.ts';
+import { rehearsedMeeting, rehearsedSteps } from '../../model/unsaved-agenda.ts';
 import type { Credential } from '../../../platform/net/credentials.ts';
 import { forgetOwnClass, openClass, recallOwnClass } from '../../../platform/net/instructor-credentials.ts';
 import { askOnce } from '../../../platform/net/join-requests.ts';

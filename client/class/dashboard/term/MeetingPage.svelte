@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
-  import { digestOf } from '../../../../shared/class/plan-edits.ts';
+  import { digestOf } from '../../../../shared/class/agenda-edits.ts';
   import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
   import type { MeetingWithSteps } from '../../../../shared/wire/meeting-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -11,7 +11,7 @@
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
-  import { storedEdits } from '../../model/unsaved-plan.ts';
+  import { storedEdits } from '../../model/unsaved-agenda.ts';
   import {
     currentKey,
     hasSequelStep,
@@ -21,13 +21,13 @@
   } from '../../meetings/meeting-list.ts';
   import { watchMeeting } from '../../meetings/watch-meeting.svelte.ts';
   import Diagnosis from '../../results/Diagnosis.svelte';
-  import PlanChoice from '../plan/PlanChoice.svelte';
-  import PlanEditor from '../plan/PlanEditor.svelte';
-  import PlanSheet from '../plan/PlanSheet.svelte';
-  import ReplacePlan from '../plan/ReplacePlan.svelte';
+  import AgendaChoice from '../agenda/AgendaChoice.svelte';
+  import AgendaEditor from '../agenda/AgendaEditor.svelte';
+  import AgendaSheet from '../agenda/AgendaSheet.svelte';
+  import ReplaceAgenda from '../agenda/ReplaceAgenda.svelte';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import SessionsBoard from '../games/SessionsBoard.svelte';
-  import MeetingPlan from './MeetingPlan.svelte';
+  import AgendaOutline from './AgendaOutline.svelte';
   import NameField from './NameField.svelte';
   import PastVotes from './PastVotes.svelte';
   import PastAttendance from './PastAttendance.svelte';
@@ -107,7 +107,7 @@
       {#if mayEdit && number === null}
         <section class="card pad-4 stack-2">
           <h3 class="small muted">{m.meetings_prepared_plan()}</h3>
-          <PlanChoice {model} view={watched.view} />
+          <AgendaChoice {model} view={watched.view} />
         </section>
       {:else}<p class="bold">
           {sequel && hasSequelStep(steps, sequel.steps(), preparedAgendas(outline, [])) ? sequel.title() : cast.title()}
@@ -119,7 +119,7 @@
         <button class="button plain" onclick={() => (dialog = 'sheet')}>{m.notes_all()}</button>
       </p>
       {#if storedEdits(view.code, meeting.key).value !== null}<p class="small bold">{m.plan_edit_unsaved()}</p>{/if}
-      {#if number !== null}<MeetingPlan view={watched.view} />{/if}
+      {#if number !== null}<AgendaOutline view={watched.view} />{/if}
       {#if meeting.began === null}<RehearseButton view={watched.view} offersDemo={false} />{/if}
       {#if mayEdit}
         <p class="wrap-2">
@@ -150,7 +150,7 @@
     </div>
     <div class="stack-4">
       {#if number === null}
-        <MeetingPlan view={watched.view} />
+        <AgendaOutline view={watched.view} />
       {:else}
         <Diagnosis {model} {view} scope={{ meeting: number }} />
         {#if meeting.began !== null && students.some(({ present }) => present)}
@@ -168,11 +168,15 @@
     <SessionsBoard {model} {view} {onlead} meeting={number} unlisted={unlistedGames} />
   {/if}
   {#if dialog === 'replace'}
-    <ReplacePlan meeting={view.meeting} onreplace={() => void copyToCurrent(meeting)} onkeep={() => (dialog = null)} />
+    <ReplaceAgenda
+      meeting={view.meeting}
+      onreplace={() => void copyToCurrent(meeting)}
+      onkeep={() => (dialog = null)}
+    />
   {/if}
-  {#if dialog === 'sheet' && lecture}<PlanSheet view={watched.view} {lecture} onclose={() => (dialog = null)} />{/if}
+  {#if dialog === 'sheet' && lecture}<AgendaSheet view={watched.view} {lecture} onclose={() => (dialog = null)} />{/if}
 {/if}
-{#if dialog === 'editor' && meeting !== null}<PlanEditor
+{#if dialog === 'editor' && meeting !== null}<AgendaEditor
     {model}
     {view}
     {meeting}

@@ -6,7 +6,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { MeetingKey } from '../../../../shared/class/model/meetings.ts';
-  import { minutesOf } from '../../../../shared/class/model/plan.ts';
+  import { minutesOf } from '../../../../shared/class/model/agenda.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { DebriefPosition } from '../../../../shared/wire/debrief.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
@@ -19,7 +19,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
   import SessionsBoard from '../games/SessionsBoard.svelte';
-  import { isAgendaUntouched } from '../plan/just-play.ts';
+  import { isAgendaUntouched } from '../agenda/just-play.ts';
   import DatesDialog from './DatesDialog.svelte';
   import KeepGames from './KeepGames.svelte';
   import MeetingPage from './MeetingPage.svelte';

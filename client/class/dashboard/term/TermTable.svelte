@@ -13,7 +13,7 @@
   import { meetingSections, homeworkAfter, plannedDay, sittingsSoFar, type HomeworkView } from '../../meetings/term.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
-  import { storedEdits } from '../../model/unsaved-plan.ts';
+  import { storedEdits } from '../../model/unsaved-agenda.ts';
   import MoreMenu from '../../rooms/MoreMenu.svelte';
   import { watchGradebook } from '../gradebook/watch-gradebook.svelte.ts';
   import AssignmentDialog from './AssignmentDialog.svelte';

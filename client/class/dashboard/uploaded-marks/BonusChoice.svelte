@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Choice from '../../../ui/parts/Choice.svelte';
-  import type { UploadChoices, MarksUploadPreview } from './upload-plan.ts';
+  import type { UploadChoices, MarksUploadPreview } from './upload-preview.ts';
 
   /** Asks what becomes of the marks above the maximum, if there are any. */
   let { plan, bonus = $bindable() }: { plan: MarksUploadPreview; bonus: UploadChoices['bonus'] } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { UploadChange } from './upload-plan.ts';
+  import type { UploadChange } from './upload-preview.ts';
 
   /** One student's mark after an upload, as in "45 of 60 → 75%", and what it replaces. */
   let { change }: { change: UploadChange } = $props();

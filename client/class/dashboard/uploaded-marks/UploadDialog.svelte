@@ -18,7 +18,7 @@
   import { readMarks } from './marks-sheet.ts';
   import { matchMarks } from './match-marks.ts';
   import { parseMaximum } from './stated-scale.ts';
-  import { previewUpload, type UploadChoices } from './upload-plan.ts';
+  import { previewUpload, type UploadChoices } from './upload-preview.ts';
   import UploadPreview from './UploadPreview.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 

@@ -9,7 +9,7 @@
   import { isAmongMissing } from './gaps.ts';
   import { missingMarkKind, isUsableMark } from './marks-sheet.ts';
   import type { MarkMatch, MatchProblem } from './match-marks.ts';
-  import type { UploadChange, MarksUploadPreview } from './upload-plan.ts';
+  import type { UploadChange, MarksUploadPreview } from './upload-preview.ts';
 
   /** What becomes of each row of a sheet of marks, and of each student whom it lacks. The rows that need a look come first. */
   interface Props {

@@ -14,7 +14,7 @@
   import BonusChoice from './BonusChoice.svelte';
   import ChangeWords from './ChangeWords.svelte';
   import { parseMaximum } from './stated-scale.ts';
-  import { previewUpload, type UploadChoices } from './upload-plan.ts';
+  import { previewUpload, type UploadChoices } from './upload-preview.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 

@@ -1,5 +1,5 @@
 /** The slides, teaching notes and projector texts of a meeting on Paxos. */
-import type { MeetingStep } from '../../../../shared/class/model/plan.ts';
+import type { MeetingStep } from '../../../../shared/class/model/agenda.ts';
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { Lecture, MeetingTheme } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';

@@ -43,7 +43,7 @@
   import RuleCard from '../lessons/RuleCard.svelte';
   import { letterWords } from '../words/letters.ts';
   import words from '../words/words.ts';
-  import { deskPromptOf, isBattle, deskNextStep } from './agenda.ts';
+  import { deskPromptOf, isBattle, deskNextStep } from './prompt.ts';
   import { LocalDeskActions } from './asides.svelte.ts';
   import { replyProgressOf, replyOffers, draftedReplyFor } from './general.ts';
   import GeneralDesk from './GeneralDesk.svelte';

@@ -17,7 +17,7 @@
 <script lang="ts">
   import { isAcceptor, quorumOf } from '../../../../shared/engine/game/seats.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
-  import type { DeskPrompt } from './agenda.ts';
+  import type { DeskPrompt } from './prompt.ts';
   import { officerOptionsOf } from './officer.ts';
 
   /** The three rules of a role. With help on, it highlights the rule that a warning is about, or else an officer's current step. */

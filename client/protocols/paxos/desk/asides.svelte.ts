@@ -10,7 +10,7 @@ import { sentences } from '../../../ui/words/text.ts';
 import type { CellAction } from '../boards/RoundCell.svelte';
 import { hasSeenIdea, markIdeaSeen } from '../experience.ts';
 import { generalsWords } from '../words/letters.ts';
-import { isBattle, type DeskPrompt } from './agenda.ts';
+import { isBattle, type DeskPrompt } from './prompt.ts';
 import { openQuestion } from './general.ts';
 import { awaitedGenerals } from './letters.ts';
 import { hasMajority, hasRetryRow, retryOffers, stepOffers, officerOptionsOf } from './officer.ts';

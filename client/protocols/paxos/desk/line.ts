@@ -14,7 +14,7 @@ import { listed, sentences } from '../../../ui/words/text.ts';
 import { askAgainWords, doneWords } from '../lessons/next-step.ts';
 import { generalsWords } from '../words/letters.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
-import { isBattle, deskNextStep, type DeskPrompt } from './agenda.ts';
+import { isBattle, deskNextStep, type DeskPrompt } from './prompt.ts';
 import type { Progress } from './general.ts';
 import { awaitedGenerals, currentRequests, repliesSince, sendersOf, silentGenerals } from './letters.ts';
 import { narrationOf } from './narration.ts';

@@ -5,7 +5,7 @@ import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/comm
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { Submission } from '../player-game.ts';
-import { isBattle, type DeskPrompt } from './agenda.ts';
+import { isBattle, type DeskPrompt } from './prompt.ts';
 import { lettersOf, timeOptionsIn } from './letters.ts';
 
 export type MoveSender = Pick<Submission, 'submit' | 'paused'>;

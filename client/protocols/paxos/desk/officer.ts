@@ -21,7 +21,7 @@ import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { ballotLabel, generalsWords } from '../words/letters.ts';
-import { isBattle, type DeskPrompt } from './agenda.ts';
+import { isBattle, type DeskPrompt } from './prompt.ts';
 import { currentRequests, lettersOf, numbersFor, chosenEvidenceIn, repliesSince, sendersOf } from './letters.ts';
 import { silentGenerals, timeOptionsIn, type ChosenEvidence } from './letters.ts';
 import { orderOffers, type MoveSender } from './offers.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Slide } from '../../../../shared/class/model/plan.ts';
+  import type { Slide } from '../../../../shared/class/model/agenda.ts';
   import { GAME, type Challenge } from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import SlideBoard from '../../../learning/puzzles/SlideBoard.svelte';

@@ -9,7 +9,7 @@ import { PAGES } from '../../../../client/pages/pages.ts';
 import { settled, type FakeLine } from '../../support/fake-socket.ts';
 import { fakeLines } from '../../support/stand-ins.ts';
 import { deskView, student } from '../../support/dashboard.ts';
-import { agenda } from '../../support/plan.ts';
+import { agenda } from '../../support/agenda.ts';
 
 const lines = fakeLines();
 let line: FakeLine;

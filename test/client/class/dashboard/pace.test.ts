@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen, within } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import PlanBar from '../../../../client/class/dashboard/plan/PlanBar.svelte';
+import AgendaBar from '../../../../client/class/dashboard/agenda/AgendaBar.svelte';
 import { firstDebriefCursor } from '../../../../client/platform/net/debrief-follow.svelte.ts';
-import { AGENDAS, SLIDES, type AgendaView, type MeetingStep } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS, SLIDES, type AgendaView, type MeetingStep } from '../../../../shared/class/model/agenda.ts';
 import { deskView, fakeModel, ROOM } from '../../support/dashboard.ts';
-import { agenda } from '../../support/plan.ts';
+import { agenda } from '../../support/agenda.ts';
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => {
@@ -19,7 +19,7 @@ function barAt(position: Partial<AgendaView>, steps: readonly MeetingStep[] = AG
   const { model, taught } = fakeModel(view);
   Object.assign(model, { rooms: new Map([[ROOM, { view: { phase } }]]) });
   const props = { model, view, onnext: vi.fn() };
-  const { rerender } = render(PlanBar, props);
+  const { rerender } = render(AgendaBar, props);
   const moveTo = (next: Partial<AgendaView>) => rerender({ view: { ...view, agenda: agenda(next, steps) } });
   return { ...props, taught, moveTo, rerender };
 }

@@ -12,7 +12,7 @@ import { materialSchema } from '../../../../shared/class/material/schema.ts';
 import { ALL_PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { refused } from '../../../../shared/wire/refusal.ts';
 import { deskView, fakeModel } from '../../support/dashboard.ts';
-import { agenda } from '../../support/plan.ts';
+import { agenda } from '../../support/agenda.ts';
 import { begin, end, press } from '../../support/sessions-board.ts';
 
 beforeEach(() => void begin());

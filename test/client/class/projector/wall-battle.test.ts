@@ -8,7 +8,7 @@ import { scene } from '../../../shared/protocols/paxos/table/games.ts';
 import { deskRoom, fakeClass } from '../../support/board.ts';
 import { paxos } from '../../support/class-protocols.ts';
 import { student } from '../../support/dashboard.ts';
-import { PLAYING } from '../../support/plan.ts';
+import { PLAYING } from '../../support/agenda.ts';
 import { cleanup, render, screen } from '../../support/render.ts';
 
 afterEach(cleanup);

@@ -6,7 +6,7 @@ import { afterEach, expect, test } from 'vitest';
 import WallGame from '../../../../client/class/steps/WallGame.svelte';
 import { deskRoom, fakeClass, type DeskRoom } from '../../support/board.ts';
 import { deskView, student } from '../../support/dashboard.ts';
-import { PLAYING } from '../../support/plan.ts';
+import { PLAYING } from '../../support/agenda.ts';
 
 let room: DeskRoom;
 afterEach(() => {

@@ -13,7 +13,7 @@ import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { settled } from '../../support/fake-socket.ts';
 import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from '../../support/board.ts';
 import { playedNight } from '../../../support/played-night.ts';
-import { PLAYING } from '../../support/plan.ts';
+import { PLAYING } from '../../support/agenda.ts';
 
 let rooms: readonly DeskRoom[] = [];
 

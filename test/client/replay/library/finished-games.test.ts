@@ -24,7 +24,7 @@ import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
 import { exampleText } from '../../../support/example-text.ts';
 import { headerFor } from '../../../support/play.ts';
 import { deskRoom, fakeClass, hostedRoom } from '../../support/board.ts';
-import { PLAYING } from '../../support/plan.ts';
+import { PLAYING } from '../../support/agenda.ts';
 import { inView } from '../../support/stand-ins.ts';
 import { gameOf, sessionOf } from '../../support/replays.ts';
 import { answerAll, begin, desk, end, open, played, settled, student } from '../../support/sessions-board.ts';

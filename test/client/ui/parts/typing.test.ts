@@ -4,7 +4,7 @@ import { cleanup, fireEvent, render, screen } from '../../support/render.ts';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { oneOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '../../../../shared/protocols/paxos/room/settings.ts';
-import PlanEditor from '../../../../client/class/dashboard/plan/PlanEditor.svelte';
+import AgendaEditor from '../../../../client/class/dashboard/agenda/AgendaEditor.svelte';
 import JoinForm from '../../../../client/pages/home/JoinForm.svelte';
 import { EditedLesson } from '../../../../client/protocols/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '../../../../client/learning/lessons/form/PlainField.svelte';
@@ -41,7 +41,7 @@ describe('an input method', () => {
   test('keeps the Escape that cancels a composition from closing a dialog', async () => {
     const view = deskView();
     const meeting = { ...view.meetings[0], steps: view.agenda.steps };
-    render(PlanEditor, { model: fakeModel(view).model, view, meeting, onclose: vi.fn() });
+    render(AgendaEditor, { model: fakeModel(view).model, view, meeting, onclose: vi.fn() });
     const closes = (press: object) => fireEvent.keyDown(screen.getByRole('dialog'), { key: 'Escape', ...press });
     expect([await closes({ keyCode: 229 }), await closes({})]).toEqual([false, true]);
   });

@@ -5,7 +5,7 @@ import { defaultSettings } from '../../../../shared/engine/room/settings.ts';
 import { outline as twoPhaseCommit } from '../../../../shared/protocols/two-phase-commit/outline.ts';
 import { BattleClass } from '../../../support/battle-class.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
-import { digestOf } from '../../../../shared/class/plan-edits.ts';
+import { digestOf } from '../../../../shared/class/agenda-edits.ts';
 import { newToken } from '../../../../server/system/random-ids.ts';
 
 async function started(students, step, seed = 'battles') {

@@ -1,6 +1,6 @@
 /** Preparing meetings ahead, and opening past ones. */
 import { expect, onTestFinished, test } from 'vitest';
-import { digestOf } from '../../../../shared/class/plan-edits.ts';
+import { digestOf } from '../../../../shared/class/agenda-edits.ts';
 import { snapshotStream } from '../../../../shared/host/base/stream-names.ts';
 import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { LiveInstructor } from '../../../support/live-class.ts';

@@ -4,7 +4,7 @@ import { InProcessServer, type Line } from '../../../../bench/support/in-process
 import { newToken } from '../../../../server/system/random-ids.ts';
 import type { ClassCommand } from '../../../../shared/class/model/class.ts';
 import { stageAfter } from '../../../../shared/class/state/discussion.ts';
-import { AGENDAS } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../../../shared/class/model/agenda.ts';
 import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 import { SimulatedStudent, type StudentSocket } from '../../../../shared/simulation/student.ts';

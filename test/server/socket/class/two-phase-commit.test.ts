@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
 import { actsCsv } from '../../../../client/class/dashboard/games/exports.ts';
 import { questionSet } from '../../../../shared/class/state/assignments.ts';
-import { AGENDAS } from '../../../../shared/class/model/plan.ts';
+import { AGENDAS } from '../../../../shared/class/model/agenda.ts';
 import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
 import { readRecord } from '../../../../shared/engine/judge/judge.ts';
 import { conceptsOf } from '../../../../shared/learning/questions/concepts.ts';

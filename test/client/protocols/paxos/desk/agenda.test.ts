@@ -1,7 +1,7 @@
 /** The desk's line and its stamps, without a page. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '../../../../../client/platform/i18n/generated/messages.js';
-import { deskPromptOf, deskNextStep } from '../../../../../client/protocols/paxos/desk/agenda.ts';
+import { deskPromptOf, deskNextStep } from '../../../../../client/protocols/paxos/desk/prompt.ts';
 import { LocalDeskActions } from '../../../../../client/protocols/paxos/desk/asides.svelte.ts';
 import { replyOffers } from '../../../../../client/protocols/paxos/desk/general.ts';
 import { statusLineOf } from '../../../../../client/protocols/paxos/desk/line.ts';

@@ -1,0 +1,51 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { StepKind } from '../../../../shared/class/model/agenda.ts';
+  import { traitsOf } from '../../../../shared/class/steps/traits.ts';
+  import { m } from '../../../platform/i18n/generated/messages.js';
+  import WithAnyProtocol from '../../../ui/parts/WithAnyProtocol.svelte';
+  import CurrentSitting from '../../meetings/CurrentSitting.svelte';
+  import { classProtocols, loadedProtocolOf } from '../../model/class-protocols.ts';
+  import { isConceptsGridShown } from '../../model/concepts-grid.svelte.ts';
+  import ClassConcepts from '../../results/ClassConcepts.svelte';
+  import type { StepPanelProps } from '../../steps/step-views.ts';
+  import { currentNotes, stepViewsOf } from '../../steps/table.ts';
+  import { isAwaitingStudents } from './just-play.ts';
+  import NewMeeting from './NewMeeting.svelte';
+  import NoteList from './NoteList.svelte';
+
+  /** The current step, which has the whole area between the top bar and the plan. */
+  interface Props extends Omit<StepPanelProps<StepKind>, 'protocol' | 'step' | 'notes'> {
+    /** A reminder to secure the class, if it needs one. */
+    access: Snippet;
+    onedit: () => void;
+    /** Shows the whole plan with its notes. */
+    onread: () => void;
+  }
+  let { model, view, onroom, access, onedit, onread }: Props = $props();
+
+  const protocols = classProtocols();
+  const protocol = $derived(loadedProtocolOf(protocols, view.settings.room));
+  const step = $derived(view.agenda.steps[view.agenda.at]);
+</script>
+
+{#snippet notes()}
+  {#each protocol.lecture ? currentNotes(view, protocol.lecture) : [] as { slide, builtIn, own } (slide)}
+    {#if own ?? builtIn}<div class="card pad-4 small" role="note" aria-label={m.notes_heading()}>
+        <NoteList notes={builtIn} {own} />
+      </div>{/if}
+  {/each}
+{/snippet}
+
+<CurrentSitting {model} {view} />
+{#if isAwaitingStudents(view)}
+  <NewMeeting {model} {view} {protocol} {access} {onedit} {onread} />
+{:else if isConceptsGridShown(view)}
+  <ClassConcepts {model} {view} />
+{:else if step !== undefined}
+  {@const { Dashboard } = stepViewsOf(step)}
+  {#if traitsOf(step).isWrapUp}{@render access()}{/if}
+  {#key step.id}<WithAnyProtocol of={view.settings.room}>
+      <Dashboard {model} {view} {protocol} {step} {onroom} {notes} />
+    </WithAnyProtocol>{/key}
+{/if}

@@ -1,0 +1,355 @@
+/** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
+import type { Outline } from '../../engine/game/outline.ts';
+import { Dice } from '../../engine/game/dice.ts';
+import { hasLastedEnough } from '../marks/counting.ts';
+import type { ClassPart, Deciding } from '../model/class-part.ts';
+import type { ClassEvent, ClassState, CommandOf, EventOf } from '../model/class.ts';
+import { done, eventsOf, refuse, type ClassDecision } from '../model/decision.ts';
+import { workIn } from '../model/evidence.ts';
+import type { SchemeField } from '../model/marks.ts';
+import type { MeetingKey } from '../model/meetings.ts';
+import {
+  FALLBACK_STEPS,
+  gamesAt,
+  areGamesPaused,
+  minutesOf,
+  newAgenda,
+  AGENDA_LIMITS,
+  agendaStepAt,
+  stepId,
+  type GamesStatus,
+  type PinnedScreen,
+  type Agenda,
+  type MeetingStep,
+  type StoredStep,
+} from '../model/agenda.ts';
+import { endWaiting, growRoomGames, nextRoundIfPlayed, replaceBots, roomsToSeat, seatStudents } from '../seats.ts';
+import { isVotingStep } from '../state/discussion.ts';
+import { sessionsIn } from '../state/games.ts';
+import { isCurrentMeeting } from '../state/meeting-list.ts';
+import { withShownAgendas } from '../state/shown-agenda.ts';
+import { schemeOf } from '../state/sittings.ts';
+import { playActivity } from '../state/turnout.ts';
+import { ACTIVITY_RULES, rulesOf } from '../steps/table.ts';
+import { traitsOf } from '../steps/traits.ts';
+import { adoptTickets, beginCounting, setScheme } from './marks.ts';
+import { isStale, reviseMeeting } from './meeting-list.ts';
+import { withProtocol } from './rooms.ts';
+import { newSeed } from '../../engine/room/campaign.ts';
+
+interface Planning {
+  state: {
+    readonly plan: Agenda;
+    /** The server's downtime during this sitting, in milliseconds since 1970. `to` is null until the class is loaded again. */
+    readonly standstills?: readonly { readonly from: number; readonly to: number | null }[] | undefined;
+  };
+  commands:
+    /**
+     * Does nothing unless the class is at `from`, so a repeated request takes one step. Going to the same step starts its
+     * next games. Only the step that begins a meeting sets its `scheme`.
+     */
+    | (SchemeField & {
+        readonly type: 'go';
+        /** If the step is a march, each room shows its first night's picture before it starts. */
+        readonly preview?: true;
+        /** From this step on, the sitting's battles note which rules each student keeps. */
+        readonly tracksRules?: true;
+        readonly from: number;
+        readonly to: number;
+      })
+    | { readonly type: 'slide'; readonly slide: number; readonly beat?: number }
+    /** With a `protocol`, the meeting also changes to that protocol. */
+    | {
+        readonly type: 'set-steps';
+        /** Without it, the current meeting. */
+        readonly meeting?: MeetingKey;
+        readonly steps: readonly MeetingStep[];
+        readonly protocol?: string;
+        /** The digest of the steps that were edited. If the class has others by now, the command is refused. */
+        readonly replaces?: string;
+      }
+    /** While it is on, and until the next step, no room starts its next night. */
+    | { readonly type: 'hold-nights'; readonly on: boolean }
+    /** Holds a scene on the projector. Null: the projector follows the plan again. */
+    | { readonly type: 'hold-wall'; readonly scene: PinnedScreen | null };
+  events:
+    /** The whole plan. `step`: the current step's new index. */
+    | (Pick<Agenda, 'steps' | 'idle' | 'startedAs'> & {
+        readonly type: 'planned';
+        readonly step?: number;
+        readonly slide?: number;
+      })
+    /** The class goes to this step. `at`: when, in milliseconds since 1970. */
+    | (Pick<Agenda, 'campaign' | 'roads' | 'preview' | 'startedAs' | 'idle' | 'paused'> & {
+        readonly type: 'stepped';
+        readonly step: number;
+        readonly at: number;
+        readonly slide?: number;
+        /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
+        readonly afresh?: true;
+        readonly tracksRules?: true;
+      })
+    | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
+    | { readonly type: 'server-stopped'; readonly at: number }
+    | { readonly type: 'server-resumed'; readonly at: number }
+    | { readonly type: 'nights-held'; readonly on: boolean }
+    | { readonly type: 'recess-set'; readonly on: boolean }
+    | { readonly type: 'wall-held'; readonly scene: Agenda['held'] };
+}
+
+declare module '../model/class.ts' {
+  interface Parts {
+    plan: Planning;
+  }
+}
+
+export const agendaPart: ClassPart<Planning> = {
+  state: { plan: newAgenda(FALLBACK_STEPS) },
+  commands: {
+    go(state, command, context) {
+      if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
+      const change = stepChangeFor(state, command, context);
+      return change === null ? done() : done(...takeStep(state, change, context));
+    },
+    slide({ plan }, { slide, beat = 0 }) {
+      if (slide >= slidesOf(plan.steps[plan.at])) return refuse('unknown-step');
+      if (slide === plan.slide && beat === plan.beat) return done();
+      return done({ type: 'slide-shown', slide, ...(beat > 0 && { beat }) });
+    },
+    'set-steps'(stored, command, context) {
+      // The edit was made to the plan as pages see it, so compare it with that form.
+      const state = withShownAgendas(stored);
+      const { meeting, steps } = command;
+      if (meeting !== undefined && !isCurrentMeeting(state, meeting))
+        return reviseMeeting(context.protocols, state, meeting, command);
+      if (isStale(command, state.plan.steps)) return refuse('unknown-step');
+      return withProtocol(state, command, setSteps(state, steps, context), context);
+    },
+    'hold-nights': ({ plan }, { on }) =>
+      (plan.nightsHeld ?? false) === on ? done() : done({ type: 'nights-held', on }),
+    'hold-wall': ({ plan }, { scene }) => (plan.held === scene ? done() : done({ type: 'wall-held', scene })),
+  },
+  events: {
+    planned({ plan }, event) {
+      const { steps, step: at = plan.at, slide = plan.slide, idle } = event;
+      const { startedAs: before, ...next } = { ...plan, steps, at, slide, ...(idle && { idle }) };
+      const startedAs =
+        event.startedAs ?? (before && afterEdit(before, plan.steps[gamesAt(plan)], steps[gamesAt(next)]));
+      return { plan: startedAs ? { ...next, startedAs } : next };
+    },
+    stepped: (state, event) => ({ plan: stepped(state, event) }),
+    'slide-shown': ({ plan }, { slide, beat = 0 }) => ({ plan: { ...plan, slide, beat, held: null } }),
+    'server-stopped': ({ standstills = [] }, { at }) => ({ standstills: [...standstills, { from: at, to: null }] }),
+    'server-resumed': ({ standstills = [] }, { at }) => ({
+      standstills: standstills.map(({ from, to }) => ({ from, to: to ?? at })),
+    }),
+    'nights-held': ({ plan }, { on }) => ({ plan: { ...plan, nightsHeld: on } }),
+    'recess-set': ({ plan }, { on }) => ({ plan: { ...plan, recess: on } }),
+    'wall-held': ({ plan }, { scene }) => ({ plan: { ...plan, held: scene } }),
+  },
+  follows: {
+    'meeting-ended': ({ plan, round, standstills }, { steps }) => ({
+      plan: newAgenda(steps, round + 1, plan.steps),
+      ...(standstills && { standstills: undefined }),
+    }),
+  },
+};
+
+/** Applies an edit of the plan's step to the version that is running, except for the fields that it was started without. */
+function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep): StoredStep | undefined {
+  if (edited === undefined || edited.kind !== old?.kind) return undefined;
+  if (edited.kind !== startedAs.kind) return startedAs;
+  const fields = Object.entries(edited).filter(([field]) => field in startedAs || !(field in old));
+  return Object.fromEntries(fields) as StoredStep;
+}
+
+function stepped({ plan, round, students }: ClassState, event: EventOf<'stepped'>): Agenda {
+  if (event.afresh) return newAgenda(plan.steps, round, plan.previous);
+  const { step: at, slide = 0, at: since, campaign, roads, preview, idle, paused } = event;
+  // A step doesn't count as finished if the instructor passes through it with no students present.
+  const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
+  const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
+  const startedAs = keepsGames ? plan.startedAs : event.startedAs;
+  return {
+    ...newAgenda(plan.steps, round, plan.previous),
+    ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
+    ...{ at, slide, since, finished: [...new Set([...plan.finished, ...left])] },
+    ...(campaign && { campaign }),
+    ...(roads !== undefined && { roads }),
+    ...(preview && { preview }),
+    ...(startedAs && { startedAs }),
+    ...(idle && { idle }),
+    ...(paused !== undefined && { paused }),
+  };
+}
+
+/** A change of step, before the waiting students are seated. */
+export interface StepChange extends SchemeField {
+  readonly prepare: (state: ClassState) => readonly ClassEvent[];
+  readonly seats: (state: ClassState) => boolean;
+  /** New games begin in every room, so anybody may change seats. */
+  readonly startsGames?: boolean;
+  readonly stepped: Omit<EventOf<'stepped'>, 'type' | 'at'>;
+}
+
+const hasGames = (step: StoredStep | undefined): boolean => traitsOf(step).games !== null;
+
+const slidesOf = (step: StoredStep | undefined): number => (step && rulesOf(step).slides?.(step)) ?? 0;
+
+export function gamesOf(plan: Agenda): GamesStatus {
+  if (areGamesPaused(plan)) return 'paused';
+  return hasGames(plan.steps[gamesAt(plan)]) ? 'on' : 'none';
+}
+
+/** The id of the step whose games are on or paused. */
+export function gameStepId(plan: Agenda): string | null {
+  return gamesOf(plan) === 'none' ? null : stepId(plan, gamesAt(plan));
+}
+
+/**
+ * What a `go` command does to the games, or null for nothing. Going back pauses them, so that nothing is lost. Returning
+ * to a finished step starts none, because a game cut short again would lower the students' participation.
+ */
+export function effectOnGames(plan: Agenda, { from, to }: CommandOf<'go'>, isPlaying: boolean) {
+  const { steps, at, finished } = plan;
+  if (from !== at || !(to in steps)) return null;
+  const running = gamesOf(plan) === 'none' ? -1 : gamesAt(plan);
+  if (to === running && areGamesPaused(plan)) return 'resume';
+  if (to === at) return hasGames(steps[at]) && !(running === at && isPlaying) ? 'start' : null;
+  if (to < running) return 'pause';
+  return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
+}
+
+/** The change of step that a `go` command makes. Null if it does nothing. */
+export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: Deciding): StepChange | null {
+  const { protocol, policy, playing, inTurn } = context;
+  const { plan, rooms } = state;
+  const effect = effectOnGames(plan, go, playing.size > 0);
+  const planned = plan.steps[go.to];
+  if (effect === null || planned === undefined) return null;
+  const step = effect === 'start' ? policy.shown(planned) : (agendaStepAt(plan, go.to) ?? planned);
+  const { outline } = protocol;
+  const { games } = rulesOf(step);
+  const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
+  const pauses = effect === 'pause' && rooms.length > 0;
+  return {
+    prepare: (before) =>
+      games && effect === 'start'
+        ? inTurn(
+            before,
+            (now) => games.prepare(now, step, context),
+            (now) => nextRoundIfPlayed(outline, now),
+          )
+        : [],
+    // Students may have come, or lost their seats, while the games were paused.
+    seats: (now) => (effect === 'start' || effect === 'resume') && games?.seats(outline, now) === true,
+    startsGames: effect === 'start',
+    ...(go.scheme && { scheme: go.scheme }),
+    stepped: {
+      step: go.to,
+      slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
+      // Without this flag, a step plays the legacy ladder of missions, which older dashboards still start.
+      campaign: true,
+      ...(effect === 'start' && step !== planned && { startedAs: step }),
+      ...(effect === 'start' && go.tracksRules && { tracksRules: true }),
+      ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
+      ...(games && (effect === 'pause' || effect === 'end') && { idle: true }),
+      ...(isAtStart && !pauses && isUntouched(outline, state) && { afresh: true }),
+      // Every room marches on the same roads.
+      ...(policy.marches && { roads: roadsOf(state), ...(go.preview && { preview: true }) }),
+    },
+  };
+}
+
+/** The roads' seed is secret, as students never see the link's hash. The plan stores it, because the link can be replaced. */
+function roadsOf({ plan, link, meeting }: ClassState): string {
+  const dice = new Dice(`${link} roads ${meeting}`);
+  return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
+}
+
+/** Whether no student has played or answered anything in this meeting. */
+function isUntouched(outline: Outline, state: ClassState): boolean {
+  const scope = { meeting: state.meeting };
+  const hasWork = sessionsIn(state, scope).length + workIn(state.portfolio, scope).size > 0;
+  return !hasWork && !ACTIVITY_RULES.some((activity) => activity.isBegun?.(outline, state));
+}
+
+/** The number of new rooms that it takes to seat the waiting students at this change. */
+export function roomsForStep(state: ClassState, change: StepChange | null, { protocol, after }: Deciding): number {
+  if (change === null) return 0;
+  const prepared = after(state, change.prepare(state));
+  return change.seats(prepared) ? roomsToSeat(protocol.outline, prepared, false) : 0;
+}
+
+export function takeStep(state: ClassState, change: StepChange, context: Deciding): readonly ClassEvent[] {
+  const { protocol, policy, inTurn } = context;
+  return inTurn(
+    state,
+    // A meeting's first step settles the rules by which it is marked.
+    adoptTickets,
+    (now) => setScheme(now, change),
+    (now) => (policy.countedBy === 'instructor' ? beginCounting(now) : []),
+    // Starting afresh discards the questions, on which nobody has voted, so there is no vote to close.
+    (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
+    (now) => rulesOf(now.plan.steps[change.stepped.step]).approach?.(now, change.stepped.step, context) ?? [],
+    endWaiting,
+    change.prepare,
+    (now) => (change.seats(now) ? eventsOf(seatStudents(protocol.outline, now, false, context)) : []),
+    (now) => (change.startsGames ? growRoomGames(protocol.outline, now) : []),
+    (now) => (change.startsGames ? replaceBots(protocol.outline, now) : []),
+    () => [{ type: 'stepped', ...change.stepped, at: context.now }],
+    (now) => enterStep(protocol.outline, now),
+  );
+}
+
+export function leaveStep(outline: Outline, state: ClassState, now: number): readonly ClassEvent[] {
+  const { plan, rooms, students } = state;
+  const closed = rulesOf(plan.steps[plan.at]).activity?.close(outline, state, now) ?? [];
+  const hadGames =
+    gamesOf(plan) === 'on' && playActivity(plan) === null && rooms.length > 0 && hasLastedEnough(state, plan, now);
+  // Each room has its own games, at its own pace, so a latecomer is counted as missing one activity for the whole step.
+  return hadGames && schemeOf(state, { meeting: state.meeting }).scheme
+    ? [...closed, { type: 'activity-closed', activity: `game ${stepId(plan)}`, who: [...students.keys()] }]
+    : closed;
+}
+
+function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
+  const step = state.plan.steps[state.plan.at];
+  return (step && rulesOf(step).enter?.(outline, state, step)) ?? [];
+}
+
+/** Replaces the plan's steps. The class stays at its current step, which the edit may move, but remove only if it is the first. */
+export function setSteps(
+  state: ClassState,
+  steps: readonly MeetingStep[],
+  { protocol, inTurn }: Deciding,
+): ClassDecision {
+  const { plan } = state;
+  const found = steps.findIndex(
+    ({ kind }, at) => stepId({ steps, at }) === stepId(plan) && kind === plan.steps[plan.at]?.kind,
+  );
+  if (found === -1 && plan.at > 0) return refuse('current-step');
+  const step = Math.max(0, found);
+  const slide = Math.max(0, Math.min(plan.slide, slidesOf(steps[step]) - 1));
+  const idle = found === -1 && hasGames(steps[step]);
+  return done(
+    ...inTurn(
+      state,
+      () => [{ type: 'planned', steps, step, slide, ...(idle && { idle }) }],
+      (now) => enterStep(protocol.outline, now),
+    ),
+  );
+}
+
+/** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first battles or missions. */
+export function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {
+  const rest = last.flatMap((step) => {
+    const rules = rulesOf(step);
+    return rules.repeat === undefined ? step : (rules.repeat(step) ?? []);
+  });
+  if (rest.length === 0) return last;
+  const first = rest.find((step) => ['battles', 'nights'].includes(traitsOf(step).games ?? ''));
+  const freed = minutesOf(last) - minutesOf(rest);
+  const longer = (minutes: number | null) => minutes && Math.min(AGENDA_LIMITS.minutes, minutes + freed);
+  return rest.map((one) => (one === first ? { ...one, minutes: longer(one.minutes) } : one));
+}

@@ -1,0 +1,27 @@
+import { AGENDAS, type AgendaView, type MeetingStep } from '../../../shared/class/model/agenda.ts';
+import { NO_CLASS } from '../../../shared/class/class.ts';
+import { shownSteps } from '../../../shared/class/state/shown-agenda.ts';
+import { oldDashboardView } from '../../../shared/compat/wire/views.ts';
+
+/** Of a class that has just been opened. */
+export const FIRST_STEP = oldDashboardView(NO_CLASS, null).plan;
+
+export function agenda(
+  rest: Partial<Omit<AgendaView, 'steps'>> = {},
+  steps: readonly MeetingStep[] = AGENDAS[50],
+): AgendaView {
+  const start = {
+    at: 0,
+    slide: 0,
+    beat: 0,
+    elapsed: null,
+    held: null,
+    nightsHeld: false,
+    games: 'none',
+    previous: null,
+  } as const;
+  return { ...start, finished: [], gamesAt: null, steps: shownSteps(steps), ...rest };
+}
+
+/** The prepared plan at its missions. */
+export const PLAYING = agenda({ at: 3, elapsed: 0, games: 'on' });
