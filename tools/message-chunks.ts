@@ -16,8 +16,8 @@ const BY_LABEL = /\blabel: '(\w+_\w+)'/g;
 const UNTRACEABLE =
   /\bm\[|\bm as \w|(?:[=(]\s*|\.\.\.)m\s*[;,)}]|\bmessageFor\b(?!\(\s*(?:`[^`\n]*`|'[\w-]*')\s*[,)]|(?:,[\w\s,]*|\s*)\} from)/;
 const IMPORTS_MESSAGES = /\/messages\.js'|\bmessageFor\b/;
-/** The definitions of `messageFor` and `labelWords`, whose callers name the keys. */
-const LOOKUPS = /^export function (?:messageFor|labelWords)\b.*?^\}/gms;
+/** The definitions of `messageFor` and `settingLabelWords`, whose callers name the keys. */
+const LOOKUPS = /^export function (?:messageFor|settingLabelWords)\b.*?^\}/gms;
 
 /** The keys that a module may use. Throws if its source doesn't show which they are. */
 export function keysUsedBy(module: string, keys: readonly string[]): readonly string[] {

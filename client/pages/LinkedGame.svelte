@@ -13,7 +13,7 @@
   const { record } = $derived(session);
   const isEmpty = $derived(record.events.length === 0);
 
-  // `SessionDesk` normally provides this context, but a night's row of forts is shown without one.
+  // `SessionReplay` normally provides this context, but a night's row of forts is shown without one.
   provideShownGame(() => ({ played: record, record, lines: [], line: null, seq: 0, as: 'all' }));
 </script>
 

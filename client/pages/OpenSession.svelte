@@ -13,7 +13,7 @@
   import ByFort from '../replay/viewer/ByFort.svelte';
   import { fortNames, fortEventOf, withFortName } from '../replay/viewer/forts.ts';
   import { type Session, settingOf } from '../replay/viewer/open-session.ts';
-  import SessionDesk from './SessionDesk.svelte';
+  import SessionReplay from './SessionReplay.svelte';
   import WithViewer from '../ui/parts/WithViewer.svelte';
 
   interface Props {
@@ -47,7 +47,7 @@
     beside,
   }: Props = $props();
 
-  /** True if the reader came from the game's ending. `SessionDesk` then shows the button that leads back. */
+  /** True if the reader came from the game's ending. `SessionReplay` then shows the button that leads back. */
   const isTour = $derived(session.protocol.road === undefined && new URLSearchParams(location.search).has('tour'));
 
   let fort = $state<number | null>(null);
@@ -105,7 +105,7 @@
     {#if note !== undefined}<p class="callout" role="note">{note}</p>{/if}
     <WithViewer of={settingOf(session)}>
       <ByFort {session} {fort} {names} {actions} onselect={select}>
-        {#snippet children(game)}<SessionDesk
+        {#snippet children(game)}<SessionReplay
             {id}
             session={game}
             name={title}

@@ -23,7 +23,7 @@
   import AfterBattle from '../game/room/AfterBattle.svelte';
   import FirstNight from '../game/room/lobby/FirstNight.svelte';
   import GameChoice from '../game/room/settings/GameChoice.svelte';
-  import HostDesk from '../game/room/lobby/HostDesk.svelte';
+  import StartGameButton from '../game/room/lobby/StartGameButton.svelte';
   import LeaveButton from '../game/room/LeaveButton.svelte';
   import NextMission from '../game/room/campaign/NextMission.svelte';
   import NextBattle from '../game/room/NextBattle.svelte';
@@ -136,7 +136,7 @@
     <button class="button primary main-button" onclick={showSet}>{m.set_final()}</button>
   {:else if view.series && !view.you.host}<NextBattle {model} {view} series={view.series} />
   {:else if battle !== null}<AfterBattle {model} {view} played={battle} />
-  {:else if view.you.host}<HostDesk {model} {view} main={view.lesson === null} />
+  {:else if view.you.host}<StartGameButton {model} {view} main={view.lesson === null} />
   {:else if view.class !== null}<SeatedHere {view} {more} />
   {:else}<WaitingFor {model} {view} />{/if}
 {/snippet}
@@ -149,7 +149,7 @@
     {#if willSeatsRotate(view) && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
     {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
     <WatcherList {model} {view} />
-    {#if view.you.host && battle !== null}<HostDesk {model} {view} main={false} />{/if}
+    {#if view.you.host && battle !== null}<StartGameButton {model} {view} main={false} />{/if}
     {#if view.you.host}<SettingsForm {model} />
     {:else if view.class === null && (view.mission ?? battle) !== null}<p>
         <LeaveButton {model} code={view.code} />

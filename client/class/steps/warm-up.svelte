@@ -4,7 +4,7 @@
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import type { StepContext, StepPanelProps, StepAction, ProjectorProps, StepInfo, EditorProps } from './step-views.ts';
   import { atMove } from './warm-up/attempt-frame.ts';
-  import PuzzleDesk from './warm-up/PuzzleDesk.svelte';
+  import PuzzleDashboard from './warm-up/PuzzleDashboard.svelte';
   import WallAttempt from './warm-up/WallAttempt.svelte';
   import { sentences } from '../../ui/words/text.ts';
   import Meter from '../results/Meter.svelte';
@@ -43,7 +43,7 @@
 </script>
 
 {#if protocol.puzzleKit !== undefined}
-  {#key subject}<PuzzleDesk {model} {view} {onroom} kit={protocol.puzzleKit} />{/key}
+  {#key subject}<PuzzleDashboard {model} {view} {onroom} kit={protocol.puzzleKit} />{/key}
 {/if}
 
 {#snippet editor({ protocol, step: { puzzle, ...step }, onchange }: EditorProps<'warm-up'>)}

@@ -17,7 +17,7 @@
   import { playableProtocols } from '../../protocol.ts';
   import { ReplayedGame } from '../../replay/viewer/game.svelte.ts';
   import { settingOf, openSession, type Session } from '../../replay/viewer/open-session.ts';
-  import ReplayDesk from '../../replay/viewer/ReplayDesk.svelte';
+  import ReplayScreen from '../../replay/viewer/ReplayScreen.svelte';
   import ByFort from '../../replay/viewer/ByFort.svelte';
   import { fortEventOf, withFortName } from '../../replay/viewer/forts.ts';
   import { dropReplayFromAddress, replayInAddress, addReplayToAddress } from './replay-address.ts';
@@ -101,13 +101,13 @@
     <ByFort {session} {names} status={countdown} fort={place.fort} onselect={select}>
       {#snippet children(shown)}
         {@const game = replayOf(shown)}
-        <ReplayDesk {game} name={withFortName(name, shown)} {names} stored={id} addressed>
+        <ReplayScreen {game} name={withFortName(name, shown)} {names} stored={id} addressed>
           {#snippet exits()}{#if !hasBar}{@render back()}{/if}{/snippet}
           {#snippet share()}<ShareButton card={kept.card} fort={place.fort} />{/snippet}
           {#snippet actions()}
             <DownloadButton stored={kept} {session} fort={place.fort} />
           {/snippet}
-        </ReplayDesk>
+        </ReplayScreen>
       {/snippet}
     </ByFort>
   </WithProtocol>

@@ -3,7 +3,7 @@
   import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { lineIndexAt } from '../viewer/moves.ts';
-  import ReplayDesk from '../viewer/ReplayDesk.svelte';
+  import ReplayScreen from '../viewer/ReplayScreen.svelte';
   import type { FullSession } from '../viewer/open-session.ts';
   import type { Viewpoint } from '../viewer/track.ts';
   import { ReplayedGame } from '../viewer/game.svelte.ts';
@@ -93,7 +93,7 @@
 </DebriefBar>
 <div>
   <h1 class="hidden">{m.replay_page({ name })}</h1>
-  <ReplayDesk {game} {name} bind:as={() => as, choose} {names} presenter={{ follows: !wanders, onrejoin: rejoin }} />
+  <ReplayScreen {game} {name} bind:as={() => as, choose} {names} presenter={{ follows: !wanders, onrejoin: rejoin }} />
 </div>
 
 <style>

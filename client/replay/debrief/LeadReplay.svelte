@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import ReplayDesk from '../viewer/ReplayDesk.svelte';
+  import ReplayScreen from '../viewer/ReplayScreen.svelte';
   import type { FullSession } from '../viewer/open-session.ts';
   import type { Viewpoint } from '../viewer/track.ts';
   import { ReplayedGame } from '../viewer/game.svelte.ts';
@@ -49,4 +49,4 @@
   });
 </script>
 
-<ReplayDesk {game} {name} bind:as names={isNameless ? new Map() : names} presents />
+<ReplayScreen {game} {name} bind:as names={isNameless ? new Map() : names} presents />

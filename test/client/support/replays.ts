@@ -3,7 +3,7 @@ import { tick } from 'svelte';
 import { vi } from 'vitest';
 import { fireEvent, screen, render, paxos, twoPhaseCommit } from './render.ts';
 import { ReplayedGame } from '../../../client/replay/viewer/game.svelte.ts';
-import ReplayDesk from '../../../client/replay/viewer/ReplayDesk.svelte';
+import ReplayScreen from '../../../client/replay/viewer/ReplayScreen.svelte';
 import { judge } from '../../../shared/engine/judge/judge.ts';
 import {
   sessionFrom,
@@ -40,7 +40,7 @@ export function openDesk(session: Session, { at = 0, ...props } = {}) {
   const game = gameOf(session);
   const { head } = game;
   head.seek(at);
-  render(ReplayDesk, { game, ...props }, session.protocol);
+  render(ReplayScreen, { game, ...props }, session.protocol);
   return { head };
 }
 

@@ -12,7 +12,7 @@
   import FirstNight from './FirstNight.svelte';
   import GameChoice from '../settings/GameChoice.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
-  import HostDesk from './HostDesk.svelte';
+  import StartGameButton from './StartGameButton.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';
   import SeatBoard from './SeatBoard.svelte';
   import SeatedHere from './SeatedHere.svelte';
@@ -61,7 +61,7 @@
   </div>
   <div class="stack-3">
     {#if view.class === null && view.lesson === null}<GameChoice {model} {view} />{/if}
-    {#if view.you.host}<HostDesk {model} {view} main={false} />{:else if isGuest}<WaitingFor {model} {view} />{/if}
+    {#if view.you.host}<StartGameButton {model} {view} main={false} />{:else if isGuest}<WaitingFor {model} {view} />{/if}
     {#if view.campaign !== null}
       {@const { road, best } = view.campaign}
       <FirstNight {model} {view} />

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '../../support/render
 import { afterEach, expect, test, vi } from 'vitest';
 import { info } from '../../../../client/class/steps/warm-up.svelte';
 import { attemptFrameOf } from '../../../../client/class/steps/warm-up/attempt-frame.ts';
-import PuzzleDesk from '../../../../client/class/steps/warm-up/PuzzleDesk.svelte';
+import PuzzleDashboard from '../../../../client/class/steps/warm-up/PuzzleDashboard.svelte';
 import { reportProgress } from '../../../../client/class/student/report-progress.ts';
 import paxos from '../../../../client/protocols/paxos/puzzles/kit.ts';
 import raft from '../../../../client/protocols/raft/puzzles/kit.ts';
@@ -58,7 +58,7 @@ test('the boards name a student as the roster does, whatever they typed', async 
   const { model, request } = fakeModel(view);
   const attempts = students.map(({ student }) => ({ student, status: 'not-begun', moves: [] }));
   request.mockResolvedValue({ ok: true, revision: 1, attempts });
-  render(PuzzleDesk, { model, view, kit: paxos });
+  render(PuzzleDashboard, { model, view, kit: paxos });
   await screen.findByRole('button', { name: 'Cara Singh' });
   expect(screen.getByRole('list', { name: 'Students’ boards' }).textContent).toMatch(/Cara Singh.*Guest/s);
 });
@@ -72,7 +72,7 @@ test('a student who is stuck in the puzzle is listed with their board, and can b
     { student: 'Bo', status: 'stuck', why: 'dead-end', moves: ['s10'] },
   ];
   request.mockResolvedValue({ ok: true, revision: 1, attempts });
-  render(PuzzleDesk, { model, view, kit: paxos });
+  render(PuzzleDashboard, { model, view, kit: paxos });
   const list = within(screen.getByRole('region', { name: 'Go and see' }));
   expect((await list.findByRole('listitem', { name: 'Bo' })).textContent).toMatch(/Stuck.*dead end/s);
   expect(list.queryByText('Ann')).toBeNull();

@@ -11,7 +11,7 @@
   import { replayPlaceIn } from '../replay/viewer/address.ts';
   import type { BlockedMove } from '../../shared/class/marks/blocked-moves.ts';
   import { puzzleIdOfGame } from '../replay/viewer/plan-game.ts';
-  import ReplayDesk from '../replay/viewer/ReplayDesk.svelte';
+  import ReplayScreen from '../replay/viewer/ReplayScreen.svelte';
   import { seatsIn, type Session } from '../replay/viewer/open-session.ts';
   import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
   import type { Names } from '../ui/words/named-cast.ts';
@@ -59,7 +59,7 @@
   });
 </script>
 
-<ReplayDesk {game} {name} names={shownNames} {blocked} stored={id} {share} actions={beside} addressed>
+<ReplayScreen {game} {name} names={shownNames} {blocked} stored={id} {share} actions={beside} addressed>
   {#snippet exits()}
     {#if touring}
       <button class="button" onclick={() => void goBack()}><Icon name="leave" />{m.tour_to_result()}</button>
@@ -71,4 +71,4 @@
       <a class="button primary" href={withBase(`/puzzles/${puzzle}`)}><Icon name="leave" />{m.puzzle_back()}</a>
     {/if}
   {/snippet}
-</ReplayDesk>
+</ReplayScreen>
