@@ -25,7 +25,7 @@ export const ENTRY_POINTS = [
   ...['server/main.ts', 'server/commands/judge.ts', 'server/commands/site.ts', 'server/judge/judge-thread.ts'],
   'server/commands/recover.ts',
   // Workers bundle only the parts that they need.
-  ...['client/platform/net/alone/alone-host.worker.ts', 'client/replay/judge/judge.worker.ts'],
+  ...['client/platform/net/solo/solo-host.worker.ts', 'client/replay/judge/judge.worker.ts'],
   // These show pages and terms that only one protocol has.
   ...['client/pages/CoursePage.svelte', 'client/pages/GlossaryPage.svelte', 'client/pages/LabReplayPage.svelte'],
   // A program that plays in a live room speaks Paxos.
@@ -39,7 +39,7 @@ export const LAB_USERS = ['server/commands/', 'server/programs/', 'server/system
 /** `compat` depends on today's code. Only these depend on `compat`, whatever their layer. */
 export const COMPAT_USERS = [
   // They plug it in.
-  ...['server/main.ts', 'shared/protocols/registry.ts', 'client/platform/net/alone/alone-host.worker.ts'],
+  ...['server/main.ts', 'shared/protocols/registry.ts', 'client/platform/net/solo/solo-host.worker.ts'],
   ...['index.ts', 'march/index.ts', 'march/table.ts'].map((file) => `client/protocols/paxos/${file}`),
   'server/commands/recover.ts',
   // They show a version-1 lesson, or a night of the march's first edition.

@@ -17,7 +17,7 @@
   import { HAS_SERVER, HAS_SIGN_IN, withBase } from '../platform/browser/base.ts';
   import NeedsServer from '../ui/parts/NeedsServer.svelte';
   import Page from '../ui/parts/Page.svelte';
-  import { startSoloWorker } from '../platform/net/alone-worker-socket.ts';
+  import { startSoloWorker } from '../platform/net/solo-worker-socket.ts';
   import { goToRoom, preloadRoomPage } from '../platform/browser/navigation.ts';
   import BackLinks from './home/BackLinks.svelte';
   import JoinForm from './home/JoinForm.svelte';

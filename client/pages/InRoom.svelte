@@ -4,7 +4,7 @@
   import { m } from '../platform/i18n/generated/messages.js';
   import CodeAndStatus from '../ui/parts/CodeAndStatus.svelte';
   import Later from '../ui/parts/Later.svelte';
-  import { isSoloCode } from '../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../platform/net/solo-room-code.ts';
   import { connectTo } from '../platform/net/kept-connections.ts';
   import { formatCode, roomCredentials, type Credential } from '../platform/net/credentials.ts';
   import { playableProtocols } from '../protocol.ts';

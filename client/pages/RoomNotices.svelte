@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import { withBase } from '../platform/browser/base.ts';
-  import { isSoloCode } from '../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../platform/net/solo-room-code.ts';
   import StallNotice from '../game/room/notices/StallNotice.svelte';
   import ForkNotice from '../game/room/notices/ForkNotice.svelte';
   import AdmissionNotice from '../game/room/notices/AdmissionNotice.svelte';

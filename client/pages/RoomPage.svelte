@@ -11,7 +11,7 @@
   } from '../platform/net/credentials.ts';
   import { route, queryParam, setRoomQuery } from '../platform/browser/navigation.ts';
   import { HAS_SERVER } from '../platform/browser/base.ts';
-  import { isSoloCode } from '../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../platform/net/solo-room-code.ts';
   import EnterByCode from '../game/room/joining/EnterByCode.svelte';
   import { playableProtocols } from '../protocol.ts';
   import { lazyRoomPage, prefetchAfterJoining } from './after-joining.ts';

@@ -8,7 +8,7 @@
   import AttemptOver from '../class/student/AttemptOver.svelte';
   import RoomDawn from '../game/dawn/RoomDawn.svelte';
   import { lastPlayedLesson, willSeatsRotate } from '../game/model/room-view.ts';
-  import { isSoloCode } from '../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../platform/net/solo-room-code.ts';
   import { provideCast } from '../ui/parts/cast.ts';
   import Dialog from '../ui/parts/Dialog.svelte';
   import Fold from '../ui/parts/Fold.svelte';

@@ -1,7 +1,7 @@
 /** Prefetches the code that a visitor of the first pages needs next: the course, a lesson, or a multiplayer room. */
 import { HAS_SERVER } from '../platform/browser/base.ts';
 import { preloadPuzzlePage, preloadRoomPage } from '../platform/browser/navigation.ts';
-import { startSoloWorker } from '../platform/net/alone-worker-socket.ts';
+import { startSoloWorker } from '../platform/net/solo-worker-socket.ts';
 
 /** The delay before prefetching. Many visitors have left by then, and need none. */
 const STAYS_MS = 3000;

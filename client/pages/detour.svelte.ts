@@ -9,7 +9,7 @@ import type { RoomModel } from '../game/model/room-model.svelte.ts';
 import StartNotice from '../game/room/notices/StartNotice.svelte';
 import { BASE_PATH } from '../platform/browser/base.ts';
 import { goToClass, goToRoom, route } from '../platform/browser/navigation.ts';
-import { isSoloCode } from '../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../platform/net/solo-room-code.ts';
 import type { Credential } from '../platform/net/credentials.ts';
 import { noteDetour } from '../platform/net/detour-note.ts';
 

@@ -84,7 +84,7 @@ for (const how of ['cut', 'stall'] as const) {
   });
 
   test(`a solo game starts after a ${how} in its worker’s script`, async ({ page, line }) => {
-    const failed = line.failAt(/alone-host\.worker/, how);
+    const failed = line.failAt(/solo-host\.worker/, how);
     await page.goto(`${line.origin}/lessons/one-officer`);
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     await failed;

@@ -10,7 +10,7 @@ import { RuleFollower } from './table/rule-follower.ts';
 const TWO_PHASE_COMMIT = ['sentBeforeRaid', 'Blocked, and right to wait', 'tpc_prompt_obey()', 'tpc_story_blocked()'];
 
 /** The host of solo games has the rules and lessons of every protocol. */
-const isOfPage = (address: string): boolean => address.endsWith('.js') && !address.includes('alone-host.worker');
+const isOfPage = (address: string): boolean => address.endsWith('.js') && !address.includes('solo-host.worker');
 
 test.use({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
 

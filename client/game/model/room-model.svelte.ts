@@ -13,7 +13,7 @@ import type { Requests, WireCommand } from '../../../shared/wire/schemas.ts';
 import type { Answer, PendingEnding, LogFrame, VerdictFrame } from '../../../shared/wire/wire.ts';
 import { library } from '../../replay/library/library.ts';
 import { RoomGameSaver, type RoomProtocols } from '../../replay/library/room-games.ts';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { forgetVisit, noteVisit } from '../../platform/net/recent-places.ts';
 import type { Connection, ConnectionStatus } from '../../platform/net/connection.svelte.ts';
 import { Rejoin } from '../../platform/net/rejoin.ts';

@@ -4,7 +4,7 @@ import type { LessonForPlayers } from '../../../shared/learning/lessons/for-play
 import type { Lessons } from '../../../shared/learning/lessons/part.ts';
 import type { LessonView, CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
 import type { Role } from '../../../shared/learning/lessons/goals.ts';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 
 /** A built-in lesson, or the host's own. Null if the room plays none, or one that isn't among `lessons`. */
 export function lessonFromView(lessons: Lessons | undefined, view: LessonView | null): LessonForPlayers | null {

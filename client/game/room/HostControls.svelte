@@ -4,7 +4,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { HAS_SERVER } from '../../platform/browser/base.ts';
-  import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../platform/net/solo-room-code.ts';
   import InviteOthers from './InviteOthers.svelte';
   import PersonName from './PersonName.svelte';
   import type { RoomProps } from '../model/room-model.svelte.ts';

@@ -3,7 +3,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { firstDebriefCursor } from '../../platform/net/debrief-follow.svelte.ts';
   import { setRoomQuery } from '../../platform/browser/navigation.ts';
-  import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../platform/net/solo-room-code.ts';
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import { openReplay } from './open-replay.ts';
 

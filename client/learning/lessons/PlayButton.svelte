@@ -4,7 +4,7 @@
   import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
   import { goToRoom, preloadRoomPage } from '../../platform/browser/navigation.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { startSoloWorker } from '../../platform/net/alone-worker-socket.ts';
+  import { startSoloWorker } from '../../platform/net/solo-worker-socket.ts';
   import { recallName } from '../../platform/net/credentials.ts';
   import { playWithBots } from '../../platform/net/join-requests.ts';
   import type { Reply } from '../../platform/net/response.ts';

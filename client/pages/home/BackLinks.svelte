@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { HAS_SERVER, withBase } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../platform/net/solo-room-code.ts';
   import { ownClasses } from '../../platform/net/instructor-credentials.ts';
   import { lookUpCode } from '../../platform/net/join-requests.ts';
   import { recentPlacePath, forgetVisit, recentPlaces, type RecentPlace } from '../../platform/net/recent-places.ts';

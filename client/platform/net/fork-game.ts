@@ -4,7 +4,7 @@
  */
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
-import { forkSoloGame } from './alone-worker-socket.ts';
+import { forkSoloGame } from './solo-worker-socket.ts';
 import { newToken } from './new-token.ts';
 import { rememberName, rememberPlace, type Credential } from './credentials.ts';
 import { NEW_BALANCER_KEY } from './balancer-key.ts';

@@ -5,7 +5,7 @@ import type { RoomCommand } from '../../../shared/engine/room/commands.ts';
 import type { RoomSettings } from '../../../shared/engine/room/settings.ts';
 import { classCredentials } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
-import { soloSocket } from './alone-worker-socket.ts';
+import { soloSocket } from './solo-worker-socket.ts';
 import { NEW_BALANCER_KEY, rememberBalancerKey } from './balancer-key.ts';
 import { sharedRequester } from './kept-connections.ts';
 import { openSocket } from './open-socket.ts';

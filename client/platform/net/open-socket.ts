@@ -1,6 +1,6 @@
 /** Opens the socket for a room or a class: to the server, or to this browser's local games. */
-import { soloSocket } from './alone-worker-socket.ts';
-import { isSoloCode } from './alone-room-code.ts';
+import { soloSocket } from './solo-worker-socket.ts';
+import { isSoloCode } from './solo-room-code.ts';
 import { balancerKeyOf } from './balancer-key.ts';
 import { connectSocket, type ClientSocket } from './socket-interface.ts';
 

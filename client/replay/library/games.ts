@@ -3,7 +3,7 @@ import { isMistakeIn, type Outline } from '../../../shared/engine/game/outline.t
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { ClassGames, GameSearchFacts } from '../../../shared/wire/shares.ts';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { sessionOf } from './session-summary.ts';
 import type { SessionSummary } from './stored-session.ts';
 

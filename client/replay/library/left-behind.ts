@@ -1,7 +1,7 @@
 /** What stays in this browser after somebody has signed out. It may be the only copy, so they choose what is deleted. */
 import { clear, createStore } from 'idb-keyval';
 import { forget, keysUnder, tabStorage } from '../../platform/browser/storage.ts';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { ownClasses } from '../../platform/net/instructor-credentials.ts';
 import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
 import { library } from './library.ts';

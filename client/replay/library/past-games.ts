@@ -5,7 +5,7 @@ import { plainKey } from '../../../shared/engine/room/names.ts';
 import { plainText } from '../../../shared/engine/room/typed-text.ts';
 import { language } from '../../platform/i18n/language.svelte.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 import type { Offered, Playable } from '../../protocol.ts';
 import { listed } from '../../ui/words/text.ts';

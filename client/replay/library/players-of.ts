@@ -3,7 +3,7 @@ import { personSeated } from '../../../shared/engine/game/events.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import type { Names } from '../../ui/words/named-cast.ts';
 
 const nightIn = ({ campaign, game }: RoomView) => campaign?.nights.find(({ session }) => session === game?.session);

@@ -11,7 +11,7 @@ import type { SessionIndex } from '../../../shared/engine/replay/session-index.t
 import { replayableEvents } from '../../../shared/engine/replay/tolerant-reader.ts';
 import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import type { Reply } from '../../platform/net/response.ts';
 import { awaitGame, stopAwaiting } from './awaited-games.ts';
 import { lastLessonTitle } from './lesson-title.ts';

@@ -1,5 +1,5 @@
 import { tabStorage } from '../../platform/browser/storage.ts';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { roomCredentials, type Credential } from '../../platform/net/credentials.ts';
 import { notedDetour } from '../../platform/net/detour-note.ts';
 import { recallOwnClass } from '../../platform/net/instructor-credentials.ts';

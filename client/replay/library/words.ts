@@ -3,7 +3,7 @@ import { examples } from '../judge/examples.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { formatCode } from '../../platform/net/credentials.ts';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import type { Offered } from '../../protocol.ts';
 import { isFirstEdition, nightTitle } from '../../ui/words/nights.ts';
 import { battleTitle, sceneTitle } from '../../ui/words/story.ts';

@@ -1,5 +1,5 @@
 import { m } from '../../platform/i18n/generated/messages.js';
-import { isSoloCode } from '../../platform/net/alone-room-code.ts';
+import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 import type { RecentPlace } from '../../platform/net/recent-places.ts';
 

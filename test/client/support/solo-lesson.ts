@@ -2,8 +2,8 @@
 import { cleanup, render, OFFERED_PROTOCOLS } from './render.ts';
 import { tick } from 'svelte';
 import { onTestFinished, vi } from 'vitest';
-import { SoloSession, type SoloDeps } from '../../../client/platform/net/alone/alone-request-handlers.ts';
-import type { WorkerMessage } from '../../../client/platform/net/alone-worker-messages.ts';
+import { SoloSession, type SoloDeps } from '../../../client/platform/net/solo/solo-request-handlers.ts';
+import type { WorkerMessage } from '../../../client/platform/net/solo-worker-messages.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
 import type { ClientSocket } from '../../../client/platform/net/socket-interface.ts';
 import RoomPages from '../../../client/pages/RoomPages.svelte';

@@ -2,7 +2,7 @@
   import type { RoomCommand } from '../../../../shared/engine/room/commands.ts';
   import type { CampaignView } from '../../../../shared/wire/room-view.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
   import { useCast } from '../../../ui/parts/cast.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import type { RoomProps } from '../../model/room-model.svelte.ts';

@@ -21,7 +21,7 @@
   import { JoinQuestions, type JoinAnswer } from './join-questions.svelte.ts';
   import AdmissionRequest from './AdmissionRequest.svelte';
   import RoomNote from '../../../ui/parts/RoomNote.svelte';
-  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
 
   /** The page on which somebody without a credential joins a room or a class. */
   interface Props {

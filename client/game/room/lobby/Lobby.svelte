@@ -5,7 +5,7 @@
   import NightTrack from '../NightTrack.svelte';
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
   import { formatCode } from '../../../platform/net/credentials.ts';
   import BestMarch from '../BestMarch.svelte';
   import CodePlate from '../joining/CodePlate.svelte';
@@ -61,7 +61,10 @@
   </div>
   <div class="stack-3">
     {#if view.class === null && view.lesson === null}<GameChoice {model} {view} />{/if}
-    {#if view.you.host}<StartGameButton {model} {view} main={false} />{:else if isGuest}<WaitingFor {model} {view} />{/if}
+    {#if view.you.host}<StartGameButton {model} {view} main={false} />{:else if isGuest}<WaitingFor
+        {model}
+        {view}
+      />{/if}
     {#if view.campaign !== null}
       {@const { road, best } = view.campaign}
       <FirstNight {model} {view} />

@@ -5,7 +5,7 @@
   import { findStored } from '../../../replay/library/find-game.ts';
   import Notice from './Notice.svelte';
   import type { RoomModel } from '../../model/room-model.svelte.ts';
-  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
   import { forksToStart } from '../../../platform/net/fork-game.ts';
   import { formatCode } from '../../../platform/net/credentials.ts';
   import { inviteAddress, joinLink } from '../../../platform/net/invite-address.svelte.ts';

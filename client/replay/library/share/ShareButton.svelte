@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { isSoloCode } from '../../../platform/net/alone-room-code.ts';
+  import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
   import { recallPlace, type Credential } from '../../../platform/net/credentials.ts';
   import { recallOwnClass } from '../../../platform/net/instructor-credentials.ts';
   import { classCredentials } from '../../../platform/net/student-credentials.ts';

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor, paxos } from '../../support/render.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
-import * as alone from '../../../../client/platform/net/alone-worker-socket.ts';
+import * as alone from '../../../../client/platform/net/solo-worker-socket.ts';
 import { openFork } from '../../../../client/platform/net/fork-game.ts';
 import { recallPlace } from '../../../../client/platform/net/credentials.ts';
 import { readRecord } from '../../../../shared/protocols/paxos/play/record.ts';

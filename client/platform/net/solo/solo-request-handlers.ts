@@ -10,7 +10,7 @@ import { refused } from '../../../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../../../shared/wire/schemas.ts';
 import { newToken } from '../new-token.ts';
 import type { ForkOptions } from '../../../../shared/host/room/fork.ts';
-import type { WorkerRequest, WorkerMessage } from '../alone-worker-messages.ts';
+import type { WorkerRequest, WorkerMessage } from '../solo-worker-messages.ts';
 import type { RoomHost } from '../../../../shared/host/room-host.ts';
 
 export interface SoloDeps {

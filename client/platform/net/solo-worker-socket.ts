@@ -6,10 +6,10 @@ import { loadWorker } from '../browser/assets.ts';
 import { saveFile, FILE_TYPES } from '../browser/save-file.ts';
 import { failedSaves } from '../browser/unsaved.svelte.ts';
 import { reloadIfUpgraded } from '../browser/update.svelte.ts';
-import script from './alone/alone-host.worker.ts?worker&url';
+import script from './solo/solo-host.worker.ts?worker&url';
 import type { ClientSocket, SocketEvents } from './socket-interface.ts';
 import { OFFLINE, type Offline, type Reply } from './response.ts';
-import type { WorkerRequest, WorkerMessage, WorkerUnsaved } from './alone-worker-messages.ts';
+import type { WorkerRequest, WorkerMessage, WorkerUnsaved } from './solo-worker-messages.ts';
 
 let worker: Promise<Worker> | null = null;
 

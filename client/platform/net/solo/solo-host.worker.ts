@@ -8,9 +8,9 @@ import { hosted as twoPhaseCommit } from '../../../../shared/protocols/two-phase
 import { newToken } from '../new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
 import { browserStore } from './indexeddb-store.ts';
-import { newSoloRoomCode } from '../alone-room-code.ts';
-import type { WorkerConnect, WorkerUnsaved } from '../alone-worker-messages.ts';
-import { SoloSession, type SoloDeps } from './alone-request-handlers.ts';
+import { newSoloRoomCode } from '../solo-room-code.ts';
+import type { WorkerConnect, WorkerUnsaved } from '../solo-worker-messages.ts';
+import { SoloSession, type SoloDeps } from './solo-request-handlers.ts';
 import { createRoomHost, type RoomHost } from '../../../../shared/host/room-host.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import { hosted as march } from '../../../../shared/compat/march/hosted.ts';
