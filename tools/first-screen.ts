@@ -19,7 +19,7 @@ interface Built {
   readonly render: typeof render;
   readonly HomePage: Component;
   readonly context: Map<symbol, unknown>;
-  readonly SYMBOLS: string;
+  readonly SVG_SYMBOLS: string;
   readonly language: { readonly tag: string; choose: (locale: Locale) => void };
 }
 
@@ -38,13 +38,13 @@ const still = (html: string): string =>
 /** styles/base.css shows the reader's language alone. */
 async function screen(built: string, server: 'some' | 'none'): Promise<string> {
   standInForBrowser(server);
-  const { render, HomePage, context, SYMBOLS, language } = (await import(`${built}?${server}`)) as Built;
+  const { render, HomePage, context, SVG_SYMBOLS, language } = (await import(`${built}?${server}`)) as Built;
   const say = (locale: Locale): string => {
     language.choose(locale);
     return `<div lang="${language.tag}">${still(render(HomePage, { context }).body)}</div>`;
   };
   const pages = say('en') + say('zh');
-  const symbols = symbolsOf(SYMBOLS, pages);
+  const symbols = symbolsOf(SVG_SYMBOLS, pages);
   return `<div id="first" aria-hidden="true"><svg class="symbols" aria-hidden="true">${symbols}</svg>${pages}</div>`;
 }
 

@@ -8,4 +8,4 @@ export { default as HomePage } from './HomePage.svelte';
 export { SVG_SYMBOLS } from '../ui/parts/symbols.ts';
 export { language } from '../platform/i18n/language.svelte.ts';
 
-export const firstScreenContext = rootContext(OFFERED_PROTOCOLS);
+export const context = rootContext(OFFERED_PROTOCOLS);

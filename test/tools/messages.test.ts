@@ -126,10 +126,10 @@ const LESSON_FAULTS: Readonly<Record<LessonFaultCode, readonly string[]>> = {
   'goal-missed': ['seat'],
 };
 
-const WANTS = [...unionMembers(RECORD_ERRORS, 'Want'), ...unionMembers(LESSON_ERRORS, 'LessonWant')];
+const WANTS = [...unionMembers(RECORD_ERRORS, 'ExpectedType'), ...unionMembers(LESSON_ERRORS, 'LessonExpectedType')];
 
 /** A record's flaw lends its sentence to the refusal with the same code, but these two also have one for players. */
-const REFUSALS = [...unionMembers('client/platform/net/response.ts', 'OwnRefusal'), 'seat-down', 'unknown-fort'];
+const REFUSALS = [...unionMembers('client/platform/net/response.ts', 'ClientRefusalCode'), 'seat-down', 'unknown-fort'];
 
 /** What the server fills in, of which a sentence may use some. Other refusals have no parameters. */
 const REFUSAL_PARAMS: Partial<Record<ClientRefusalCode, readonly string[]>> = {
@@ -189,7 +189,7 @@ const IDS: Readonly<Record<string, readonly string[]>> = {
   'goal_*_missed': GOALS,
   'plan_fault_*': PLAN_FAULTS.filter((code) => !['no-rooms', 'no-battles', 'other-puzzle'].includes(code)),
   'trick_*': TRICKS.flatMap((trick) => [trick, `${trick}_words`]),
-  'strike_*': unionMembers('shared/protocols/paxos/table/table.ts', 'TrickBlow'),
+  'strike_*': unionMembers('shared/protocols/paxos/table/table.ts', 'TrickAction'),
   'feat_*': FEATS,
   'dawn_battle_*': ['astray', 'unknown', 'unheard', 'unused', 'most', 'unproven'],
   'dawn_credit_*': unionMembers('shared/protocols/paxos/account/credits.ts', 'PaxosContribution', 'type'),

@@ -72,7 +72,7 @@ async function saveChange(
   saveLines(keyOf(played), [...new Set(packs)].join('~'));
 }
 
-/** Saves the reader's changes. With `loads`, it also loads the saved lines, for a page that doesn't use `keepAddress`. */
+/** Saves the reader's changes. With `loads`, it also loads the saved lines, for a page that doesn't use `syncAddress`. */
 export function syncOwnLines(analysis: GameAnalysis, loads: boolean): void {
   const { played } = analysis;
   const load = (): void => analysis.adopt([...analysis.lines, ...loadOwnLines(played, analysis.lines)]);

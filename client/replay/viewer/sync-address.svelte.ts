@@ -128,8 +128,8 @@ export function syncAddress(
 /** Null if any of the packed lines isn't a valid side line of this game. */
 function unpackLines(played: ReplayedGame, packed: string): readonly ReplayedGame[] | null {
   if (lazyPacking.value === undefined) return null;
-  const unpacked = lazyPacking.value.unpack(packed);
-  if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value.length > lazyPacking.value.MOST_LINES)
+  const unpacked = lazyPacking.value.unpackFragment(packed);
+  if (!unpacked.ok || !Array.isArray(unpacked.value) || unpacked.value.length > lazyPacking.value.MAX_SIDE_LINES)
     return null;
   const lines = unpacked.value.map((line) => (isSideLine(line) ? played.along(line) : null));
   return lines.every((line) => line !== null) ? lines : null;

@@ -15,7 +15,7 @@ export const eventsOf = (decision: ClassDecision): readonly ClassEvent[] => (dec
 
 /** What the host has gathered for a decision, beyond the class's own state. */
 export interface DecisionContext {
-  /** The codes of rooms that were opened for this command, as many as its `Instruction` asked for. */
+  /** The codes of rooms that were opened for this command, as many as its `PreparedCommand` asked for. */
   readonly fresh: readonly string[];
   /** Rooms where a game is on. */
   readonly playing: ReadonlySet<string>;

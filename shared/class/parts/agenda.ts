@@ -98,7 +98,7 @@ interface Planning {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     plan: Planning;
   }
 }

@@ -27,7 +27,7 @@ interface AnswerKeys {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     answerKeys: AnswerKeys;
   }
 }

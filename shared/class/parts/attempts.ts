@@ -87,7 +87,7 @@ interface Attempts {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     attempts: Attempts;
   }
 }

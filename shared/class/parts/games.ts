@@ -50,7 +50,7 @@ interface Games {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     games: Games;
   }
 }

@@ -116,7 +116,7 @@ interface Assigning extends SchemeField {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     homework: Assignments;
   }
 }

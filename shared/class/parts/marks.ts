@@ -95,7 +95,7 @@ interface Marks {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     marks: Marks;
   }
 }

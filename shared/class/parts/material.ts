@@ -25,7 +25,7 @@ interface AddedMaterial {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     material: AddedMaterial;
   }
 }

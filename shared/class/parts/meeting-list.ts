@@ -62,7 +62,7 @@ interface MeetingList {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     meetingList: MeetingList;
   }
 }

@@ -58,7 +58,7 @@ interface Rooms {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     rooms: Rooms;
   }
 }

@@ -81,7 +81,7 @@ interface Roster {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     roster: Roster;
   }
 }

@@ -63,7 +63,7 @@ interface Sections {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     sections: Sections;
   }
 }

@@ -65,7 +65,7 @@ interface Team {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     team: Team;
   }
 }

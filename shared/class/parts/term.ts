@@ -64,7 +64,7 @@ interface Sittings {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     term: Sittings;
   }
 }

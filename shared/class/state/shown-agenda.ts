@@ -1,6 +1,6 @@
 /**
  * A plan as pages see it: every step has an id, and one of a retired kind appears as today's equivalent. A class that was
- * opened without a plan has such steps (`FIRST_STEPS`).
+ * opened without an agenda has such steps (`FALLBACK_STEPS`).
  */
 import { memo } from '../collections.ts';
 import {

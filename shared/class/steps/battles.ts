@@ -43,7 +43,7 @@ export interface NextBattleEvent {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     battlesPart: Battles;
   }
 }

@@ -64,7 +64,7 @@ export interface NextMissionEvent {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     missionsPart: Missions;
   }
 }

@@ -27,7 +27,7 @@ interface Tickets {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     ticketPart: Tickets;
   }
 }

@@ -70,7 +70,7 @@ interface Discussions {
 }
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     discussionPart: Discussions;
   }
 }

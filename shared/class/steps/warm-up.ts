@@ -51,7 +51,7 @@ export interface WarmUp {
 const NO_WARM_UP: WarmUp = { solutions: new Map(), shown: null };
 
 declare module '../model/class.ts' {
-  interface Parts {
+  interface DeclaredParts {
     warmUpPart: WarmUps;
   }
 }

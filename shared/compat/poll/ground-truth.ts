@@ -1,4 +1,4 @@
-/** Computes the true state of a game, and what each player can deduce about it. It is the key for a `Guess`. */
+/** Computes the true state of a game, and what each player can deduce about it. It is the key for a `PollGuess`. */
 import { playerHeader, type GameHeader } from '../../protocols/paxos/play/header.ts';
 import { choosableValues } from '../../protocols/paxos/choosable.ts';
 import { isDelivered } from '../../engine/game/message-log.ts';
