@@ -13,8 +13,8 @@ import { ROSTER } from './scenario-marks.ts';
 import { TODAYS_PAGE } from './todays-page.ts';
 import { MARKS_FOLDER, readReleases } from './transcript.ts';
 import { numberOf } from './release-numbers.ts';
-import { shownSteps } from '../../shared/class/state/shown-plan.ts';
-import { FALLBACK_STEPS } from '../../shared/class/model/plan.ts';
+import { shownSteps } from '../../shared/class/state/shown-agenda.ts';
+import { FALLBACK_STEPS } from '../../shared/class/model/agenda.ts';
 import { classStream } from '../../shared/host/base/stream-names.ts';
 
 type Row = Record<string, string>;
