@@ -4,7 +4,7 @@
   import { appUpdate } from './platform/browser/update.svelte.ts';
   import { m } from './platform/i18n/generated/messages.js';
 
-  /** The notices that any page can show: data that this browser could not store, and a new version. */
+  /** This component shows the notices that any page can have: data that couldn't be stored, and a new version. */
   const DOWNLOADS: Readonly<Record<RescueKind, () => string>> = {
     progress: m.unsaved_progress,
     lesson: m.unsaved_lesson,

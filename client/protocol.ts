@@ -50,7 +50,6 @@ export interface WorkshopProps {
         /** Says whose draft to restore. */
         readonly owner: string;
         readonly onsolved: (design: string) => void;
-        /** The control that leaves the workshop. */
         readonly leave: Snippet;
       }
     | undefined;
@@ -76,7 +75,7 @@ interface BaseParts {
 }
 
 interface PageParts<V = Verdict, R = Referee, Settings = object> extends BaseParts {
-  /** Without these two, a game gets a plain diagram, replay and ending. */
+  /** Without `diagram` and `replay`, a game gets a plain diagram, replay and ending. */
   readonly diagram?: DiagramPart;
   readonly replay?: Partial<ReplayPart> & ReplayPanels;
   /** For a protocol with `instances`. */
@@ -86,21 +85,17 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
   /** For a protocol with `lessons`. */
   readonly ending?: Component<LessonEndingProps<V>>;
   readonly dawn?: DawnPart;
-  /** A game's small picture in Past games. */
   readonly thumbnail?: Component<ThumbnailProps>;
   /** For a protocol with `teaching`. */
   readonly dashboard?: DashboardPart;
 }
 
-/** The bundle that is needed to play a game. */
 export type TableProtocol = Protocol & TableParts;
 
 type ViewerParts = Pick<TableParts & PageParts, 'words' | 'diagram' | 'replay' | 'road'>;
 
-/** The bundle that is needed to show a finished game. */
 export type ViewerProtocol = Protocol & ViewerParts;
 
-/** The bundle that is needed to play a protocol's puzzles. */
 export type PuzzleParts = Pick<BaseParts, 'puzzleKit'>;
 
 /** The full bundle, which adds the screens after a game, the course and teaching. */
@@ -157,7 +152,6 @@ export interface Offered {
   readonly full: Lazy<BasePageProtocol>;
 }
 
-/** A protocol that rooms can play. */
 export interface Playable extends Offered {
   /** A separate download, so that a first game doesn't wait for the rest. */
   readonly table: Lazy<TableProtocol>;
@@ -173,7 +167,6 @@ const TABLE = Symbol('table protocol');
 const VIEWER = Symbol('viewer protocol');
 const FULL = Symbol('full protocol');
 
-/** The context of the root component. */
 export function rootContext(offered: readonly Offered[], protocol?: PageProtocol): Map<symbol, unknown> {
   return new Map<symbol, unknown>([
     [OFFERED, offered],
@@ -189,7 +182,6 @@ export interface ProtocolBundles {
   readonly full?: PageProtocol | undefined;
 }
 
-/** Hands a protocol to the components below. */
 export function provideProtocol({ table, full, viewer = table }: ProtocolBundles): void {
   setContext(VIEWER, viewer);
   setContext(TABLE, table);

@@ -222,7 +222,6 @@ export function createApplication(options: ApplicationOptions): Application {
   };
 }
 
-/** Logs each damaged stream once. Later reads of it also fail, but are not logged. */
 function withDamageLog(store: Store, log: Pick<Log, 'error'>): Store {
   const logged = new Set<string>();
   return {

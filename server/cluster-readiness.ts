@@ -9,7 +9,6 @@ import type { Host } from '../shared/host/host.ts';
 import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
 
 export interface ClusterReadiness {
-  /** Whether this server accepts new clients. */
   readonly ready: () => boolean;
   /** Hands all clients over to the other servers, a few at a time. */
   readonly leave: () => Promise<void>;
@@ -30,7 +29,6 @@ export function clusterReadiness(
   { elsewhere, wireVersion, clock }: Pick<SocketsOptions, 'elsewhere' | 'wireVersion' | 'clock'>,
 ): ClusterReadiness {
   let leaving = false;
-  /** The store did not answer the last poll. */
   let isUnreachable = false;
   let failingSince: number | null = null;
   const ready = (): boolean => !leaving && (failingSince === null || clock.now() - failingSince < STORE_GRACE_MS);

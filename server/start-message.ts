@@ -1,4 +1,3 @@
-/** What the server prints once it is listening: where to open it, and where its data is. */
 import path from 'node:path';
 import { encode } from 'uqr';
 import type { Config } from './config.ts';

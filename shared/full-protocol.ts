@@ -37,10 +37,8 @@ export interface FullProtocol extends Protocol, BaseProtocol {
   readonly teaching?: TeachingPart;
 }
 
-/** The protocols that rooms can play. */
 export type Protocols = readonly FullProtocol[];
 
-/** All the protocols that an entry point offers. */
 export type BaseProtocols = readonly BaseProtocol[];
 
 export const isPlayable = <P extends BaseProtocol>(protocol: P): protocol is P & FullProtocol => 'hosting' in protocol;

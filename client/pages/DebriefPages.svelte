@@ -15,7 +15,6 @@
     name: string;
     /** True if the user's room is playing a game. Null while that is unknown. */
     playing: boolean | null;
-    /** The text of the offer to follow the debrief. */
     offered: () => string;
     /** Receives the offer, to show it among the other notices. */
     children: Snippet<[Snippet]>;

@@ -25,7 +25,7 @@
   let { place, onsignout, onswitch }: { place: Credential; onsignout: () => void; onswitch: () => void } = $props();
 
   const protocols = playableProtocols();
-  // A different credential creates a new component.
+  // The model is created only once, because a different credential creates a new component.
   const model = untrack(() => modelOfPage(place, () => new ClassModel(protocols, connectTo(place.code), place)));
 
   let showsMarks = $state(false);

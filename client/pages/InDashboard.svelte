@@ -55,9 +55,7 @@
 
   interface Props {
     place: Credential;
-    /** Called when the instructor's token is replaced. */
     onplace: (place: Credential) => void;
-    /** Called when the token is no longer valid. */
     onlost: () => void;
   }
   let { place, onplace, onlost }: Props = $props();
@@ -89,7 +87,6 @@
 
   const unreadable = $derived(view?.unreadable.map((code) => view.rooms.indexOf(code) + 1) ?? []);
   const presented = $derived(address.debrief);
-  /** The debrief to present: the class's or one room's. */
   const debrief = $derived(debriefOf(presented?.room ?? null));
 
   function debriefOf(room: string | null) {

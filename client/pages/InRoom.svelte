@@ -27,7 +27,7 @@
   let { place, onlost, onswitch }: { place: Credential; onlost: () => void; onswitch: () => void } = $props();
 
   const protocols = playableProtocols();
-  // A different credential creates a new component.
+  // The model is created only once, because a different credential creates a new component.
   const model = untrack(() => modelOfPage(place, () => new RoomModel(protocols, connectTo(place.code), place)));
 
   const title = $derived(isSoloCode(place.code) ? m.library_solo() : m.room_title({ code: formatCode(place.code) }));
@@ -35,7 +35,6 @@
   const view = $derived(model.view);
   const item = $derived(view === null ? null : courseItemIn(view));
   const acts = $derived(model.pending.some(({ kind }) => kind === 'act'));
-  /** The game whose debrief the host presents from this page. */
   const presented = $derived(view?.you.host === true ? queryParam('debrief') : null);
 
   function troubleWords(why: RoomAccessError): readonly [heading: string, words: string] {

@@ -33,7 +33,7 @@
   let { place }: { place: Credential } = $props();
 
   const protocols = classProtocols();
-  // A different credential creates a new component.
+  // The model is created only once, because a different credential creates a new component.
   const model = untrack(
     () => new ClassModel(playableProtocols(), new Connection(openDashboardSocket(place.code)), place),
   );

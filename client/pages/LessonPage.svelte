@@ -71,7 +71,7 @@
 </Page>
 
 <style>
-  /* Stays in view, however long the story is. */
+  /* The start button stays in view, however long the story is. */
   .start {
     position: sticky;
     bottom: 0;

@@ -34,7 +34,6 @@
   const protocols = playableProtocols();
   const practise = $derived(ruleToPractise(protocols, progress.kept.mistakes));
   const table = $derived(practise?.protocol.table.value);
-  /** The first lesson about the rule to practise. */
   const lesson = $derived(
     table?.lessons?.builtIn.find(({ cards }) => cards.some(({ cites }) => cites === practise?.rule)),
   );

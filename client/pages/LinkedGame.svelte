@@ -7,7 +7,6 @@
   import OpenSession from './OpenSession.svelte';
   import { ARMY_COUNTS } from './board/open-link.ts';
 
-  /** `onstart` asks for an empty board with this many armies. */
   let { session, onstart }: { session: FullSession; onstart: (armies: number) => void } = $props();
 
   const { record } = $derived(session);

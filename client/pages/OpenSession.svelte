@@ -27,10 +27,8 @@
     back?: ReturnTarget | null;
     /** The game was played in a class, which decides what comes next. */
     inClass?: boolean;
-    /** Shown above the game. */
     note?: string | undefined;
     share?: Snippet<[fort: number | null]>;
-    /** Shown among the game's actions. */
     beside?: Snippet<[fort: number | null]>;
   }
   /** One session on its own page. The URL stores which of a night's forts is open. */

@@ -21,9 +21,7 @@
   interface Props {
     model: RoomModel;
     notices?: Snippet;
-    /** The room's number in its class. */
     number?: number | null;
-    /** True if the room's class will play another game. */
     more?: boolean;
   }
   let { model, notices, number = null, more = true }: Props = $props();
@@ -68,7 +66,6 @@
     });
   });
 
-  /** The phase that is on screen. */
   let phase: string | null = null;
   $effect(() => {
     const before = phase;
@@ -95,7 +92,6 @@
 
 <svelte:window onpopstate={() => void followAddress()} />
 
-<!-- Announces the result to screen readers, wherever the focus is. -->
 <p class="hidden" role="status">
   {#if current === 'over' && result !== null && result.session === model.view?.game?.session}
     {m.verdict_said({ meaning: result.words })}

@@ -33,7 +33,6 @@
 
   // svelte-ignore state_referenced_locally (another session is another page)
   const game = new ReplayedGame(session);
-  /** The reader came from the game's ending. */
   const touring = new URLSearchParams(location.search).has('tour');
 
   const { outline } = viewerProtocol();

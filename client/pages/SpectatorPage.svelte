@@ -7,7 +7,6 @@
   import SeatBoard from '../game/room/lobby/SeatBoard.svelte';
   import WatcherList from '../game/room/lobby/WatcherList.svelte';
 
-  /** The spectator's view. It shows only that a game is running, and who plays. */
   let { model, view }: RoomProps = $props();
 
   const { campaign } = $derived(view);

@@ -101,7 +101,6 @@
   });
 
   const placeIn = ({ place }: StudentView): string => `${place?.room} ${place?.seat}`;
-  /** This student's room and seat when the page opened. */
   const firstPlace = untrack(() => placeIn(view));
   /** Seats rotate, so the first one may come round again. */
   let hasMoved = $state(false);
@@ -114,9 +113,7 @@
     tabStorage.remember(storageKey, seatNotice);
   }
 
-  /**
-   * A seat that is new to this student. Null once they have acted in it. `taken`: another player acted in it before.
-   */
+  /** A seat that is new to this student, or null once they act in it. `taken`: another player used it before. */
   const newSeat = $derived.by(() => {
     const play = room?.play ?? null;
     if (play === null || acts || seatNotice === `known ${seatIn}` || room?.view?.phase !== 'playing') return null;
@@ -161,7 +158,6 @@
     if (view.activity.kind !== firstKind) classCredentials.confirm(view.code);
   });
 
-  /** The room and the kind of step that are on screen. */
   let before: string | null = null;
   $effect(() => {
     const now = `${view.place?.room} ${view.activity.kind}`;

@@ -48,7 +48,6 @@
   const protocol = pageProtocol();
   const { words } = protocol;
 
-  /** How long dawn waits for a record before it goes on without one. */
   const RECORD_PATIENCE_MS = 4000;
 
   const verdict = $derived((model.verdict ?? model.ending)?.verdict ?? null);

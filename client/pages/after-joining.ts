@@ -9,7 +9,7 @@ const studentPages = new Lazy(() => import('./StudentPages.svelte'));
 
 const PARTS = { room: [lazyRoomPage], class: [lazyClassPage, studentPages] };
 
-/** The server names the protocol only later, so this takes the usual one. */
+/** The server names the protocol only later, so this prefetches the default one. */
 export function prefetchAfterJoining(of: 'room' | 'class', protocols: readonly Playable[]): void {
   for (const part of [protocolIn(protocols, {}).table, ...PARTS[of]]) part.prefetch();
 }

@@ -16,16 +16,13 @@ function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code>
   return loadWithRetry(async () => (await Promise.all([code(), ...needed.map((one) => one.load())]))[0]);
 }
 
-/** For a page that learns its protocol from the address or the server. The usual one downloads meanwhile. */
+/** For a page that learns its protocol from the address or the server. The default one downloads meanwhile. */
 function pageExpecting(bundle: 'table' | 'viewer' | 'puzzleParts' | 'full', code: Code): ReturnType<Code> {
   protocolIn(PLAYABLE, {})[bundle]?.prefetch();
   return page(code);
 }
 
-/**
- * Loads the `joined` screen too only on navigation from another page, where the user has usually joined. A link opens the
- * join form.
- */
+/** Loads the `joined` screen too if the user comes from another page. A direct link opens the join form. */
 function pageToJoin(of: 'room' | 'class', joined: Lazy<unknown>, code: Code): ReturnType<Code> {
   if (location.pathname.startsWith(`${BASE_PATH}/${of}/`)) return page(code);
   prefetchAfterJoining(of, PLAYABLE);
@@ -72,7 +69,6 @@ export const PAGES: Pages = {
 
 const NEEDS_SERVER = () => page(() => import('./NeedsServerPage.svelte'));
 
-/** The pages of the static site. */
 export const PAGES_WITHOUT_SERVER: Pages = {
   ...PAGES,
   '/replay/shared': NEEDS_SERVER,

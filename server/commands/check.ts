@@ -44,7 +44,6 @@ const options = {
   'time-limit': { type: 'string' },
 } as const;
 
-/** The line that --json prints, apart from the scores. */
 interface Summary {
   passed: boolean;
   games: number;

@@ -20,7 +20,6 @@ type Options = NonNullable<ParseArgsConfig['options']>;
 type Values<O extends Options> = { readonly [Name in keyof O]?: O[Name]['type'] extends 'string' ? string : true };
 
 export interface CliCommand<O extends Options = Options> {
-  /** The arguments, as the usage line shows them. */
   readonly usage: string;
   readonly help: (invocation: Invocation) => string;
   readonly options: O;
@@ -35,7 +34,6 @@ export class CommandError extends Error {}
 /** Wrong arguments. The usage line follows the message, and the exit code is 2. */
 export class UsageError extends CommandError {}
 
-/** The value of a numeric option, if it was given. */
 export function positiveNumber(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   if (/^\d{1,6}(\.\d+)?$/.test(text) && Number(text) > 0) return Number(text);
@@ -87,7 +85,7 @@ function withSeparator({ options, programAt }: CliCommand, { args, cwd }: Invoca
     (token) => token.index > start && token.kind === 'option' && !Object.hasOwn(options, token.name),
   );
   if (foreign === undefined) return args;
-  // It may be a misspelt option of ours.
+  // Say so, because the unknown option may be a misspelling of one of ours.
   console.error(`Taking all of this as the program's command: ${args.slice(start).map(shellQuote).join(' ')}`);
   return args.toSpliced(start, 0, '--');
 }

@@ -70,7 +70,6 @@ const checkAnyAccess: Api['checkAccess'] = (name, payload, sender) => {
     : checkAccess(name, payload, sender);
 };
 
-/** All progress sheets that students have uploaded. */
 const sheets = asInstructor(({ state, names }) => ({ ok: true, sheets: sheetViews(state, (who) => names.of(who)) }));
 
 export const COMPAT_SERVER_PARTS = {

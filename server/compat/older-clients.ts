@@ -141,7 +141,6 @@ export const OLD_CLIENT_HANDLERS = {
     return answer.ok ? { ok: true, work: answer.work && workForVersion(answer.work, session.version) } : answer;
   },
 
-  /** A debrief comes with the results of the polls in its game. */
   debrief: async (session, request) => {
     const answer = await DEBRIEF_HANDLERS.debrief(session, request);
     return answer.ok ? { ...answer, asks: await pollsIn(answer.session, session, request.room) } : answer;

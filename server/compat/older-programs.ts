@@ -1,7 +1,4 @@
-/**
- * Wraps a room's handlers for programs that play only Paxos, or only the march's first edition. If the room plays
- * something else, they are told.
- */
+/** Wraps a room's handlers to tell older programs when the room plays a game that they don't know. */
 import { secondEditionIn, UNCHECKED_ATTACK } from '../../shared/compat/march/protocol.ts';
 import { ROOM_HANDLERS } from '../../shared/host/requests/room-requests.ts';
 import type { Room } from '../../shared/host/room/room.ts';

@@ -18,7 +18,6 @@ import { htmlWithBasePath } from './base-path.ts';
 import type { SiteAddress } from './public-url.ts';
 
 export interface AppOptions extends SiteAddress {
-  /** The folder of the built client. */
   readonly page: string;
   readonly hasSignIn: boolean;
   readonly log: Logger;
@@ -210,7 +209,6 @@ function assetsIn(folder: string): RequestHandler<{ name: string }> {
   };
 }
 
-/** The package is packed at the first request, and kept for the rest of the class. */
 function packageDownload(): RequestHandler {
   let packed: Promise<Buffer> | undefined;
   return async (_request, response) => {

@@ -8,7 +8,7 @@ export interface SiteAddress {
   readonly publicUrl: string | null;
 }
 
-/** URLs allow more, such as quotation marks. The address is written into the page's HTML. */
+/** Stricter than URLs, which allow quotation marks, because the address is written into the page's HTML. */
 const HOST_NAME = /^([\w-]+\.)*[\w-]+\.?$|^\[[\da-f:]+\]$/;
 const WILDCARDS: readonly string[] = ['0.0.0.0', '[::]'];
 

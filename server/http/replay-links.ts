@@ -1,4 +1,3 @@
-/** Replay links: checks share rights, creates links and opens them. */
 import type { GameEvent } from '../../shared/engine/game/events.ts';
 import type { GameHeader } from '../../shared/engine/game/header.ts';
 import { stripPseudonyms, type RecordEvent } from '../../shared/engine/game/record.ts';
@@ -84,7 +83,6 @@ export async function gameAccessFor(
   return { everything, seats, sight };
 }
 
-/** Creates a link, if the offer allows the requested view and duration. */
 export async function makeLink(request: ShareRequests['shares'], sharing: ShareDeps): Promise<ShareLink | Refused> {
   const offer = await shareOfferFor(request, sharing);
   if ('ok' in offer) return offer;
@@ -133,10 +131,7 @@ export async function finishedGameView(
   return { log: { header: protocol.playerHeader(header, seat), seat, events } };
 }
 
-/**
- * Returns null if the token has no membership there. `room`: the room where the game was played, or null if this class
- * has no such game.
- */
+/** Null if the token is no member's. `room` is where the game was played, or null if not in this class. */
 async function placeOf(
   code: string,
   tokenHash: string,

@@ -31,7 +31,6 @@ export interface RoutesOptions {
   readonly limits: Limits;
   readonly log: Logger;
   readonly clientOf: ClientAddressOf;
-  /** Further origins that pages may come from. */
   readonly origins: readonly string[];
 }
 
@@ -41,7 +40,6 @@ interface Route<Payload, Data> {
   readonly bytes: number;
   /** Seconds until this address may send a request of this size. 0 if it may now. */
   readonly waitFor: (address: string, bytes: number) => Promise<number>;
-  /** Counts a successful request. */
   readonly count?: (address: string) => Promise<unknown>;
   readonly serve: (payload: Payload, address: string) => Promise<Data | Refused>;
 }

@@ -30,7 +30,7 @@ export class DesignChecks {
     try {
       return { ...command, passes: await verdict };
     } catch (error) {
-      // A crashed thread says nothing about the design.
+      // Don't cache the failure: a crashed thread says nothing about the design.
       this.#verdicts.delete(key);
       throw error;
     } finally {

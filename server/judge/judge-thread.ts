@@ -1,4 +1,3 @@
-/** The worker thread that judges games and designs. judge-in-thread.ts starts and calls it. */
 import { parentPort } from 'node:worker_threads';
 import { protocolOfItem } from '../../shared/class/course-work.ts';
 import { createBirpc } from 'birpc';

@@ -18,7 +18,6 @@ interface Connection {
   readonly connected: boolean;
 }
 
-/** Tracks one connection's counted operations and pending operations. */
 class Counter implements Client {
   readonly address: string;
   readonly #connection: Connection;
@@ -91,7 +90,6 @@ export class GuessAndOpenLimits {
     if (before !== null) known.release(this.address, before);
   }
 
-  /** Returns the result of `find` for a code, or `unknown`. */
   async lookUp<Found extends object>(
     code: string,
     find: () => Promise<Found | null>,

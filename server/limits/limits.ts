@@ -95,7 +95,6 @@ export const LIMITS = {
   /** Days without use until a class is deleted, with its rooms, names and marks. */
   classDays: 180,
   scheduledDays: 730,
-  /** Students of one class. */
   students: 400,
   /** Rooms that one socket may have entered at once: an instructor watches a whole class. */
   roomsPerSocket: 200,

@@ -26,7 +26,6 @@ export interface ThrottleOptions {
   readonly perConnection: number;
   /** The pause after each queued operation that counts. */
   readonly pauseMs: number;
-  /** Null if no other server shares the counts. */
   readonly sharedCounter: SharedGuessCounter | null;
 }
 
@@ -111,7 +110,6 @@ export class ThrottleQueue {
     this.#pauseMs = pauseMs;
   }
 
-  /** Runs `work` when it is this client's turn, and returns the result. */
   async take<Done>(client: Client, work: () => Promise<Done>, counts: CountsAgainstLimit<Done>): Promise<Done | null> {
     if (this.#isBusy && !(await this.#wait(client))) return null;
     this.#isBusy = true;
@@ -136,7 +134,6 @@ export class ThrottleQueue {
     });
   }
 
-  /** Pauses the queue, and moves this address to the back. */
   #pause(address: string): void {
     const line = this.#lines.get(address);
     if (line !== undefined) {

@@ -29,7 +29,6 @@ export interface RateLimits {
   /** For opening rooms, classes and assignment attempts. */
   readonly openings: QueueingThrottle;
   readonly writes: WriteAllowance;
-  /** Games that are forked into a new room. */
   readonly forks: SuccessLimiter;
   /**
    * Seconds until this address may send this many bytes of forks. A result of 0 means that the bytes were counted.

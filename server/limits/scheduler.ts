@@ -26,7 +26,6 @@ export interface ConnectionLane {
 const SLICE_MS = 2;
 /** When other work makes event loop turns long, the time slice grows too. Otherwise a busy server would start one job a turn. */
 const LONG_SLICE = { share: 1 / 4, mostMs: 100 };
-/** The most waiting jobs that start in one turn. */
 const MOST_PER_TURN = 32;
 /** The most spare time that can be saved up, and the most that can be owed. */
 const CREDIT_MS = 10;

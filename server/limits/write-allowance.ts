@@ -34,7 +34,6 @@ export class WriteAllowance {
     return takeTokens(own, 0, now, pace, pace * SAVED_SECONDS * times) ? own : null;
   }
 
-  /** Deletes the buckets that are full again. */
   sweep(): void {
     for (const [address, bucket] of this.#byAddress) {
       this.#refill(bucket, this.#clock.now());
@@ -42,7 +41,6 @@ export class WriteAllowance {
     }
   }
 
-  /** Refills the bucket, and returns whether it has quota left. */
   #refill(bucket: TokenBucket, now: number): boolean {
     return takeTokens(bucket, 0, now, this.#limits.addressLogPerSecond, this.#limits.addressLogAtOnce);
   }

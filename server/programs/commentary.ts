@@ -1,4 +1,3 @@
-/** What `play` prints while a program sits in a live room. */
 import compile from 'icu-minify/compile';
 import errors from '../../messages/ui/words/errors/en.json' with { type: 'json' };
 import rules from '../../messages/ui/words/rules/en.json' with { type: 'json' };

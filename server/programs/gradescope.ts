@@ -45,7 +45,7 @@ export function writeGradescope(
     one === role ? own : areasOf(one).flatMap((area) => earlier.find(({ name }) => name === nameOf(one, area)) ?? []),
   );
   mkdirSync(path.dirname(file), { recursive: true });
-  // As text, a program's own words can't become markup.
+  // Plain text format, so that a program's output can't be read as markup.
   writeFileSync(file, `${JSON.stringify({ test_output_format: 'text', tests }, null, 2)}\n`);
 }
 

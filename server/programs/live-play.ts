@@ -24,7 +24,6 @@ export class LivePlay {
   readonly #program: Program<Input, Output>;
   readonly #say: (text: string) => void;
   readonly #connection: RoomConnection;
-  /** The unknown fields that have been pointed out. */
   readonly #ignored = new Set<string>();
   #room: RoomView | null = null;
   #roomSeenAt = 0;

@@ -41,15 +41,14 @@ export class ProgramProcesses implements TestedProgram {
   readonly #show = verboseWriter();
   /** The stderr of the process that broke down, at that moment. */
   readonly #lastWords = new WeakMap<Breakdown, string>();
-  /** Extra listeners for each node's stderr. */
   readonly #recorders = new Map<number, (text: string) => void>();
   #lastAsked: Running | null = null;
   #isBroken = false;
   #hasHung = false;
   #hasLogged = false;
   /**
-   * Set once a surplus output line is seen. It shows up some inputs late, so while a game is shrunk, each answer is then
-   * checked for one.
+   * Set once a surplus output line is seen. Such a line is noticed several inputs late, so from then on every answer is
+   * checked for one while a game is shrunk.
    */
   #hasWrittenTooMuch = false;
   readonly watched: TestedProgram = {

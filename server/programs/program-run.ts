@@ -20,7 +20,6 @@ interface Findings {
   readonly longer: Trial | null;
 }
 
-/** One run of the program, with its progress and its log. */
 export class ProgramRun {
   games = 0;
   scores: AreaScores;

@@ -24,7 +24,6 @@ const DRAIN_MS = 1000;
 export interface ProgramOptions<I extends Input = Input, O extends object = object> {
   readonly readOutput: Role<Trial, I, O>['readOutput'];
   readonly cwd: string;
-  /** Gets the program's stderr as it arrives. */
   readonly log: (text: string) => void;
   /** Gets each input line and each answer, with an arrow in front. */
   readonly trace?: (line: string) => void;
@@ -238,7 +237,7 @@ export class Program<I extends Input = Input, O extends object = object> {
         resolve(false);
       };
     });
-    // If this process was the slow one, the output is already waiting in the pipe.
+    // If this process was the slow one, the output is already in the pipe, so allow time to read it.
     if (isLate) await sleep(20);
   }
 }

@@ -78,7 +78,6 @@ export class RoomConnection {
     return this.#state === 'seated' && this.#isEntered;
   }
 
-  /** Resolves once the program has its seat. */
   async open(): Promise<void> {
     await this.#connect();
     await this.#checkRoom();
@@ -244,7 +243,6 @@ export class RoomConnection {
     if (this.#state !== 'closed') this.#listener.fail(error);
   }
 
-  /** Repeats a request until it gets a final answer. */
   async #persist<Ok extends { ok: true }>(send: () => Promise<Ok | Refused | null>): Promise<Ok | Refused> {
     while (this.#state !== 'closed') {
       const answer = await send();

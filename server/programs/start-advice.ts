@@ -11,7 +11,6 @@ export const printable = (text: string): string =>
 const WITH_INTERPRETER = 'as in "-- python3 acceptor.py"';
 const USE_LF = 'Save it with LF line ends, or run dos2unix on it.';
 
-/** The message for an error from `spawn`. */
 export function spawnErrorWords(command: readonly string[], cwd: string, error: NodeJS.ErrnoException): string {
   return `Cannot run "${printable(command[0] ?? '')}": ${causeOf(command, cwd, error)}`;
 }

@@ -1,6 +1,5 @@
 /** Keeps and shows what a program wrote to stderr, and finds the error's message in it. */
 
-/** How many characters of a process's stderr are kept. */
 const LOG_LENGTH = 100_000;
 const SHOWN_LINES = 20;
 const LONGEST_LINE = 1000;
@@ -53,7 +52,6 @@ export function stderrInExcerpt(text: string): string {
   return shown.replaceAll(/^ {2}/gm, '');
 }
 
-/** The end of each process's stderr, by the name of the process. */
 export class StderrTails {
   readonly #texts = new Map<string, string>();
 

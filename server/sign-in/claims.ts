@@ -1,4 +1,4 @@
-/** What a provider's claims say about a person, given what the operator vouches for. */
+/** Reads a person's identity and rights from a provider's claims, under the operator's settings. */
 import type { Account } from '../../shared/class/model/people.ts';
 import { sameIdentifier } from '../../shared/class/students/accounts.ts';
 import { tidyText } from '../../shared/engine/room/names.ts';

@@ -153,7 +153,6 @@ const FAILURES: Readonly<Record<string, Failure>> = {
   temporarily_unavailable: 'provider-down',
 };
 
-/** What openid-client may give as the innermost cause of an error. */
 interface Details {
   readonly status?: number;
   readonly body?: { readonly issuer?: unknown };

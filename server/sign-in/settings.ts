@@ -2,7 +2,6 @@
 import { IDENTIFIERS, type Identifiers } from '../../shared/class/students/roster.ts';
 import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
 
-/** Where the page is served: BASE and PUBLIC_URL. */
 interface Site {
   readonly base: string;
   readonly publicUrl: string | null;
@@ -123,7 +122,7 @@ function providerFrom(read: (name: Variable) => string | null, { base, publicUrl
   if (matchField !== read('MATCH_FIELD')) fail(`OIDC_MATCH_FIELD must be one of ${IDENTIFIERS.join(', ')}.`);
 
   const list = read('INSTRUCTORS');
-  // A directory's group has commas in its name.
+  // Semicolons take precedence, because the name of a directory group can contain commas.
   const entries = list?.split(list.includes(';') ? ';' : /[,\n]/).flatMap((entry) => entry.trim() || []);
   return {
     issuer,

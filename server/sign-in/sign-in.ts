@@ -36,7 +36,7 @@ interface SignInDeps {
   readonly log: Logger;
 }
 
-/** The most claim names in a proof, which must fit in a request. */
+/** The maximum number of claim names in a proof, so that it fits in a request. */
 const MOST_CLAIMS = 40;
 const LIFETIME_MS = 60 * 60_000;
 const [IV_BYTES, TAG_BYTES] = [12, 16];

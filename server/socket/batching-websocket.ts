@@ -52,7 +52,7 @@ class BatchingWebSocket extends WebSocket {
         const bytes = isLast ? compression.inflate(fragments.splice(0), longest) : Buffer.alloc(0);
         inflated += bytes.length + MESSAGE;
         if (inflated > INFLATED_AT_ONCE) inflated = 0;
-        // `done` goes on to the next message, so calling it here would deepen the stack with each.
+        // `done` starts on the next message, so calling it synchronously would deepen the stack each time.
         if (inflated === 0) setImmediate(done, null, bytes);
         else process.nextTick(done, null, bytes);
       } catch (error) {

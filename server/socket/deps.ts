@@ -1,4 +1,3 @@
-/** Dependencies that all sockets share. */
 import type { Logger } from 'pino';
 import type { Classes } from '../../shared/host/class/classes.ts';
 import type { Rooms } from '../../shared/host/room/rooms.ts';

@@ -6,7 +6,6 @@
  */
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 
-/** What the handshake has agreed on. */
 export interface DeflateParams {
   readonly server_max_window_bits?: number;
   readonly server_no_context_takeover?: true;
@@ -20,12 +19,11 @@ const TAIL = Buffer.from([0, 0, 255, 255]);
 const OPTIONS = { finishFlush: constants.Z_SYNC_FLUSH, chunkSize: 1024, memLevel: 5 };
 
 /**
- * Frames, and the response to `enter`, which holds only what frames do. Any other response may hold a secret beside text
- * that others chose, and its compressed size would leak it.
+ * Matches the messages that may be compressed: frames, and the response to `enter`, which holds only what frames do. Any
+ * other response may hold a secret beside text that others chose, and its compressed size would leak it.
  */
 const COMPRESSIBLE = /^42|^43\d+\[\{"ok":true,"room":\{/;
 
-/** The server's end of one connection. */
 export class MessageCompression {
   readonly #negotiated: DeflateParams;
   #sent = Buffer.alloc(0);

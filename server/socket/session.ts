@@ -167,7 +167,7 @@ export class SocketSession implements SubscribingClient {
   enterClass(classroom: Classroom, who: ClassViewerId, teacher?: TeacherId): ClassSubscriber {
     const { waitingBytes, requestsAtOnce } = this.deps.limits;
     this.#leaveClass();
-    // A term's gradebook alone can be larger than all that a player is ever sent.
+    // An instructor gets a larger buffer: a term's gradebook can exceed all that a player is ever sent.
     const mostWaiting = waitingBytes * (who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1);
     const subscriber = classSubscriber(this.#socket, { who, teacher }, mostWaiting, this, () => {
       if (this.#class?.subscriber === subscriber) this.#class = null;

@@ -1,4 +1,3 @@
-/** Sets up Socket.IO on the page's HTTP server, and decides which clients may connect. */
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server, type Socket } from 'socket.io';
 import { every, type Clock } from '../../shared/host/base/clock.ts';
@@ -15,11 +14,9 @@ export interface SocketsOptions extends SessionDeps {
   readonly origins: readonly string[];
   /** True if other servers use the same store. */
   readonly shared: boolean;
-  /** The newest wire version that this server supports. */
   readonly wireVersion: number;
 }
 
-/** An Engine.IO connection, the layer below Socket.IO. */
 interface EngineConnection extends EngineIoConnection {
   readonly readyState: string;
   readonly transport: {

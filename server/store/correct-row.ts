@@ -4,7 +4,6 @@ import type { Log } from '../../shared/host/base/deps.ts';
 import { CACHE_KINDS } from '../../shared/host/base/stream-names.ts';
 import { nameChecksum, type NameRow } from './row-checksum.ts';
 
-/** Called with the stream of each damaged row that a store finds. */
 export type OnDamage = (stream: string, outcome: 'corrected' | 'damaged') => void;
 
 export function damageLogger(log: Pick<Log, 'warn'>): OnDamage {
@@ -32,7 +31,7 @@ const SEPARATOR = Buffer.from('\n');
 function correctedColumns(columns: readonly Buffer[], sum: number): readonly string[] | null {
   const bytes = Buffer.concat(columns.flatMap((column) => [SEPARATOR, column]).slice(1));
   const syndrome = crc32(bytes) ^ sum;
-  // Otherwise the flipped bit, if any, is in the checksum itself.
+  // A syndrome of at most one bit means that the flipped bit, if any, is in the checksum itself.
   if ((syndrome & (syndrome - 1)) !== 0) {
     const bit = flippedBit(syndrome, bytes.length);
     if (bit === null) return null;

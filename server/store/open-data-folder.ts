@@ -13,7 +13,6 @@ export const databaseFileIn = (folder: string): string => path.join(folder, 'thr
 
 const ELSEWHERE = 'choose another folder with --data, as in: npm start -- --data /some/folder';
 
-/** Causes and advice, by the error codes of Node and SQLite. */
 const ADVICE: readonly (readonly [RegExp, why: string, advice: string])[] = [
   [/^(ENOSPC|EDQUOT|SQLITE_(FULL|IOERR_(SHM|WRITE)))/, 'the disk is full', 'Free up some space'],
   [
@@ -26,7 +25,6 @@ const ADVICE: readonly (readonly [RegExp, why: string, advice: string])[] = [
 
 const restoreCommand = (folder: string): string => `three-armies restore BACKUP_FILE --data "${folder}"`;
 
-/** Builds the error message for the operator. */
 export function openFailureMessage(folder: string, error: unknown): string {
   const { code = '', message } = error as { readonly code?: string; readonly message: string };
   if (/^(SQLITE_(CORRUPT|NOTADB)|NEWER_FILE)/.test(code)) {

@@ -64,10 +64,7 @@ const APPEND_TIED = `
     ))
   ), ${KEEP_NEW}`;
 
-/**
- * Reads from the row that holds line `$2` + 1. A negative `$2` counts from the end. The head and the rows come from one
- * snapshot.
- */
+/** Reads from the row with line `$2` + 1 (from the end if negative). Head and rows share one snapshot. */
 const READ = `
   WITH head AS (
     SELECT stream, length, version, CASE WHEN $2::integer < 0 THEN greatest(0, length + $2) ELSE $2 END AS wanted,
@@ -120,7 +117,6 @@ interface FoundRow {
   readonly sum: number;
 }
 
-/** PostgreSQL error codes for corrupt data, invalid input and deadlock. */
 const CORRUPT = /^XX00[12]$/;
 const INVALID_INPUT = /^(22|23|54)/;
 const DEADLOCK = '40P01';

@@ -14,9 +14,7 @@ export function rowChecksum({ stream, after, commands, lines }: Omit<StreamRow, 
   return crc32(`${stream}\n${after}\n${commands}\n${lines}`);
 }
 
-/**
- * A text that damage turned into a blob is read as text. A row without a checksum is accepted if its lines are JSON.
- */
+/** A text that damage turned into a blob is read as text. A row without a checksum must hold JSON lines. */
 export function isIntactRow(row: StreamRow): boolean {
   return row.sum === null ? String(row.lines).split('\n').every(isJson) : row.sum === rowChecksum(row);
 }

@@ -108,7 +108,6 @@ function migrate(db: Database.Database, version: number): void {
   db.pragma('wal_checkpoint(TRUNCATE)');
 }
 
-/** The columns of each table in a file of this version. */
 export function columnsIn(version: number): Readonly<Record<string, readonly string[]>> {
   const since = (first: number, column: string) => (version >= first ? [column] : []);
   return {
@@ -124,12 +123,9 @@ const OPENING_MS = 5000;
 /** Waiting for a lock blocks the caller's thread, so the wait is short. A refused caller retries without blocking. */
 export const LOCK_WAIT_MS = 250;
 
-/** SQLite's number for `auto_vacuum = INCREMENTAL`. */
 const INCREMENTAL = 2;
 
-/**
- * Rewrites an older file once to enable incremental vacuum. This is atomic. After a failure, the next start retries.
- */
+/** Rewrites an older file once, atomically, to enable incremental vacuum. The next start retries a failure. */
 function rewrite(db: Database.Database): void {
   try {
     db.pragma('auto_vacuum = INCREMENTAL');
@@ -156,7 +152,7 @@ export function openSqliteFile(file: string): Database.Database {
     // Does not run code that someone else may have put into the file, and does not consult other tables.
     db.pragma('trusted_schema = OFF');
     db.pragma('foreign_keys = OFF');
-    // A name that was forgotten leaves no trace in the pages of the file.
+    // Overwrites deleted data, so that a deleted name leaves no trace in the file.
     db.pragma('secure_delete = ON');
     if (version < SCHEMA_VERSION) migrate(db, version);
     if (db.pragma('auto_vacuum', { simple: true }) !== INCREMENTAL) rewrite(db);

@@ -11,7 +11,6 @@ export interface NamesTable {
   readonly set: (stream: string, member: string, name: string) => void;
   readonly forget: (stream: string, member: string) => void;
   readonly clear: (stream: string) => void;
-  /** Checks the rows of all streams. */
   readonly scrub: () => void;
 }
 

@@ -43,10 +43,7 @@ interface RowLink {
 const linesIn = ({ lines }: StreamRow): number => lines.split('\n').length;
 const keyOf = (stream: string, after: number, end: number): string => `${after} ${end} ${stream}`;
 
-/**
- * Returns null if the file is intact, and throws if nothing can be recovered from it. The check takes about 2 s per
- * gigabyte.
- */
+/** Null if the file is intact. Throws if nothing can be recovered. The check takes about 2 s per gigabyte. */
 export function repairFile(file: string): FileRepair | null {
   if (!existsSync(file) || isFileIntact(file)) return null;
   const starts = new Map<string, Map<number, number>>();

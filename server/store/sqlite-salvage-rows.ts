@@ -34,7 +34,6 @@ function headerOf(file: string): Buffer {
   }
 }
 
-/** Whether the file is shorter than its header says. */
 export function isTruncated(file: string): boolean {
   return statSync(file).size < PAGE_SIZE * Math.max(1, headerOf(file).readUInt32BE(28));
 }
@@ -186,7 +185,6 @@ function valuesAt(page: Buffer, start: number, isTable: boolean, pageAt: Page): 
   }
 }
 
-/** Reads a row's payload, including the part on overflow pages. */
 function payload(page: Buffer, start: number, length: number, isTable: boolean, pageAt: Page): Buffer {
   const size = page.length;
   const share = (parts: number) => Math.floor(((size - 12) * parts) / 255) - 23;

@@ -28,7 +28,6 @@ interface LinkedRow extends StreamRow {
   readonly prev: number | null;
 }
 
-/** SQLite error codes that indicate corrupt data. */
 const CORRUPT = /^SQLITE_(CORRUPT|TOOBIG|NOMEM)/;
 
 const damaged = (stream: string, what: string) => new DamagedStream(stream, `stream ${stream} cannot be read: ${what}`);

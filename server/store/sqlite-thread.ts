@@ -8,7 +8,6 @@ import { repairFile, type FileRepair } from './sqlite-repair.ts';
 import { sqliteStore } from './sqlite-store.ts';
 import { chunksOf, packError, type Chunk } from './thread-messages.ts';
 
-/** What the thread may call in the server. */
 export interface StoreListener {
   readonly onDamage: OnDamage;
 }

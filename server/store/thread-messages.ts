@@ -56,7 +56,6 @@ export function packError(error: unknown, [stream]: readonly unknown[]): Error {
 
 const isDetails = (cause: unknown): cause is Details => cause instanceof Object && 'kind' in cause;
 
-/** The error as it was before `packError`. Any other error stays as it is. */
 export function unpackError(error: Error): Error {
   const { message, cause } = error;
   if (!isDetails(cause)) return error;

@@ -6,7 +6,6 @@ import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { Logger } from 'pino';
 import proxyAddr from 'proxy-addr';
 
-/** The address and headers of a connection. */
 export interface Peer {
   /** Undefined if the connection has already closed, although Socket.IO's types say otherwise. */
   readonly address: string | undefined;

@@ -25,9 +25,7 @@ function countsIn(registry: Registry, name: string, help: string, label: string)
 
 const SECONDS = [0.0005, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.25, 0.5, 1, 2, 4];
 
-/**
- * Registered once per process, even with several servers. They start a timer and an observer that cannot be stopped.
- */
+/** Registered once per process, because these metrics start a timer and an observer that can't be stopped. */
 const PROCESS_METRICS = new Registry();
 collectDefaultMetrics({ register: PROCESS_METRICS });
 

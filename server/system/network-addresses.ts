@@ -6,7 +6,6 @@ import type { Peer } from './client-address.ts';
 const WILDCARDS: readonly string[] = ['0.0.0.0', '::'];
 const OWN_MACHINE = /^(localhost|127(\.\d+){3}|::1)$/;
 
-/** `host`: where the server listens; undefined and the wildcards are every address of this machine. */
 export function listensEverywhere(host: string | undefined): boolean {
   return host === undefined || WILDCARDS.includes(host);
 }

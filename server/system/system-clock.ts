@@ -17,10 +17,7 @@ export const systemClock: Clock = {
   busy: () => performance.eventLoopUtilization().active,
 };
 
-/**
- * Wall-clock time in milliseconds since 1970. Anyone may change this clock. It is used only for the dates of games, the
- * age of stored data, and the expiry of replay links.
- */
+/** Milliseconds since 1970. The system time can change, so use this only for dates, ages and expiry. */
 export function wallTime(): number {
   return Date.now();
 }

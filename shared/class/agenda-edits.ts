@@ -30,7 +30,6 @@ export const stepKeyOf = ({ id, kind }: Step): string => `${kind} ${id}`;
 
 export interface StepMerge {
   readonly steps: Steps;
-  /** The steps that both sides changed in different ways. */
   readonly conflicts: Steps;
 }
 

@@ -17,13 +17,12 @@ const FORMAT = 'three-armies-plan';
 export const CLASS_FORMAT = 'three-armies-class';
 const VERSION = 2;
 
-/** Protocols, for code that only checks plans. */
+/** The parts of the protocols that are needed to check a plan. */
 export type AgendaProtocols = readonly Pick<FullProtocol, 'outline' | 'settingsSchema' | 'lessons' | 'lessonFiles'>[];
 
 export interface AgendaFile {
   readonly protocol: string;
   readonly steps: readonly MeetingStep[];
-  /** The class's own lessons that the steps play. */
   readonly lessons: readonly Lesson[];
 }
 
@@ -102,7 +101,6 @@ export function readAgendaFile(protocols: AgendaProtocols, bytes: Uint8Array): A
   return read.ok ? parseAgenda(protocols, read.file) : read;
 }
 
-/** The JSON object in a plan's or a class's file. */
 export function readJson(kind: 'plan' | 'class', bytes: Uint8Array) {
   const tooLarge = sizeFault(kind, bytes.length);
   if (tooLarge !== null) return refuse(tooLarge);
@@ -171,7 +169,6 @@ export function picturesFor(material: object, included: unknown) {
 
 const playsOf = (step: MeetingStep) => rulesOf(step).plays?.(step) ?? {};
 
-/** Those of the lessons that a step plays, each once. */
 export function lessonsIn<One extends Pick<Lesson, 'id'>>(
   steps: readonly MeetingStep[],
   lessons: readonly One[],

@@ -79,7 +79,6 @@ const commandsOf = handlers((part) => part.commands);
 const studentCommandsOf = handlers((part) => part.studentCommands);
 const internalCommandsOf = handlers((part) => part.internalCommands);
 
-/** The state before the first event. */
 export const NO_CLASS = Object.assign({}, ...PARTS.map((part) => part.state)) as ClassState;
 
 export const POLICY: Policy = {

@@ -6,7 +6,6 @@ import { findBuiltInLesson } from '../learning/lessons/built-in.ts';
 import { conceptsOf } from '../learning/questions/concepts.ts';
 import { contentsOf, type Task } from './model/homework.ts';
 
-/** The puzzles that can be won, the lessons and the workshop's tasks, in the order of the course. */
 export function solvableItems(protocols: BaseProtocols): readonly string[] {
   const isSolvable = ({ kind, id }: Item): boolean => {
     if (kind === 'lesson') return findBuiltInLesson(protocols, id) !== null;
@@ -16,7 +15,6 @@ export function solvableItems(protocols: BaseProtocols): readonly string[] {
   return COURSE_ITEMS.filter(isSolvable).map(({ id }) => id);
 }
 
-/** The solvable items, plus the exams. */
 export function assignableItems(protocols: BaseProtocols): readonly string[] {
   return [...solvableItems(protocols), ...protocols.flatMap(({ outline }) => outline.exam ?? [])];
 }
@@ -41,7 +39,6 @@ export function courseItems(
   return [...items, ...examined.flatMap(({ outline }) => outline.exam ?? [])];
 }
 
-/** The protocol that has this puzzle or workshop task. */
 export function protocolOfItem<P extends Outlined[number]>(protocols: readonly P[], id: string): P | undefined {
   return protocols.find(({ outline: { puzzles = [], workshops = [] } }) => [...puzzles, ...workshops].includes(id));
 }

@@ -16,7 +16,6 @@ import { tidyLine } from './tidy-line.ts';
 
 export const homeworkTitleSchema = tidyLine(LONGEST_TITLE);
 
-/** The schema of a list of distinct values from `items`. */
 const subsetOf = <Item extends string>(items: readonly Item[]) =>
   v.pipe(
     v.array(v.picklist(items)),

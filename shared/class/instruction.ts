@@ -13,7 +13,7 @@ import { roomsToSeat } from './seats.ts';
 /** The members are functions of the state, because other commands can change it while the host waits for the store. */
 export interface PreparedCommand {
   readonly type: string;
-  /** The meeting or homework whose shelved answers the decision reads. */
+  /** Names the meeting or homework whose archived answers the host must load first. */
   readonly recalls: CommandOf<'correct-key'> | null;
   /** If the command opens a question, where the host finds it. */
   readonly subject: (state: ClassState) => SubjectSource | null;

@@ -56,20 +56,17 @@ export interface MoveMarker<View = PlayerView, Command = Move, Event = GameEvent
   ) => { readonly marks: readonly AnswerMark[]; readonly evidence: readonly Evidence[] };
 }
 
-/** A decision in a finished game. */
 export interface MoveInGame<Command = Move> {
   /** The last event before the move. */
   readonly seq: number;
   readonly seat: Seat;
   readonly move: Command;
   readonly rule: RuleId | null;
-  /** Ranks turns of the same kind by how much they are worth discussing. */
+  /** Ranks moves of the same kind by how much they are worth discussing. */
   readonly interest: number;
-  /** The move made its army attack alone. */
   readonly alone?: true;
 }
 
-/** How a game's agreement failed. */
 export interface AgreementFailure {
   /** `split`: two different decisions stood. `alone`: an army attacked alone. */
   readonly kind: 'split' | 'alone';
@@ -102,7 +99,6 @@ export interface DiscussionSource<Command = Move, Event = GameEvent, Header = Ga
   readonly fallbacks: readonly [Concept, ...Concept[]];
 }
 
-/** How a simulated student plays. */
 export interface StudentSimulator<View = PlayerView, Command = Move> {
   /** The next correct move, or null while the player should wait. `now` is game time. */
   readonly nextMove: (view: View, now: number) => Command | null;
@@ -116,7 +112,6 @@ export interface StudentSimulator<View = PlayerView, Command = Move> {
   readonly isGuided?: (view: View) => boolean;
 }
 
-/** The protocol's own columns in the spreadsheet of moves. */
 export interface MoveCsvColumns<Event = GameEvent> {
   readonly names: readonly string[];
   /** These come after every other column of the file. */

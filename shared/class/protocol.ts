@@ -1,4 +1,3 @@
-/** The protocols that a class can teach. */
 import { isPlayable, type FullProtocol, type BaseProtocol } from '../full-protocol.ts';
 import { type Named, protocolIn } from '../engine/game/protocol-id.ts';
 import type { ClassState } from './model/class.ts';
@@ -8,7 +7,6 @@ export type ClassProtocol = BaseProtocol &
   Required<Pick<BaseProtocol, 'questions' | 'puzzles'>> &
   Pick<FullProtocol, 'lessons' | 'lessonFiles' | 'teaching'>;
 
-/** A class protocol whose games can also be played and marked. */
 export type PlayedProtocol = ClassProtocol & FullProtocol & Required<Pick<FullProtocol, 'teaching'>>;
 
 /** A class can use several protocols: each meeting is about one, and homework may be about any. */
@@ -24,7 +22,6 @@ export function isPlayed<P extends BaseProtocol>(protocol: P): protocol is P & P
   return isPlayable(protocol) && isTeachable(protocol);
 }
 
-/** The protocol of one of a class's games or lessons. */
 export function playedIn(protocols: ClassProtocols, game: Named): PlayedProtocol {
   return protocolIn(protocols.filter(isPlayed), game);
 }

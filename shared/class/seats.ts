@@ -31,7 +31,6 @@ export function botSeatFor(outline: Outline, state: ClassState, student: Student
     : (spreadOverRooms([student], boards, seatingRules(outline, state)).get(student) ?? null);
 }
 
-/** How many new rooms it takes to seat the waiting students, or `all` of them. */
 export function roomsToSeat(outline: Outline, state: ClassState, all: boolean): number {
   if (!hasSeats(outline) || returnsToBattles(state, all)) return 0;
   const [waiting, boards] = [toSeat(state, all).length, boardsOf(outline, state, all)];
@@ -48,7 +47,7 @@ function returnsToBattles(state: ClassState, all: boolean): boolean {
 
 function seatingRules(outline: Outline, { settings: { room, leftovers } }: ClassState): SeatingRules {
   const { seats, armies } = outline;
-  // A latecomer joins a player until the next game, on one of the seats that every company has.
+  // In rooms sized to their group, a latecomer shares a seat that every size has, until the next game.
   return isSizedToGroup(outline, room)
     ? { seats: seats(armies.least), leftovers: 'pairs' }
     : { seats: seats(room.armies), leftovers };
@@ -111,7 +110,6 @@ export function replaceBots(outline: Outline, state: ClassState): readonly Class
   return [...places].map(([student, place]) => ({ type: 'placed', student, place }));
 }
 
-/** Distributes the students over these new rooms. */
 function companies(
   outline: Outline,
   students: readonly Student[],
@@ -125,7 +123,6 @@ function companies(
   );
 }
 
-/** The reason why the student cannot be moved there, or null. */
 function against(
   outline: Outline,
   { rooms, students, settings }: ClassState,

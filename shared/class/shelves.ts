@@ -85,11 +85,10 @@ export function withoutArchived(
   };
 }
 
-/** The state with all the work of this scope. */
 export function withShelfRecalled(state: ClassState, scope: Scope, shelf: ArchiveShelf): ClassState {
   const own = workIn(state.portfolio, scope);
   const all = addToShelf(state, shelf, { work: own, quizzes: state.quizzes });
-  // Homework keeps its place in the state, and so its order.
+  // For homework, keep the order in which the state lists the people.
   const work = 'meeting' in scope ? all.work : new Map([...own].map(([who, one]) => [who, all.work.get(who) ?? one]));
   const whole = { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), work), quizzes: all.quizzes };
   return 'meeting' in scope ? withCurrentKeys(whole, scope) : whole;

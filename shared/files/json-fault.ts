@@ -11,7 +11,6 @@ const TOKEN =
   // eslint-disable-next-line no-control-regex -- what JSON forbids in a string
   /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4}))*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null|[[\]{},:]/y;
 
-/** What may come next: a value, a value or the end of an empty list, a key … */
 type Next = 'value' | 'value-or-]' | 'key' | 'key-or-}' | 'colon' | 'comma-or-end';
 
 export function faultInJson(text: string): JsonFault | null {

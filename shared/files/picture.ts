@@ -18,7 +18,6 @@ export interface PictureHeader extends PictureSize {
 /** The address in `![description](picture:ID)`. */
 export const PICTURE_ADDRESS = /picture:([\da-f]{32})/;
 
-/** The ids of the pictures that any text within this JSON value refers to, each once. */
 export function picturesIn(value: object | string): readonly string[] {
   const found = JSON.stringify(value).matchAll(new RegExp(PICTURE_ADDRESS, 'g'));
   return [...new Set(Array.from(found, ([, id = '']) => id))];

@@ -41,10 +41,7 @@ interface ClassSummary extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 
   readonly scopes: readonly Scope[];
 }
 
-/**
- * Deletes expired streams and returns their names. A class is notified before its games are deleted. The class itself
- * is deleted after them.
- */
+/** Returns the deleted streams' names. A class is told before its games are deleted, and is deleted last. */
 export async function deleteExpired(options: RetentionOptions): Promise<readonly string[]> {
   const { store, limits, now, inUse } = options;
   const streams = new Set(await store.idleSince(Number.MAX_SAFE_INTEGER));
@@ -138,7 +135,6 @@ async function outsideClasses(
   const outside = new Set<string>();
   for (const stream of streams) {
     if (!stream.startsWith('room/')) continue;
-    // An unreadable room is not counted as outside a class.
     const lines = (await store.read(stream).catch(() => [])).flatMap((stretch) => stretch.lines);
     const own: string[] = [];
     let isFree = lines.length > 0;
@@ -152,7 +148,6 @@ async function outsideClasses(
   return outside;
 }
 
-/** Maps each stream to the class that owns it. */
 function ownersOf(classes: readonly ClassSummary[]): ReadonlyMap<string, ClassSummary> {
   const owners = new Map<string, ClassSummary>();
   for (const summary of classes) {

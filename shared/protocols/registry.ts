@@ -5,7 +5,7 @@ import { raft } from './raft/index.ts';
 import { twoPhaseCommit } from './two-phase-commit/index.ts';
 import { march } from '../compat/march/index.ts';
 
-/** Those that rooms can play. Paxos and the march come with the rules that earlier releases had for them. */
+/** The protocols that rooms can play. Paxos and the march include the rules of earlier releases. */
 export const PROTOCOLS: Protocols = [paxos, twoPhaseCommit, march];
 
 export const ALL_PROTOCOLS: BaseProtocols = [...PROTOCOLS, raft];

@@ -29,7 +29,7 @@ const ERRS = { misunderstood: 80, other: 5 };
 /** How often a careless student errs, in percent. */
 const SLIPS = { moves: 15, answers: 5 };
 
-/** How often a student goes for the favourite option of an instructor's question without guessing, in percent. */
+/** How often a student picks the favourite option of an instructor's question on purpose, in percent. */
 const DRAWN = { correct: 70, other: 30 };
 
 const isGuessing = (habit: Habit): boolean => habit === 'guesser' || habit === 'cannot-tell';
@@ -59,7 +59,6 @@ function guessAt({ options }: PosedOwnQuestion, habit: Habit, dice: Dice): strin
   return (isDrawn && favourite ? favourite : dice.pick(options)).id;
 }
 
-/** The first attempt at a move whose correct form is `right`. */
 export function firstAttemptAt(
   protocols: ClassProtocols,
   habit: Habit,

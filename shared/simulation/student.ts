@@ -75,7 +75,6 @@ export class SimulatedStudent {
   readonly #dice: Dice;
   #class: StudentView | null = null;
   #room: RoomView | null = null;
-  /** The game so far, and the number of its events. */
   #game: { readonly session: string; readonly view: PlayerView; events: number } | null = null;
   #valley: Valley | null = null;
   /** The student's time minus the game's. */
@@ -86,7 +85,7 @@ export class SimulatedStudent {
   #stopped: string | null = null;
   /** Reports repeated objections in a game, as the page does. */
   #stumbles: { readonly session: string; readonly note: ReturnType<typeof newStuckReporter> } | null = null;
-  /** What the dashboard knows of the student's trouble. */
+  /** The last `stuck` report that was sent to the dashboard. */
   #report: Requests['stuck'] = { on: null };
   /** The assignments that the student has opened. Null until the first question of one has been fetched. */
   readonly #homework = new Map<number, QuizView | null>();
@@ -97,7 +96,6 @@ export class SimulatedStudent {
   #commands = 0;
   #isBusy = false;
 
-  /** `protocols`: those of the meetings that the student attends. */
   constructor(protocols: ClassProtocols, socket: StudentSocket, options: StudentOptions) {
     this.#protocols = protocols;
     this.#socket = socket;
@@ -370,7 +368,7 @@ export class SimulatedStudent {
     });
   }
 
-  /** The time keeps the ids of a reloaded rehearsal apart from earlier ones. */
+  /** The id includes the time, so that a reloaded rehearsal doesn't reuse earlier ids. */
   #newId(): string {
     return `${this.#options.token.slice(0, 12)}-${Math.round(this.#now)}-${(this.#commands += 1)}`;
   }

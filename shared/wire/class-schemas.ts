@@ -1,4 +1,3 @@
-/** Schemas for the commands of a class's instructor and students. */
 import * as v from 'valibot';
 import { calendarDay, isOnItsDay } from '../class/calendar-day.ts';
 import { homeworkSchemas, homeworkTitleSchema } from '../class/homework-schemas.ts';
@@ -53,7 +52,6 @@ const correction = {
   seen: v.exactOptional(v.pipe(v.array(shortId), v.maxLength(20), v.readonly())),
 };
 
-/** `code` validates the code of a room. */
 export function classSchemas(protocols: BaseProtocols, code: v.GenericSchema<unknown, string>) {
   const classSettings: v.GenericSchema<unknown, ClassSettings> = v.strictObject({
     room: anySettingsSchema(protocols),

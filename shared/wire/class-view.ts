@@ -42,11 +42,11 @@ export interface ClassCard {
 /** `away`: the student does not have the class open. `gone`: away for more than five minutes. */
 export type PresenceInClass = 'here' | 'away' | 'gone';
 
-/** A player can't get past the referee's objections. */
+/** Reports that a player can't get past the referee's objections. */
 export interface StuckReport {
   readonly session: string;
   readonly rule: RuleId;
-  /** Since this game time. */
+  /** The game time since which the player has been stuck. */
   readonly since: number;
   /** An older page reports its `ScreenReport`'s warning here. */
   readonly warning?: Warning;
@@ -98,7 +98,7 @@ export interface SittingView extends Sitting {
 }
 
 export interface PlayedGame extends Omit<ClassGameEntry, 'activity'> {
-  /** The meeting in which any other game was played. */
+  /** The meeting in which the game was played, unless it was an attempt at an assignment. */
   readonly meeting?: number;
   /** The section that held that meeting, or to which the player of an attempt belongs. */
   readonly section?: Section;
@@ -113,7 +113,6 @@ interface AssignmentHeading {
   readonly deadlines?: readonly SectionDeadline[];
 }
 
-/** An assignment as its link shows it. */
 export type AssignmentCard = AssignmentHeading & {
   readonly open: boolean;
   /** The student whose token came with the request. `open` and `until` are then their own. */
@@ -139,7 +138,6 @@ export type AssignmentCard = AssignmentHeading & {
 /** An assignment that can still be done, as the students' class page lists it. */
 export type OpenHomework = AssignmentHeading & HomeworkSummary & { readonly finished?: true; readonly leftOut?: true };
 
-/** What a homework is called, and what it consists of. */
 export type HomeworkSummary = Pick<AssignmentHeading, 'title' | 'until'> &
   ({ readonly lesson: Pick<Lesson, 'title'> } | { readonly task: Task });
 
@@ -171,12 +169,10 @@ export interface TaskAssignmentView extends AssignmentStatus {
 /** An assignment on the instructor's dashboard. The `results` request returns its attempts or worksheets. */
 export type AssignmentView = LessonAssignmentView | TaskAssignmentView;
 
-/** One worksheet, for the instructor. */
 export type WorksheetResult = Pick<AttemptView, 'person' | 'name' | 'record' | 'key' | 'begun'> &
   Partial<Pick<Worksheet, 'solved'>> &
   WorksheetScore;
 
-/** One attempt, for the instructor. */
 export interface AttemptView {
   readonly person: Person;
   /** Null once the name is deleted. */
@@ -184,7 +180,6 @@ export interface AttemptView {
   readonly record: RecordId;
   /** The key of the person's roster entry, or `none`. Missing if there is no roster. */
   readonly key?: StudentKey;
-  /** The number of this attempt among the person's attempts. */
   readonly number: number;
   readonly role: Role;
   readonly room: string;
@@ -207,7 +202,7 @@ export interface RejoinRequestView {
   readonly student: Student;
   /** Seconds waited when this view was sent. */
   readonly since: number;
-  /** Why `admitClaims` leaves this claim for the instructor to answer by itself. */
+  /** Why `admitClaims` skips this claim, so that the instructor has to answer it individually. */
   readonly doubt?: RejoinDoubt;
 }
 
@@ -283,7 +278,7 @@ export interface DashboardView {
   /** The class's own lessons. The `lesson` request returns one in full. */
   readonly lessons: readonly Pick<Lesson, 'id' | 'title'>[];
   readonly assignments: readonly AssignmentView[];
-  /** Missing until the class has had one. */
+  /** Missing until the class has had a draft. */
   readonly drafts?: readonly HomeworkDraftView[];
   readonly warmUp: WarmUpView;
   readonly ticket: TicketView;
@@ -317,14 +312,10 @@ export interface DashboardView {
   readonly sittings?: readonly SittingView[];
   /** Homework needs a personal link. */
   readonly linksOnly: boolean;
-  /** Only students on the roster are admitted. */
   readonly rosterOnly: boolean;
   /** A passphrase was set, so a lost link can be recovered. */
   readonly recoverable: boolean;
-  /**
-   * The server's addresses in its network, without scheme and port. Empty unless the instructor sits at the server
-   * itself.
-   */
+  /** The server's LAN addresses, without scheme and port. Empty unless the instructor is at the server itself. */
   readonly lan: readonly string[];
   readonly stalled: boolean;
 }

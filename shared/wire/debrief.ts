@@ -5,13 +5,12 @@ export interface DebriefCursor {
   readonly session: string;
   /** The last event that has happened; 0 before the first. */
   readonly seq: number;
-  /** Game time in milliseconds: between two events. */
+  /** Game time in milliseconds. It may lie between two events. */
   readonly at: number;
   /** The perspective: everything, or one seat's view. */
   readonly eyes: 'all' | Seat;
 }
 
-/** Where a debrief can begin. */
 export type DebriefPosition = Pick<DebriefCursor, 'seq' | 'at'>;
 export const DEBRIEF_START: DebriefPosition = { seq: 0, at: 0 };
 

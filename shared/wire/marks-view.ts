@@ -12,7 +12,6 @@ import { ownQuestionsIn } from '../class/state/answer-keys.ts';
 import { isAboutOwnGame, type Concept, type Misconception, type Topic } from '../learning/questions/concepts.ts';
 import { generateQuestion, type QuestionSources } from '../learning/questions/question.ts';
 
-/** Everyone's marks in a meeting or an assignment. */
 export interface MarksView {
   /** By student or person. Those who were offered nothing are missing. */
   readonly marks: Readonly<Record<string, Marks>>;
@@ -26,7 +25,6 @@ export interface MarksView {
   readonly legacy: boolean;
   /** Those grades by student, if this is a meeting. They outlive its games. */
   readonly grades?: Readonly<Record<string, Grade>>;
-  /** The games that count towards it. */
   readonly sessions: readonly string[];
 }
 
@@ -44,12 +42,11 @@ export interface EvidenceView {
         readonly answered: { readonly question: ClassQuestion; readonly option: string } | null;
         /** Stands in for `answered` if the question was about the student's own game. */
         readonly inGame?: { readonly topic: Topic; readonly option: string };
-        /** For the instructor's question in a ticket or homework: its index among those. */
+        /** For an instructor's own question: its index among those of the ticket or homework. */
         readonly own?: number;
       };
 }
 
-/** One student's marks, with every attempt behind them. */
 export interface StudentMarksView {
   readonly marks: Marks;
   readonly evidence: readonly EvidenceView[];

@@ -58,7 +58,6 @@ export type WireRefusal =
   | 'other-section'
   /** An assistant's sitting would cut another section's short. */
   | 'still-meeting'
-  /** A colleague has this `name` already. */
   | 'colleague-exists'
   /** The class has reached its limit of `most` colleagues, counting former ones. */
   | 'team-full'
@@ -82,7 +81,6 @@ export type WireRefusal =
   /** The instructor requires personal links. */
   | 'link-required'
   | 'no-sign-in'
-  /** The provider of campus sign-in doesn't answer. */
   | 'provider-down'
   /** The server's settings or the provider's are wrong. The server's log says how. */
   | 'sign-in-misconfigured'
@@ -106,9 +104,7 @@ export type WireRefusal =
   | 'cannot-tie'
   /** The operator doesn't let the account `label` start a class. */
   | 'not-a-teacher'
-  /** The assignment is only for other students. */
   | 'not-assigned'
-  /** No such game was played in this class. */
   | 'unknown-session'
   /** Nobody is presenting a debrief here. */
   | 'not-led'
@@ -116,15 +112,11 @@ export type WireRefusal =
   | 'not-a-record'
   /** The record can be judged, but not continued. `line` holds something that no player could have sent. */
   | 'not-playable'
-  /** The request comes from a page of another origin. */
   | 'foreign-page'
-  /** More than `bytes` at once. */
+  /** The request is larger than `bytes`. */
   | 'too-large'
-  /** The file is neither PNG nor JPEG. */
   | 'not-a-picture'
-  /** The picture is cut short or malformed. */
   | 'picture-damaged'
-  /** The picture has too many bytes or pixels. */
   | 'picture-too-large'
   /** The pictures that the class uses take up its `limit`, in megabytes. */
   | 'pictures-full'
@@ -132,7 +124,6 @@ export type WireRefusal =
   | 'not-utf8'
   /** The replay link is invalid: truncated, changed, or made with another key. */
   | 'bad-link'
-  /** The link is valid but has expired. */
   | 'link-expired'
   /** The game of this link or share request is no longer stored. */
   | 'session-gone'

@@ -15,7 +15,6 @@ export interface SeatView {
   readonly member: Member | null;
   /** The player's name. Null if the seat has no player or the name was deleted. */
   readonly name: string | null;
-  /** A bot acts for this seat. */
   readonly bot: boolean;
   /** Present if the seat's player is a student's program. */
   readonly program?: true;
@@ -31,7 +30,6 @@ export interface WatcherView {
   readonly here: boolean;
 }
 
-/** A request for admission to a room. */
 export interface JoinRequestView {
   readonly claim: number;
   readonly name: string | null;
@@ -45,13 +43,10 @@ export interface OwnMemberView {
   readonly host: boolean;
   /** The seat whose log this member sees. For a partner, it is the shared seat. */
   readonly seat: Seat | null;
-  /**
-   * What this member may do. A partner sees a seat's log but does not write. `instructor` is the host without a seat.
-   */
+  /** A partner sees a seat's log but cannot act. `instructor` is the host without a seat. */
   readonly role: 'player' | 'partner' | 'red' | 'spectator' | 'instructor';
   /** What the lesson asks of this member's seat. */
   readonly part: LessonPartView | null;
-  /** The number of tabs or devices that are connected as this member. */
   readonly tabs: number;
   /** The game time at which this member last took their seat back from a bot, in the running game. */
   readonly coveredUntil?: number;
@@ -59,7 +54,6 @@ export interface OwnMemberView {
   readonly stopped: number;
 }
 
-/** The room's configured lesson, as its members see it. */
 export interface LessonView {
   readonly id: string;
   /** Null for built-in lessons, because the client finds them by id. */
@@ -85,7 +79,7 @@ export interface SeriesView {
   readonly number: number;
   /** Milliseconds until the next one when this view was sent. Null without a countdown, and 0 while the class holds it. */
   readonly nextIn: number | null;
-  /** It starts early once every player who is connected is ready. */
+  /** The next battle starts early once every connected player is ready. */
   readonly ready: readonly Member[];
   /** The room's wins and losses in this meeting's sets, not counting those of a person who played alone. */
   readonly score?: BattleScore;
@@ -106,13 +100,13 @@ export interface BattleSetView {
   readonly trick: Trick;
   /** Its finished battles. */
   readonly battles: readonly Omit<Sets['battles'][number], 'parts'>[];
-  /** Between two of them: the trick of the next, if the players swap roles. */
+  /** Between two battles: the trick of the next one, if the players swap roles. */
   readonly next: Trick | null;
 }
 
 /** The pause after a game among friends, which their host ends. */
 export interface NextGameView {
-  /** Milliseconds until the game that the host has started with notice, when this view was sent. Null until then. */
+  /** Milliseconds until the next game when this view was sent. Null until the host starts the countdown. */
   readonly nextIn: number | null;
   readonly ready: readonly Member[];
 }
@@ -124,7 +118,6 @@ export interface NightPlayer {
   readonly place: SeatOrRed;
 }
 
-/** A finished night. */
 export interface NightView {
   readonly session: string;
   readonly number: number;
@@ -209,19 +202,16 @@ export interface RoomView {
   /** Only for the host: a program couldn't play the protocol that the room is set to. */
   readonly turnedAway: boolean;
   readonly seats: readonly SeatView[];
-  /** The commander of the red army. */
   readonly red: WatcherView | null;
   /** Everyone else. */
   readonly watchers: readonly WatcherView[];
   readonly you: OwnMemberView;
-  /** The game that is on, or was on last. */
   readonly game: GameView | null;
   readonly lesson: LessonView | null;
   /** Null unless the room plays missions. */
   readonly mission: MissionView | null;
   /** Null unless the missions are a campaign. */
   readonly campaign: CampaignView | null;
-  /** The room is set to play a battle. */
   readonly battle: boolean;
   /** Null unless its class has it play one battle after another. */
   readonly series: SeriesView | null;

@@ -124,7 +124,6 @@ const cursor: v.GenericSchema<unknown, DebriefCursor> = v.strictObject({
   eyes: v.union([v.literal('all'), seat]),
 });
 
-/** A passphrase or a password, as people type it. */
 const secretWords = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
 
 const sessions = v.pipe(v.array(sessionIdSchema), v.minLength(1), v.maxLength(SESSIONS_AT_ONCE));
@@ -241,9 +240,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     answerClaim: v.strictObject({
       claim,
       admit: v.boolean(),
-      /**
-       * The code of a room that belongs to no class. Omitted: the claim is for the class that this socket has entered.
-       */
+      /** The code of a room that belongs to no class. If omitted, the claim is for this socket's class. */
       room: v.exactOptional(code),
     }),
     /**
@@ -264,7 +261,6 @@ export function requestSchemas(protocols: BaseProtocols) {
       command: classCommand,
       step: v.exactOptional(v.pipe(v.string(), v.maxLength(100))),
     }),
-    /** A command from a student. */
     study: v.strictObject({ id: commandId, command: studentCommand }),
     /** From a student: the position on their board in the meeting's puzzle. */
     puzzleProgress: v.strictObject({ ...puzzleMoves, lost: v.boolean(), hinted: v.boolean() }),
@@ -293,7 +289,6 @@ export function requestSchemas(protocols: BaseProtocols) {
     team: v.strictObject({ command: teamCommand }),
     /** `code` confirms which class is meant. */
     deleteClass: v.strictObject({ code }),
-    /** Sets or replaces the passphrase of the class. */
     passphrase: v.strictObject({ passphrase: secretWords }),
     /** With the right passphrase, this token becomes one of the instructor's tokens. */
     recover: v.strictObject({ code, passphrase: secretWords, token }),
@@ -308,9 +303,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     records: v.strictObject({ command: v.exactOptional(recordCommand) }),
     /** Who has changed a cell of the gradebook, and when. */
     markHistory: v.strictObject({ record, column: columnIdSchema }),
-    /** A past, current or prepared meeting with its plan. */
     meeting: v.strictObject({ meeting: meetingKeySchema }),
-    /** Every student's personal link. */
     links: v.strictObject({}),
     /** With `preview`, it only says whose link this is. */
     signIn: v.strictObject({ code, link: token, preview: v.exactOptional(v.literal(true)) }),
@@ -341,21 +334,17 @@ export function requestSchemas(protocols: BaseProtocols) {
     breaches: v.strictObject({ sessions }),
     /** What each student did in games that were played in this class. */
     deeds: v.strictObject({ sessions }),
-    /** Everyone's marks in a meeting or an assignment. */
     marks: v.strictObject({ scope }),
     /** The attempts behind one student's marks. Students may ask only for their own. */
     evidence: v.strictObject({ scope, who: v.union([student, person, record]) }),
     /** The same for a finished attempt at an assigned lesson. `code` is the class's, and `token` the attempt's. */
     attemptEvidence: v.strictObject({ code, token }),
-    /** Every student's marks in every meeting and assignment. */
     gradebook: v.strictObject({}),
     /** Adds, changes or removes a column of uploaded marks. */
     uploads: v.strictObject({ command: uploadCommand }),
     /** The sender's own row of the gradebook. */
     ownTerm: v.strictObject({}),
-    /** Fetches one of the class's own lessons in full. */
     lesson: v.strictObject({ lesson: lessonId }),
-    /** Fetches a draft of homework in full. */
     draft: v.strictObject({ draft: number }),
     /** Fetches a part of everything that was prepared for the class, counting from 0. */
     material: v.strictObject({ part: wholeNumber }),
@@ -376,7 +365,6 @@ export function requestSchemas(protocols: BaseProtocols) {
       token,
       command: v.exactOptional(v.variant('type', worksheetCommands)),
     }),
-    /** All attempts or worksheets at an assignment. */
     results: v.strictObject({ assignment: number }),
     /** The instructor's notes on the current discussion. With `others`, also those on the meeting's other votes. */
     discussion: v.strictObject({ others: v.exactOptional(v.boolean()) }),
@@ -386,13 +374,10 @@ export function requestSchemas(protocols: BaseProtocols) {
     }),
     /** The moments that the current discussion could be about. */
     shortlist: v.strictObject({}),
-    /** Deletes a finished game, including its record. */
     deleteSession: v.strictObject({ session: sessionIdSchema }),
     /** The presenter's position in the debrief, for the whole class or for this room. Null: nobody presents any more. */
     lead: v.strictObject({ cursor: v.nullable(cursor), room: v.exactOptional(code) }),
-    /** Reports whether this viewer follows the presenter. */
     follow: v.strictObject({ stance: v.picklist(FOLLOWER_STATES), room: v.exactOptional(code) }),
-    /** Fetches the game that is being presented. */
     debrief: v.strictObject({ room: v.exactOptional(code) }),
   } as const;
 }

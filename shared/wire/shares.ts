@@ -11,7 +11,6 @@ import type { PlayedGame } from './class-view.ts';
 import { code, sessionIdSchema, token } from './schemas.ts';
 import type { PlayerLog } from '../engine/replay/perspective.ts';
 
-/** How many days a link may last. */
 export const SHARE_DAYS = [1, 7, 30] as const;
 export type ShareDays = (typeof SHARE_DAYS)[number];
 
@@ -32,11 +31,9 @@ export const SHARES = {
 export type ShareRequests = { readonly [Name in keyof typeof SHARES]: v.InferOutput<(typeof SHARES)[Name]> };
 
 export interface ShareOptions {
-  /** The whole record. */
+  /** Whether the whole record may be shared. */
   readonly everything: boolean;
-  /** The seats whose views may be shared. */
   readonly seats: readonly Seat[];
-  /** The allowed lifetimes of the link. */
   readonly days: readonly ShareDays[];
 }
 

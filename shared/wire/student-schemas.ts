@@ -1,4 +1,3 @@
-/** Schemas for saying who a student is, and for the instructor's changes to the roster and the records. */
 import * as v from 'valibot';
 import type { Activity } from '../class/model/evidence.ts';
 import { HIGHEST_BONUS, HIGHEST_WEIGHT, LONGEST_COLUMN_TITLE } from '../class/model/marks.ts';

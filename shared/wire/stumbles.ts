@@ -2,7 +2,7 @@
 import type { RuleId } from '../engine/game/verdict.ts';
 import type { StuckReport } from './class-view.ts';
 
-/** The number of objections in a row, with no move in between. */
+/** A player counts as stuck after this many objections with no move in between. */
 const MANY = 3;
 /** One objection is enough if the player makes no move for this long afterwards, in milliseconds. */
 const LONG_MS = 10_000;

@@ -98,9 +98,7 @@ export const BATTLE_OPTIONS_SINCE = 11;
 export const SKIPS_SINCE = 11;
 /** The first version that knows homework with `inARow`, and the briefing on a campaign. */
 export const MASTERY_SINCE = 11;
-/** The first version whose clients know the march. */
 export const MARCH_SINCE = 7;
-/** The first version that knows Raft. */
 export const RAFT_SINCE = 7;
 
 /** The pause between a client's answer to one ping and the server's next. */
@@ -162,7 +160,7 @@ export interface AccountClass {
 
 interface Data {
   readonly open: { readonly code: string; readonly token: string };
-  /** A code is a room's or a class's. `home`: the code of the room's class, or the same one. */
+  /** `home`: for a room in a class, the class's code. Otherwise the code that was looked up. */
   readonly look: ({ readonly room: RoomCard } | { readonly class: ClassCard }) & { readonly home: string };
   readonly join: Joined;
   /** `led` is present only while somebody presents a debrief. */
@@ -187,7 +185,6 @@ interface Data {
     readonly personal?: true;
   };
   readonly answerClaim: object;
-  /** How many of the listed claims were approved. */
   readonly admitClaims: { readonly admitted: number };
   readonly enterClass: { readonly class: ClassView; readonly led?: DebriefCursor };
   readonly teach: object;
@@ -236,7 +233,7 @@ interface Data {
     /** Only on request, and once the game is over. */
     readonly review?: GameReview;
   };
-  /** By session; by pseudonyms of the class. A game that is not over, deleted or not of this class is left out. */
+  /** Keyed by session, with the class's pseudonyms. Unfinished, deleted and other classes' games are omitted. */
   readonly breaches: { readonly games: Readonly<Record<string, readonly RuleBreak[]>> };
   /** By session, as above; null for a game that cannot be read. */
   readonly deeds: { readonly games: Readonly<Record<string, readonly StudentActivity[] | null>> };
@@ -267,7 +264,6 @@ interface Data {
 }
 
 export type Answer<Name extends RequestName> = ({ readonly ok: true } & Data[Name]) | Refused;
-/** The response to a refused act may also carry new log events. */
 export type ResponseCallback<Name extends RequestName> = (answer: Answer<Name>) => void;
 
 export type ClientToServer = {
@@ -293,7 +289,6 @@ export interface ServerToClient {
   readonly outOfClass: (reason: EjectReason) => void;
   /** The instructor asks this student to go on. */
   readonly nudged: () => void;
-  /** The presenter's current position in the debrief. */
   readonly led: (frame: DebriefFrame) => void;
   /** Sent only to the presenter. */
   readonly followers: (frame: FollowersFrame) => void;

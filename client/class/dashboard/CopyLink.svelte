@@ -8,7 +8,6 @@
     /** Null until it has arrived. */
     link: string | null;
     label: string;
-    /** The message shown after the link is copied. */
     copied: string;
     /** Others may see the screen, so the link is shown only if copying fails. */
     isSecret?: boolean;

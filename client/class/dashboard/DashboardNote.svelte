@@ -21,7 +21,6 @@
   interface Props {
     title: string;
     heading: string;
-    /** The class code, if already known. */
     code: string;
     onrecovered: (place: Credential) => void;
     children: Snippet;

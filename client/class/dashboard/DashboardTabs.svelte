@@ -14,7 +14,6 @@
     settings: m.desk_tab_settings,
   };
 
-  /** Only one tab is in the tab order. Arrow keys move between the tabs and wrap around. */
   function move(event: KeyboardEvent): void {
     const at = TABS.indexOf(tab);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: TABS.length - 1 }[pressedKey(event)];

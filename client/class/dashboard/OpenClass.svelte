@@ -10,9 +10,7 @@
   import SignInToTeach from '../material/SignInToTeach.svelte';
 
   interface Props {
-    /** Opens a demo with simulated students. */
     demo?: boolean;
-    /** The reader is watching a demo. */
     inDemo?: boolean;
     /** Runs once the class exists, before its dashboard opens. */
     onopened?: () => Promise<unknown>;

@@ -6,7 +6,7 @@
   import { isLinkSaved } from '../../platform/net/instructor-credentials.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
 
-  /** Asks the owner for a passphrase if only this browser can open the class. Once it has marks, the request is urgent. */
+  /** Asks the owner for a passphrase if only this browser can open the class, urgently once there are marks. */
   let {
     model,
     view,

@@ -41,7 +41,6 @@ export class DashboardAddress {
     this.#show(tab, this.room);
   }
 
-  /** The code of the room that is shown in full. */
   get room(): string | null {
     return queryParam('room');
   }
@@ -58,7 +57,6 @@ export class DashboardAddress {
     this.#show(this.tab, room, !enters);
   }
 
-  /** The meeting that is open on its tab. */
   get meeting(): MeetingKey | null {
     const key = queryParam('meeting');
     return key !== null && /^\d{1,9}$/.test(key) ? Number(key) : key;

@@ -42,16 +42,13 @@
   import Fault from '../../ui/parts/Fault.svelte';
   import TickBox from '../../ui/parts/TickBox.svelte';
 
-  /** Assigns a lesson, questions or parts of the course to the class or some of its students, or saves that as a draft. */
   interface Props extends DashboardProps {
     /** If set, the homework is practice on these concepts, for the students who missed them. */
     diagnosis?: readonly ConceptDifficulty[] | undefined;
     draft?: SavedHomeworkDraft | undefined;
     /** The instructor has asked to assign the draft, so Enter does that. */
     isDue?: boolean | undefined;
-    /** The meeting that new homework follows. */
     meeting?: MeetingKey | undefined;
-    /** That meeting's concepts. */
     taught?: readonly Concept[] | undefined;
     onclose: (isAssigned: boolean) => void;
   }

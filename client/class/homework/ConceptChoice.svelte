@@ -7,7 +7,6 @@
   import { conceptWords } from '../../ui/words/by-id.ts';
   import { classProtocols, type ClassProtocol } from '../model/class-protocols.ts';
 
-  /** Checkboxes for the concepts of a generated set, grouped by protocol. */
   interface Props {
     /** The only concepts on offer. */
     among: readonly Concept[] | undefined;

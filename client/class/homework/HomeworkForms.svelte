@@ -10,7 +10,6 @@
 
   /** Opens the form for new homework or for a draft. It outlives the line that opened it, which a colleague may remove. */
   interface Props extends DashboardProps {
-    /** Called with the new assignment's number, once it appears in the view. */
     onassigned?: (assignment: number) => void;
   }
   let { model, view, onassigned }: Props = $props();

@@ -10,7 +10,6 @@
   import { homeworkProgressOf } from '../meetings/term.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
 
-  /** How far the class has got with these assignments. Each title leads to its results. */
   let { model, view, assigned }: DashboardProps & { assigned: readonly AssignmentView[] } = $props();
 
   const fetched = new LiveQuery(

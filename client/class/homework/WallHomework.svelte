@@ -19,7 +19,6 @@
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
 
-  /** Homework on the projector, each with the QR code of its link. */
   let { view, homework }: { view: DashboardView; homework: readonly AssignmentView[] } = $props();
 </script>
 

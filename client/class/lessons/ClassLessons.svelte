@@ -12,7 +12,6 @@
   import type { Refusal } from '../../platform/net/retry-when-busy.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
-  /** The class's own lessons, and those in this browser that can be saved to it. */
   let { model, view }: DashboardProps = $props();
 
   const files = classProtocols().find(({ lessonFiles }) => lessonFiles !== undefined)?.lessonFiles;

@@ -2,7 +2,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { Choice } from './lesson-choices.ts';
 
-  /** Lesson options for a select, grouped by source. */
   let { choices }: { choices: readonly Choice[] } = $props();
 
   const GROUPS = [

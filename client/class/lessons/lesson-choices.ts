@@ -1,4 +1,3 @@
-/** The lessons that an instructor can choose from, and their titles in the reader's language. */
 import { inCourseOrder } from '../../../shared/learning/course/course.ts';
 import type { Lesson, Text } from '../../../shared/learning/lessons/lesson.ts';
 import type { RoomLesson } from '../../../shared/engine/game/setting-table.ts';

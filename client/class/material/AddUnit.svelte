@@ -25,7 +25,7 @@
   const days = $derived(retentionForTerm(view.keeping, [...kept, ...unitFromWeek(unit, week).meetings]));
   let stage = $state<'idle' | 'sending' | 'added'>('idle');
 
-  /** `first` replaces only a class's first meeting, so a later one is edited. */
+  /** The `first` option replaces only a class's first meeting, so a later meeting is edited in place instead. */
   function commands(): readonly Parameters<ClassModel['teach']>[0][] {
     const material = unitFromWeek(unit, week);
     const [[first], [homework], meeting] = [material.meetings, material.homework, currentKey(view)];

@@ -22,11 +22,9 @@
   import SignInToTeach from './SignInToTeach.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
 
-  /** Asks for a name, a start date and a passphrase, and opens a class with this material. */
   interface Props {
     title: string;
     file: ClassFile;
-    /** The code of the class that is being copied. */
     from?: string;
     onclose: () => void;
   }

@@ -15,7 +15,6 @@
   import { fetchMaterial } from './transfer.ts';
   import { sentenceGap } from '../../ui/words/text.ts';
 
-  /** Says when the class expires, and copies its material to a new class or a file. */
   let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();

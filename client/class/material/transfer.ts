@@ -1,4 +1,3 @@
-/** Fetches a class's material from the server, and fills a new class with it. */
 import { joinMaterial, splitMaterial } from '../../../shared/class/material/parts.ts';
 import { NO_MATERIAL, type Material } from '../../../shared/class/model/material.ts';
 import { AGENDA_LIMITS } from '../../../shared/class/model/agenda.ts';

@@ -13,7 +13,6 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import { nearestAgenda } from '../meetings/meeting-list.ts';
 import type { ClassPageProtocols } from '../model/class-protocols.ts';
 
-/** The plan with this warm-up, and an exit ticket on these concepts. */
 function focused(plan: readonly MeetingStep[], puzzle: string, concepts: readonly Concept[]): readonly MeetingStep[] {
   return plan.map((step) => {
     if (step.kind === 'warm-up') return { ...step, puzzle };
@@ -99,7 +98,6 @@ export function unitMaterial(protocols: ClassPageProtocols): Material {
   };
 }
 
-/** The unit without the weeks before this one. */
 export function unitFromWeek({ meetings, homework }: Material, week: number): Material {
   const later = homework.slice(week - 1).map((one, i) => ({ ...one, meeting: i + 1 }));
   return { lessons: [], meetings: meetings.slice(week - 1), homework: later };

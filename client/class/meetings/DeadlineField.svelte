@@ -37,7 +37,7 @@
 
   export function clear(): void {
     edit('');
-    // A half-filled field already has an empty value.
+    // Clear the inputs directly, because a half-filled field already has an empty value and wouldn't be updated.
     for (const input of container.querySelectorAll('input')) input.value = '';
   }
 

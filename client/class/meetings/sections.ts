@@ -1,4 +1,3 @@
-/** The sections that a dashboard offers, and the meeting that each is due to hold. */
 import type { Section, Sitting } from '../../../shared/class/model/sections.ts';
 import type { DashboardView, SittingView } from '../../../shared/wire/class-view.ts';
 import { safeName } from '../../platform/browser/save-file.ts';

@@ -23,7 +23,6 @@ import { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
 import { RoomModel, type RoomAccessError } from '../../game/model/room-model.svelte.ts';
 import { hasRole, OWNER, type TeamRole } from '../../../shared/class/model/team.ts';
 
-/** The rooms that this browser has entered, by code. */
 type Rooms = ReadonlyMap<string, RoomModel>;
 
 type ClassOrder =
@@ -38,7 +37,7 @@ const LATE_NOTICE_MS = 5000;
 /** Commands after which students can earn marks, and expected students can therefore count as absent. */
 const BEGINS_WORK: readonly ClassCommand['type'][] = ['go', 'seat', 'move', 'discuss', 'open-moment'];
 
-/** These act on the current step without naming it, so they would act on another if they arrived late. */
+/** These commands don't name their step, so one that arrived late would act on the wrong step. */
 const WITHIN_STEP: ReadonlySet<ClassCommand['type']> = new Set([
   ...(['slide', 'hold-wall', 'hold-nights', 'show-solution', 'show-attempt'] as const),
   ...(['discuss', 'show-shortlist', 'open-moment'] as const),
@@ -67,7 +66,6 @@ export class ClassModel {
   nudges = $state(0);
   /** Set while a command waits for the instructor to say which section is meeting. Call it to send or drop that command. */
   resume = $state.raw<((sends: boolean) => void) | null>(null);
-  /** The debrief of the whole class. */
   readonly debrief: DebriefFollower;
   readonly #protocols: RoomProtocols;
   readonly #connection: Connection;
@@ -141,7 +139,6 @@ export class ClassModel {
     return this.view?.role === 'instructor' && hasRole(this.view.you ?? OWNER, least);
   }
 
-  /** Commands that wait to be acknowledged. */
   get pending(): readonly (ClassOrder & QueuedCommand)[] {
     return this.#outbox.waiting;
   }
@@ -169,7 +166,6 @@ export class ClassModel {
     return this.needsSitting && (storesMarks || BEGINS_WORK.includes(command.type));
   }
 
-  /** Asks who is meeting. Resolves to false if the user doesn't say. */
   async askSitting(): Promise<boolean> {
     if (this.resume !== null) return false;
     return new Promise<boolean>((resolve) => (this.resume = resolve)).finally(() => (this.resume = null));
@@ -210,7 +206,6 @@ export class ClassModel {
     this.#enterAgain();
   }
 
-  /** Makes an absent student attend the current meeting. */
   attend(): void {
     this.#arrival = 'asked';
     this.#rejoin.refresh();
@@ -304,7 +299,6 @@ export class ClassModel {
     return new RoomModel(this.#protocols, this.#connection, { code, token: this.#place.token }, true);
   }
 
-  /** Replaces the rooms, and closes those that are dropped. */
   #setRooms(rooms: Rooms): void {
     const before = this.rooms;
     if (before.size === rooms.size && [...before].every(([code, room]) => rooms.get(code) === room)) return;
@@ -315,7 +309,7 @@ export class ClassModel {
 
 /** Adds the fields that every command of its kind gets, whichever control sends it. */
 function completed(command: ClassCommand, view: ClassView | null): ClassCommand {
-  // However a meeting or a homework was prepared, one of these begins it.
+  // Every meeting begins with `go` and every homework with `assign`, however it was prepared.
   if (command.type === 'go') return { ...command, scheme: MARKING_SCHEME, tracksRules: true };
   if (command.type === 'assign') return { ...command, scheme: MARKING_SCHEME };
   const isUnbegun = view?.role === 'instructor' && view.agenda.elapsed === null;

@@ -1,7 +1,4 @@
-/**
- * Whether the Teach tab shows the grid of concepts instead of the step. It survives a visit to a replay, but not a change
- * of step.
- */
+/** Whether the Teach tab shows the concept grid. This survives a visit to a replay, but not a change of step. */
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 
 let openAt = $state('');

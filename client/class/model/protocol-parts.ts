@@ -19,9 +19,8 @@ type Text = () => string;
 
 /** The `classWords` part: the little that a student's phone needs. */
 export interface ClassWords {
-  /** What the armies have to do. */
   readonly task: Text;
-  /** What a seat does: after its name while students wait, and as a sentence when they sit down. */
+  /** What a seat does. `role` follows its name while students wait; `job` is a sentence for when they sit down. */
   readonly role: (seat: Seat) => string;
   readonly job: (seat: Seat) => string;
   /** Describes a move from its evidence alone, because its game may have been deleted. */
@@ -49,7 +48,6 @@ export interface SlideText {
   readonly terms?: readonly (readonly [story: Text, textbook: Text, meaning: Text])[];
 }
 
-/** What the instructor says and the projector shows during a meeting. */
 export interface Lecture {
   /** Tells the arriving students what today is about. */
   readonly opening: Text;
@@ -87,7 +85,6 @@ export function slidesIn(
   return (campaign && lecture?.campaignSlides) ?? SLIDES.flatMap((name) => lecture?.slides[name] ?? []);
 }
 
-/** How a meeting opens and closes. */
 export type MeetingTheme = Pick<Lecture, 'opening' | 'notes' | 'takeaways'>;
 
 /** After this much game time without a move, a room may need help. */
@@ -136,12 +133,10 @@ export interface GameSnapshot {
   readonly moving: boolean;
   /** The number of letters that are held. Those that only wait for their turn in a scene don't count. */
   readonly held: number;
-  /** Game time: now, and of the last move. */
   readonly now: number;
   readonly lastAct: number;
 }
 
-/** What a seat holds or has done, as shown on a room's card. */
 export interface SeatSummary {
   /** At most two short lines. */
   readonly lines: readonly string[];

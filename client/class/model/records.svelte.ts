@@ -10,12 +10,10 @@ const PAUSE_MS = 1000;
 interface Records {
   /** Null until they have arrived. */
   readonly all: readonly RecordView[] | null;
-  /** Why the last fetch failed. */
   readonly refusal: Refusal | null;
   readonly run: (command: RecordCommand) => Promise<Refusal | null>;
 }
 
-/** Keeps the records current until the calling component is destroyed. */
 export function watchRecords(
   model: Pick<ClassModel, 'view' | 'status' | 'request'>,
   isWanted = (): boolean => true,

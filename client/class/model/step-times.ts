@@ -4,10 +4,7 @@ type Timed = Pick<AgendaView, 'at' | 'elapsed'> & { readonly steps: readonly Pic
 
 const MINUTE_MS = 60_000;
 
-/**
- * Milliseconds left in the current step; negative if overdue. Null if the step has no duration or the class has not
- * begun.
- */
+/** Milliseconds left in the step, negative if overdue. Null if it is untimed or the class has not begun. */
 export function stepTimeLeft({ steps, at, elapsed }: Timed, since: number): number | null {
   const minutes = steps[at]?.minutes ?? null;
   return minutes === null || elapsed === null ? null : minutes * MINUTE_MS - elapsed - since;

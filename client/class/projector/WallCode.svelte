@@ -7,7 +7,6 @@
   import { nameGridFor } from './name-size.ts';
   import WallName from './WallName.svelte';
 
-  /** Shows how to join the class, and who is here. */
   let { view }: { view: DashboardView } = $props();
 
   const home = $derived(inviteAddress(view.lan));

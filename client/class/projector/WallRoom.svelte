@@ -20,7 +20,7 @@
   }
   let { card, size, showsNames }: Props = $props();
 
-  /** The valley's height before it is scaled to fit. With the battle's title, the red camp lies below it. The charge fills it. */
+  /** The valley's height before scaling: while the battle's title is shown, and during the charge. */
   const HEIGHT = { title: 200, charge: 150 };
 
   let [width, height] = $state([0, 0]);

@@ -26,7 +26,6 @@ const SLACK = 1.02;
 let ruler: OffscreenCanvasRenderingContext2D | null | undefined;
 const widths = new Map<string, number>();
 
-/** The text's width in ems, in this page's font. */
 function widthOf(text: string): number {
   const known = widths.get(text);
   if (known !== undefined) return known;

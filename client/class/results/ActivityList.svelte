@@ -7,7 +7,6 @@
   import { formatGameTime } from '../../ui/words/events.ts';
   import ActivityName, { activityName } from '../rooms/ActivityName.svelte';
 
-  /** Everything that a participation mark counts, whether it was done or missed. */
   interface Props {
     activities: readonly ActivityView[] | undefined;
     /** Given if the reader may excuse a missed activity. */

@@ -6,7 +6,6 @@
   import Meter from './Meter.svelte';
   import { attachGridKeys } from './grid-keys.ts';
 
-  /** A grid with a row for each student and a column for each question. */
   interface Props {
     label: string;
     headings: readonly string[];

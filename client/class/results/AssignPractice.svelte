@@ -7,7 +7,6 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import AssignDialog from '../homework/AssignDialog.svelte';
 
-  /** Offers practice on the most missed concepts of a meeting or a homework, for the students who missed them. */
   let { model, view, scope }: DashboardProps & { scope: Scope } = $props();
 
   let diagnosis = $state.raw<readonly ConceptDifficulty[] | null>(null);

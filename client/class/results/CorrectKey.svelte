@@ -11,7 +11,6 @@
   import AnswerText from '../../learning/questions/AnswerText.svelte';
   import TickBox from '../../ui/parts/TickBox.svelte';
 
-  /** Lets the instructor correct the key of their own question in an exit ticket or homework. */
   interface Props {
     scope: Scope;
     index: number;

@@ -9,7 +9,6 @@
   import { offeredProtocols } from '../../protocol.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
-  /** The concepts that the most students missed in a meeting or a homework, with practice for those students. */
   let { model, view, scope }: DashboardProps & { scope: Scope } = $props();
 
   const protocols = offeredProtocols();

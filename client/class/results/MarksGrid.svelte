@@ -16,7 +16,6 @@
     label: string;
     rows: readonly Row[];
     cohort: Cohort<Row>;
-    /** The columns and cells that follow the name. */
     columns: readonly GridColumn<Row>[];
     cells: Snippet<[Row]>;
     onstudent: (row: Row) => void;
@@ -151,7 +150,6 @@
     display: inline-block;
     min-width: 1.9em;
   }
-  /* A mark below 50%. */
   table :global(.low) {
     border-radius: 4px;
     background: var(--away-soft);

@@ -10,7 +10,6 @@
   import type { TicketResults } from './ticket-results.svelte.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
-  /** The exit ticket's grid. A cell's question is fetched when the cell is pressed. */
   interface Props {
     model: ClassModel;
     results: TicketResults;

@@ -4,7 +4,6 @@
   import { watchTicket } from './ticket-results.svelte.ts';
   import TicketGrid from './TicketGrid.svelte';
 
-  /** The exit ticket's grid on its own, for the wrap-up. */
   let { model, view }: DashboardProps = $props();
 
   // svelte-ignore state_referenced_locally (a dashboard keeps its model)

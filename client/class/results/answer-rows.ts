@@ -1,4 +1,3 @@
-/** The rows and columns of a grid of students by questions, and the order of its rows. */
 import { Dice } from '../../../shared/engine/game/dice.ts';
 import type { Student, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -20,7 +19,6 @@ export interface AnswerRow {
 
 export const isAnsweredCell = ({ state }: AnswerCell): boolean => state !== 'working' && state !== 'blank';
 
-/** How many of these cells have an answer, and how many of those are shown as right. */
 export function countAnswers(cells: readonly AnswerCell[]): { readonly answered: number; readonly right: number } {
   return {
     answered: cells.filter(isAnsweredCell).length,

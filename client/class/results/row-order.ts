@@ -2,7 +2,6 @@
 import type { GradebookRow } from '../../../shared/class/marks/gradebook.ts';
 import { byFamilyName, byName } from '../model/by-name.ts';
 
-/** All that a grid needs to know of a student. */
 export type GridRow = Pick<GradebookRow, 'record' | 'name'> & Partial<GradebookRow>;
 
 export interface GridColumn<Row = GradebookRow> {

@@ -62,11 +62,9 @@ export function watchTicket(model: ClassModel, viewOf: () => DashboardView) {
     get rows() {
       return rows;
     },
-    /** The most missed column. Null while the answers are hidden. */
     get worst() {
       return worst;
     },
-    /** The column to describe: the instructor's choice, or else the most missed. */
     get selected() {
       return choices.showsAnswers ? (choices.column ?? worst) : null;
     },

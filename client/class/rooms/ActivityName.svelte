@@ -24,7 +24,6 @@
   import { puzzleTitle } from '../../ui/words/by-id.ts';
   import { dateWords } from '../../ui/words/dates.ts';
 
-  /** Names an activity, and tells it apart from the others of its kind in a list. */
   let { activity, among }: { activity: ActivityDetail; among: readonly ActivityDetail[] } = $props();
 
   const protocols = offeredProtocols();

@@ -11,7 +11,6 @@
   import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
   import { seatWords } from './seat-options.ts';
 
-  /** A seat on a room's card: who has it, what it holds, and whether its move is due. */
   interface Props {
     card: RoomCardModel;
     place: SeatView;
@@ -126,7 +125,7 @@
   .line {
     letter-spacing: -0.02em;
   }
-  /* It lies on the slope between the camp and the valley. */
+  /* A seat's chip or timer lies on the slope between the camp and the valley. */
   .gate {
     --chip: 1.1rem;
     position: absolute;

@@ -19,7 +19,6 @@
   import RedCamp from '../../ui/board/RedCamp.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
-  /** The valley on a room's card, with the letters that are crossing it. */
   interface Props {
     card: RoomCardModel;
     far: readonly Seat[];

@@ -20,7 +20,6 @@
     people?: readonly Person[];
     /** Given while the rooms play. */
     cards?: readonly RoomCardModel[];
-    /** The student who is being visited. */
     picked?: string | null;
     /** Given in a puzzle: draws a student's board. */
     board?: Snippet<[Person]>;
@@ -62,7 +61,7 @@
   const unlisted = $derived(needy.filter((student) => !students.includes(student)).length);
 
   const isDeserted = $derived(view.students.length > 0 && view.students.every(({ is }) => is !== 'here'));
-  /** A room reports its own players' absence. */
+  /** Seated students are left out while there are room cards, because each card reports its own absent players. */
   const offline = $derived(
     view.students.filter(({ is, place }) => is !== 'here' && (cards.length === 0 || place === null)),
   );

@@ -2,7 +2,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
-  /** Shows whether the lesson's goal was reached. Shows nothing while the goal is open. */
   let { isMet }: { isMet: boolean | null } = $props();
 </script>
 

@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte';
   import { pressedKey } from '../../platform/browser/keyboard.ts';
 
-  /** A button that unfolds further controls below it. Escape or a press elsewhere folds them away. */
   let { label, children }: { label: string; children: Snippet } = $props();
 
   let isOpen = $state(false);

@@ -3,7 +3,6 @@
   import { capitalised } from '../../ui/words/text.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
-  /** The state of a room's game, in a word or two. Each outcome has its own shape. */
   let { card }: { card: RoomCardModel } = $props();
 
   const kind = $derived(card.isWon ? 'won' : (card.summary?.outcome?.kind ?? 'undecided'));

@@ -7,7 +7,6 @@
   import { shownName, statusWords } from './people-words.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
-  /** Students with one line each, which says how they are doing. */
   interface Props {
     people: readonly Person[];
     /** Their rooms, while those play. */

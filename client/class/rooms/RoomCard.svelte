@@ -19,7 +19,6 @@
   import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
   import RoomStars from './RoomStars.svelte';
 
-  /** A room as a small board: the generals above the valley, the officers below it, and how the game stands. */
   interface Props {
     card: RoomCardModel;
     size: CardSize;

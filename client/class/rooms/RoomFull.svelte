@@ -19,11 +19,9 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import GoalMark from './GoalMark.svelte';
 
-  /** One room in full, with its own controls. */
   interface Props extends DashboardProps {
     /** The room's code. Null closes it. */
     opened: string | null;
-    /** Starts a debrief of a game with this room. */
     onlead: (session: string) => void;
   }
   let { model, view, opened = $bindable(), onlead }: Props = $props();
@@ -95,7 +93,6 @@
       {/if}
       <div class="status row-2">
         <p class="line-1-2 breaks">
-          <!-- Each outcome has a shape of its own. -->
           <b class="row-2" class:fault-text={kind === 'broken'}>
             {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
             {:else if kind === 'broken'}<Icon name="warn" />

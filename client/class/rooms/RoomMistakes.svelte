@@ -7,7 +7,6 @@
   import { listed } from '../../ui/words/text.ts';
   import type { SeatMistake } from './room-summary.ts';
 
-  /** Each kind of mistake that was made in a room, with the students who made it. */
   let { view, slips }: { view: RoomView; slips: readonly SeatMistake[] } = $props();
 
   const uid = $props.id();

@@ -17,7 +17,6 @@
   import { waitingIn } from './seat-options.ts';
   import StepLayout from './StepLayout.svelte';
 
-  /** A step with games: the controls for all rooms, a card for each, and who needs help. */
   interface Props extends DashboardProps {
     heading?: string | undefined;
     /** Given during missions, whose nights end by themselves. */

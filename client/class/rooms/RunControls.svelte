@@ -10,7 +10,6 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
-  /** The controls for running games, such as pause and speed, in one room or in several at once. */
   interface Props {
     cards: readonly RoomCardModel[];
     /** Set when controlling all rooms: extra items for a menu that then holds every control except pause. */

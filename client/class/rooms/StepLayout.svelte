@@ -7,15 +7,11 @@
   import WhatCounts from './WhatCounts.svelte';
   import { agendaStepName } from '../../ui/words/by-id.ts';
 
-  /** A step on the dashboard: what the class is doing, and beside it who needs help. */
   interface Props extends ComponentProps<typeof GoAndSee> {
     /** By default, the step's own title or the name of its kind. */
     heading?: string | undefined;
-    /** Chips beside the heading. */
     status?: Snippet;
-    /** Buttons at the end of the heading's row. */
     actions?: Snippet;
-    /** The top of the side column. */
     aside?: Snippet | undefined;
     children: Snippet;
   }

@@ -19,7 +19,6 @@
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import SeatMirror from './SeatMirror.svelte';
 
-  /** One student's own screen, and beside it what is wrong and how to help. */
   interface Props {
     model: ClassModel;
     one: Person;
@@ -27,7 +26,7 @@
     card: RoomCardModel | undefined;
     /** Given in a puzzle: draws a student's board. */
     board?: Snippet<[Person]> | undefined;
-    /** Left out if their room is open already. */
+    /** Omitted if the student's room is already open. */
     onroom?: (code: string) => void;
     onclose: () => void;
   }

@@ -9,12 +9,10 @@ import { awaitsFirstNight } from '../../game/model/room-view.ts';
 const ENOUGH = 2;
 
 export interface RoomProgress {
-  /** The room's number in its class. */
   readonly room: number;
   readonly protocol: string;
   /** The number of its current or last mission. */
   readonly mission: number;
-  /** How many missions it has finished in this step. */
   readonly finished: number;
   /** The nights of its campaign that have their stars. */
   readonly nights: readonly NightView[];

@@ -88,7 +88,6 @@ export function mistakeWords({ trouble, broken, struggle }: Person): string {
   return earlier === null ? '' : m.people_earlier({ mistake: ruleWords(earlier, 'done') });
 }
 
-/** The counts behind a student's diagnosis. */
 export function missedWords({ attempts, skipped, failedTicket }: Struggle): string {
   const ticket = failedTicket?.answered
     ? [m.people_failed_ticket({ ...failedTicket, left: failedTicket.size - failedTicket.answered })]

@@ -136,7 +136,7 @@ export class RoomCardModel {
     return this.#trace.reader?.holding?.(seat);
   }
 
-  /** The room, with its students' names on the roster, unless names are hidden. A `$derived` would end with the effect that made the card. */
+  /** The room's view with roster names, unless hidden. A `$derived` would end with the effect that made the card. */
   get view(): RoomView | null {
     return this.model.view && roomWithNames(this.model.view, hidden.names ? null : this.#names);
   }

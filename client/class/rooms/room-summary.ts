@@ -1,4 +1,4 @@
-/** Computes the summary on a room's card. The trace follows the game's log; the summary is computed from both. */
+/** Computes the summary on a room's card from the room's view and a `SummaryFold`, which follows the game's log. */
 import { actingSeatOf } from '../../../shared/class/marks/acts-spreadsheet.ts';
 import { isWaitingItsTurn } from '../../../shared/engine/diagram/messenger-progress.ts';
 import type { WatchedGame } from '../../../shared/engine/diagram/watched-game.ts';
@@ -33,7 +33,6 @@ export interface RoomSummary extends GameStatus, Named {
   readonly phase: RoomPhase;
   readonly session: string | null;
   readonly slips: readonly SeatMistake[];
-  /** The seats that have made a mistake, and have played correctly since. */
   readonly recovered: readonly Seat[];
   /** The current tasks of human players. Seats that should wait are omitted. They stay through a pause. */
   readonly tasks: readonly SeatTask[];
@@ -57,7 +56,6 @@ export interface SummaryFold {
   slips: readonly SeatMistake[];
   /** For each seat that has made a mistake, the right moves that its player has made since the last one. */
   readonly rightSince: Map<Seat, number>;
-  /** The seats that a bot plays now. */
   readonly bots: Set<Seat>;
   /** Game time at which each seat last changed hands. */
   readonly takenAt: Map<Seat, number>;

@@ -1,4 +1,3 @@
-/** Who sits where in a class, the labels for those places, and the options for moving one student. */
 import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { SeatPlace } from '../../../shared/class/model/people.ts';
 import { seatsIn } from '../../../shared/class/state/seating.ts';

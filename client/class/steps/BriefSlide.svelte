@@ -3,7 +3,6 @@
   import type { BasePageProtocol } from '../../protocol.ts';
   import { slidesIn } from '../model/protocol-parts.ts';
 
-  /** A slide of a protocol's briefing. It fills a `SlideCanvas`, or runs down a phone's page in one column. */
   interface Props {
     protocol: BasePageProtocol;
     place: NonNullable<StepView['briefing']>;

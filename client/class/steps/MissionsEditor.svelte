@@ -9,7 +9,6 @@
   import FlagBox from './FlagBox.svelte';
   import type { EditorProps } from './step-views.ts';
 
-  /** The pace and the first night of a step's missions, if their campaign has a choice. */
   let { protocol, step, onchange }: EditorProps<'missions'> = $props();
 
   const protocols = offeredProtocols();

@@ -14,10 +14,7 @@
   import PhoneSlide from './PhoneSlide.svelte';
   import type { StepKind } from '../../../shared/class/model/agenda.ts';
 
-  /**
-   * What a student sees at each kind of step. It is apart from the steps' modules, so
-   * that a phone downloads nothing of the dashboard.
-   */
+  /** What a student sees at each step. It is separate from the steps' modules, so phones load no dashboard code. */
   interface Props {
     model: ClassModel;
     view: StudentView;

@@ -12,7 +12,6 @@
   import SettingsFields from '../../game/room/settings/SettingsFields.svelte';
   import type { EditorProps } from './step-views.ts';
 
-  /** Chooses what everyone plays: a guided game, a lesson, or a game with the instructor's settings. */
   let { model, view, protocol, step, onchange }: Omit<EditorProps<'play'>, 'checked'> = $props();
 
   const protocols = offeredProtocols();

@@ -5,7 +5,7 @@
   import { asTyped, inviteAddress } from '../../platform/net/invite-address.svelte.ts';
   import WallHomework, { projectedHomework } from '../homework/WallHomework.svelte';
 
-  /** The projector between two meetings. The class's code leads to the homework too, for those who can't scan. */
+  /** The projector between meetings. It shows the class code too, for students who can't scan a homework's QR code. */
   let { view }: { view: DashboardView } = $props();
 
   const homework = $derived(projectedHomework(view));

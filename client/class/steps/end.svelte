@@ -10,7 +10,7 @@
   import { projector as ticketProjector, termsTable, ticketResults } from './ticket.svelte';
   import { traitsOf } from '../../../shared/class/steps/traits.ts';
 
-  /** How many students are finishing the ticket. The key points would give answers away, so they wait for them, or for Next. */
+  /** How many students are still on the ticket. Key points reveal answers, so they wait for these students or Next. */
   const finishing = ({ agenda, ticket }: DashboardView): number => (agenda.slide === 0 ? ticket.finishing : 0);
 
   export const info: StepInfo<'end'> = {

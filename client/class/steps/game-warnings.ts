@@ -1,10 +1,8 @@
-/** What Next and Back say when they leave a step in which the rooms play. */
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { StepContext } from './step-views.ts';
 
 type AtGames = StepContext<'battles'> | StepContext<'missions'> | StepContext<'play'>;
 
-/** The number of this step's games that are under way. */
 export function gamesUnderWay({ model, view }: AtGames): number {
   if (view.agenda.games !== 'on') return 0;
   return view.rooms.filter((code) => model.rooms.get(code)?.view?.phase === 'playing').length;

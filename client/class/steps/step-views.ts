@@ -16,7 +16,6 @@ export interface StepContext<Kind extends StepKind> extends DashboardProps {
 }
 
 export interface StepPanelProps<Kind extends StepKind> extends StepContext<Kind> {
-  /** Shows the room with this code in full. */
   readonly onroom: (code: string) => void;
   /** The instructor's notes, for a step that has room for them. */
   readonly notes: Snippet;
@@ -45,7 +44,6 @@ export interface StepAction {
   readonly command: ClassCommand | (() => void);
 }
 
-/** A question or a slide. A slide has only `text`. */
 export type QuestionOrSlide = Pick<OwnQuestion, 'text'> & Partial<OwnQuestion>;
 
 export interface StepInfo<Kind extends StepKind> {
@@ -57,7 +55,6 @@ export interface StepInfo<Kind extends StepKind> {
   readonly material?: (step: StepOf<Kind>) => readonly QuestionOrSlide[];
   /** The instructor's own material on the printed plan, a line for each slide or question. */
   readonly outline?: (step: StepOf<Kind>) => readonly string[];
-  /** Creates the default step that the editor adds. */
   readonly blank: () => StepOf<Kind>;
   /** The default notes, used unless the protocol has its own. */
   readonly notes?: (lecture: Lecture, view: DashboardView) => TeachingNotes | null;

@@ -41,7 +41,6 @@ export function stepViewsOf<Kind extends StepKind>({ kind }: { readonly kind: Ki
   return { ...info, summary, material, Dashboard, projector, editor, contents };
 }
 
-/** The instructor's title for a step, or else the name of its kind. */
 export function titleOf(step: MeetingStep): string {
   return step.title?.trim() || (stepViewsOf(step).name?.(step) ?? agendaStepName(step.kind));
 }

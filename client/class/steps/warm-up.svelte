@@ -60,7 +60,6 @@
   </label>
 {/snippet}
 
-<!-- How many have solved the warm-up, unless the instructor is projecting an attempt. -->
 {#snippet projector({ view, protocol, step }: ProjectorProps<'warm-up'>)}
   {@const kit = protocol.puzzleKit}
   {#if kit !== undefined}

@@ -27,7 +27,6 @@
   import Worksheet from './Worksheet.svelte';
   import Fault from '../../ui/parts/Fault.svelte';
 
-  /** Shows an assignment and the form that starts an attempt or opens a worksheet. */
   interface Props {
     code: string;
     card: AssignmentCard;

@@ -7,7 +7,6 @@
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
   import { provideRoomReplays } from '../model/replays.ts';
 
-  /** Shown after an attempt at an assignment. It shows the marks, and links to a new attempt. */
   let { model, code, assignment }: { model: RoomModel; code: string; assignment: number } = $props();
 
   provideRoomReplays(() => model);

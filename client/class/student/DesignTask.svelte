@@ -14,7 +14,6 @@
     item: Extract<Item, { kind: 'workshop' }>;
     workshopScreen: BasePageProtocol['workshopScreen'];
     owner: string;
-    /** The server has passed a design. */
     solved: boolean;
     send: (command: SubmitDesign) => Promise<Refusal | null>;
     leave: Snippet;

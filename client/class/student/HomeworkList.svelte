@@ -7,7 +7,6 @@
   import { deadlineWords } from '../../ui/words/dates.ts';
   import { homeworkTitle } from '../../ui/words/homework.ts';
 
-  /** Links to the class's open assignments, newest first. */
   interface Props {
     view: Pick<StudentView, 'code' | 'homework'>;
     /** What a visitor who isn't in the class has typed as their name. */

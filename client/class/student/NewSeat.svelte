@@ -12,7 +12,6 @@
    * Announces the student's new seat until they act in it. From the second game on, every student has a different seat.
    */
   interface Props {
-    /** The meeting's protocol. */
     of: Named;
     seat: Seat;
     /** True if the game is running and another player has already acted in this seat. */

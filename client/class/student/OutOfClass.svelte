@@ -10,7 +10,6 @@
   import { isTodaysSitting } from '../meetings/dates.ts';
   import HomeworkList from './HomeworkList.svelte';
 
-  /** A student's page between meetings, and during one that they haven't come to. */
   let { view, onattend, onmarks }: { view: StudentView; onattend: () => void; onmarks: () => void } = $props();
 
   const cameAt = $derived(view.recess?.cameAt ?? null);

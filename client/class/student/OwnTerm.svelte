@@ -10,7 +10,6 @@
   import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
-  /** A student's own row of the gradebook. */
   let { model, view }: { model: Pick<ClassModel, 'request'>; view: StudentView } = $props();
 
   const fetched = new LiveQuery(

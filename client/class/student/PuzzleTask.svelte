@@ -29,11 +29,10 @@
     /** True if the server has already accepted a solution. */
     solved: boolean;
     send: (command: SolveCommand) => Promise<Refusal | null>;
-    /** Reports the first move, where an attempt earns participation. */
+    /** Reports the first move. It is given only where attempting the puzzle earns participation. */
     report?: (command: TryCommand) => Promise<Refusal | null>;
     /** Lets the instructor follow the attempt. */
     share?: SendProgress;
-    /** The control that leaves the puzzle. */
     leave?: Snippet;
   }
   let { kit, id, owner, eyebrow, solved, send, report, share, leave }: Props = $props();

@@ -18,7 +18,6 @@
   interface Props {
     quiz: QuizView;
     send: (command: QuizCommand) => Promise<Refusal | null>;
-    /** Shown after the last question. */
     children?: Snippet;
   }
   let { quiz, send, children }: Props = $props();

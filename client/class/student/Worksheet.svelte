@@ -31,7 +31,6 @@
     token: string;
     title: string;
     task: Task;
-    /** Returns to the assignment's page. */
     onleave: () => void;
   }
   let { code, assignment, token, title, task, onleave }: Props = $props();
@@ -44,7 +43,6 @@
   let sheet = $state.raw<WorksheetView | null>(null);
   let trouble = $state.raw<Refusal | null>(null);
   let wasClosed = $state(false);
-  /** The id of the puzzle or workshop task on screen. */
   let opened = $state<string | null>(null);
   let isInExam = $state(false);
   let isBeginning = $state(false);

@@ -11,7 +11,6 @@
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { Offline } from '../../platform/net/response.ts';
 
-  /** Offers the progress sheets that the class collected under an earlier release, if there are any. */
   let { model, view }: { model: ClassModel; view: DashboardView } = $props();
 
   type Sheets = { readonly ok: true; readonly sheets: readonly SheetView[] };

@@ -43,9 +43,7 @@
   });
   const question = $derived(questions[index] ?? null);
 
-  /**
-   * The last question for which a pause was requested. The request is sent once, and the view updates a moment later.
-   */
+  /** The last question for which a pause was requested, so that it is requested once although the view lags. */
   let stopped = -1;
   /** The result of the last pause request. The view's running state may be older. */
   let stopping: Promise<Refused | null> = Promise.resolve(null);

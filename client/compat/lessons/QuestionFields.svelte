@@ -9,7 +9,6 @@
   import PickField from '../../learning/lessons/form/PickField.svelte';
   import PlainField from '../../learning/lessons/form/PlainField.svelte';
 
-  /** Edits a version-1 lesson's questions and the moments when they are asked. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const TYPES: readonly (readonly [ReleaseTrigger['type'], string])[] = $derived([

@@ -1,4 +1,3 @@
-/** A version-1 lesson's questions and scripted moves, in the reader's language. */
 import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
 import type { FixedQuestionKind } from '../../../shared/compat/lessons/format.ts';
 import type { Answer } from '../../../shared/compat/lessons/questions.ts';
@@ -26,7 +25,7 @@ export function scriptAnswerWords(answer: Answer): string {
   return answer.length === 0 ? m.class_nobody() : answer.map(seatLabel).join(m.list_comma());
 }
 
-/** `key` is the right answer. To the question of who knows, it says whether the player does. */
+/** `key` is the right answer. For the question of who knows the time, it says whether this player knows. */
 export function answerFeedbackWords({ ask, right }: { ask: FixedQuestionKind; right: boolean }, key: Answer): string {
   if (right) return m.question_right();
   if (ask === 'known') return key === true ? m.lesson_ask_add_yourself() : m.lesson_ask_omit_yourself();

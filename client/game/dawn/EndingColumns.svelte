@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** The parts of a result: side by side on a laptop, and one below the other on a phone. */
   let { children }: { children: Snippet } = $props();
 </script>
 

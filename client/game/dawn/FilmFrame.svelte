@@ -61,7 +61,6 @@
     height: 100%;
     background: var(--paper);
   }
-  /* On a wide screen, the film is centred and the night background fills both sides. */
   .cover {
     position: fixed;
     z-index: 10;
@@ -98,7 +97,6 @@
     grid-area: stage;
     overflow: hidden;
   }
-  /* Two banks of fog draw apart. */
   .fog,
   .fog i {
     position: absolute;
@@ -176,7 +174,6 @@
       font-size: var(--text-5);
     }
   }
-  /* On a phone held sideways, the caption goes beside the board. */
   @media (max-height: 500px) {
     @media not all and (max-width: 36rem) {
       .film {

@@ -37,7 +37,6 @@
     isScored: boolean;
     /** Gets the headline, for screen readers. */
     onjudge: (words: string) => void;
-    /** What to do next. */
     lead: Snippet;
     children?: Snippet | undefined;
   }
@@ -82,7 +81,6 @@
     border: 1px solid var(--edge);
   }
   @media (max-width: 36rem) {
-    /* The board spans the screen from edge to edge. */
     .screen {
       margin: 0 calc(-1 * var(--s-4));
       border-width: 1px 0;

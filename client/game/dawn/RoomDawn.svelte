@@ -39,7 +39,6 @@
     /** Gets the headline once it is shown. */
     onresult: (words: string) => void;
     next: Snippet;
-    /** The details, below the result. */
     children: Snippet<[story: Story]>;
   }
   let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
@@ -72,7 +71,7 @@
     place === 'red' && lesson === null ? storyForRedArmy(told) : { ...told, headline: scored(told.headline) },
   );
 
-  /** Where a score is kept, the headline is red exactly if the red army has scored. */
+  /** In a game with a score, the headline always shows a loss if the red army has scored. */
   function scored(headline: Headline): Headline {
     if (winner !== 'red') return headline;
     return { words: headline.won ? m.set_unfought() : headline.words, won: false, tone: 'broken' };
@@ -94,7 +93,7 @@
   const isHurried = $derived(clock.now > (model.nextAt ?? Infinity) - RESULT_MS);
   let judgement = $state<string | null>(null);
   $effect(() => {
-    // A screen reader doesn't wait for a battle's reveal.
+    // Announce the headline at once, so that a screen reader doesn't have to wait for a battle's reveal.
     const words = road || (isBattle && game) ? story.headline.words : judgement;
     if (!filming && words !== null) onresult(words);
   });
@@ -118,7 +117,7 @@
     if (lesson === null || cast.isPlain?.(header) === true) return story.cause;
     // A lesson that is meant to end undecided names nobody as the cause.
     if (won === true) return lesson.headline !== undefined && account.outcome === 'undecided' ? [] : story.cause;
-    // A lesson is missed by the player's own mistakes, even if the armies got away with them.
+    // The player's own mistakes explain a failed lesson, even if they did the armies no harm.
     const own = story.charges.filter(({ kind, isOwn }) => kind === 'mistake' && isOwn).slice(0, 2);
     if (own.length === 0 || account.blame.length > 0) return story.cause;
     return [...own.map(({ words }) => words), m.dawn_sentence({ words: story.headline.words })];
@@ -190,7 +189,7 @@
 </div>
 
 <style>
-  /* A battle's dawn takes the page's padding too. */
+  /* A battle's dawn extends over the page's padding. */
   .whole {
     margin: calc(-1 * var(--page-padding)) calc(-1 * var(--page-padding)) 0;
   }

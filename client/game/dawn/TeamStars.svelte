@@ -4,7 +4,6 @@
   import Star from '../../ui/parts/Star.svelte';
   import type { Story } from '../../replay/viewer/story.ts';
 
-  /** The team's three stars, and why any was missed. */
   let { stars }: { stars: Story['stars'] } = $props();
 
   const cast = useCast();
@@ -38,7 +37,6 @@
     margin-right: var(--s-1);
     font: 700 var(--text-3) / 1.2 var(--font-display);
   }
-  /* With nothing to explain, the stars stand side by side, and larger. */
   .perfect {
     --star: 3.5rem;
     grid-auto-columns: minmax(0, 1fr);

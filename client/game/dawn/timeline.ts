@@ -4,7 +4,6 @@ import { MOST_TURNING_POINTS } from '../../../shared/engine/replay/account.ts';
 /** Milliseconds. */
 const [FOG, BEAT, CHARGE, CLASH] = [2000, 3000, 1900, 2100];
 
-/** How often a film reads its clock. */
 export const FILM_TICK_MS = 50;
 
 export type DawnFilmFrame =

@@ -45,7 +45,6 @@ export class OwnLog {
     return this.red === null ? this.#seat : 'red';
   }
 
-  /** The number of events received so far. */
   get have(): number {
     return this.#events.length;
   }

@@ -6,10 +6,7 @@ export interface RoomMember extends WatcherView {
   readonly place: SeatOrRed | null;
 }
 
-/**
- * The room's players and whoever is there to watch, in the order in which they joined. Programs and a class's instructor
- * are left out.
- */
+/** The room's players and watchers, in the order of joining. Programs and a class's instructor are left out. */
 export function roomMembersOf({ seats, red, watchers, host, class: ofClass }: RoomView): readonly RoomMember[] {
   return [
     ...seats.flatMap(({ seat: place, member, name, here, program, partners }) => [

@@ -22,7 +22,6 @@ export interface SeenMessenger {
   readonly slowed: boolean;
 }
 
-/** The latest event that happened to a messenger on its way. */
 export interface MessengerUpdate {
   readonly what: 'held' | 'goes' | 'slowed' | 'delivered' | 'captured';
   readonly walker: SeenMessenger;
@@ -97,7 +96,6 @@ function noteStop({ stops }: RedView, { key }: SeenMessenger, at: number): void 
   if (!stops.has(key)) stops.set(key, at);
 }
 
-/** The number of messengers that were stopped before this game time. */
 export function stopsBefore({ stops }: RedView, time: number): number {
   return [...stops.values()].filter((at) => at < time).length;
 }

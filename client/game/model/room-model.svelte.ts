@@ -29,7 +29,6 @@ import type { HostView } from './host-view.svelte.ts';
 import type { LivePlayerGame } from './live-player-game.svelte.ts';
 import { lessonFromView } from './room-view.ts';
 
-/** Why this browser has no access to the room, or has lost it. */
 export type RoomAccessError = 'removed' | Refused;
 
 /** `have`: how many events of the own log the player had seen when they chose the move. */
@@ -53,7 +52,6 @@ export function isSameGamePhase(a: RoomView | null, b: RoomView | null): boolean
   return a?.phase !== 'playing' || a.you.role === b?.you.role;
 }
 
-/** The props shared by a room's components, once its view has arrived. */
 export interface RoomProps {
   readonly model: RoomModel;
   readonly view: RoomView;
@@ -80,7 +78,6 @@ export class RoomModel {
   /** The stored game whose replay covers the room's page, and the fort and event at which it opened. */
   replay = $state.raw<{ readonly id: string; readonly seq: number; readonly fort?: number } | null>(null);
   readonly debrief: DebriefFollower;
-  /** Saves this room's games in the library. */
   readonly games: RoomGameSaver;
   readonly protocols: RoomProtocols;
   readonly #connection: Connection;
@@ -171,7 +168,6 @@ export class RoomModel {
     return this.#log?.ends ?? null;
   }
 
-  /** Commands that wait to be acknowledged. */
   get pending(): readonly RoomParcel[] {
     return this.#outbox.waiting;
   }
@@ -194,7 +190,6 @@ export class RoomModel {
   /** A command of the host to the referee. */
   readonly rule = (command: WireCommand): Promise<Refused | null> => this.#noting(this.act(command));
 
-  /** Admits or rejects a person who is waiting for admission. */
   answerKnock(answer: { readonly claim: number; readonly admit: boolean }): Promise<Reply<'answerClaim'>> {
     return this.#rejoin.request('answerClaim', { ...answer, room: this.#place.code });
   }
@@ -216,7 +211,7 @@ export class RoomModel {
     return reply;
   }
 
-  /** Sets `ending`, unless the game has more left than closing questions. */
+  /** Sets `ending`, but only if closing questions are all that is left of the game. */
   async fetchEnding(): Promise<void> {
     const reply = await this.#rejoin.request('ending', this.#named);
     if (reply.ok && reply.session === this.view?.game?.session) this.ending = reply;

@@ -21,9 +21,7 @@
     /** The seats that are down, each with the game time of its raid. */
     raided: ReadonlyMap<Seat, number>;
     now: number;
-    /** Shown while the valley is empty. */
     empty: Snippet;
-    /** What is pinned under a seat's name. */
     pinned?: Snippet<[Seat]> | undefined;
     /** The red army's goal and clock. If set, the board fills the screen. */
     goal?: Snippet | undefined;
@@ -121,7 +119,7 @@
         >
           {since === undefined ? m.raid_cost({ count: RED_MOVES.raid }) : m.room_seconds({ seconds })}
         </button>
-        <!-- In a lesson, only the scene raids. -->
+        <!-- In a lesson, raids come only from its script, so there is no button. -->
       {:else if commands && view.lesson === null}
         <button
           class="raid bare-button small"

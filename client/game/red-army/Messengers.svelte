@@ -21,7 +21,6 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import { placeInLanes, type LanePlacement } from './lanes.ts';
 
-  /** The messengers in a board's valley, as buttons. */
   interface Props {
     far: readonly Seat[];
     near: readonly Seat[];
@@ -105,7 +104,6 @@
   button > * {
     line-height: 1.1;
   }
-  /* A sealed letter is rounded at the front. */
   .up {
     border-radius: 16px 16px 2px 2px;
   }

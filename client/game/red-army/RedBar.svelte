@@ -11,7 +11,6 @@
   import { formatGameTime } from '../../ui/words/events.ts';
   import { useCast } from '../../ui/parts/cast.ts';
 
-  /** The red army's goal, its clock, the catches it has left, and its controls for the game. */
   interface Props {
     model: Pick<RoomModel, 'rule' | 'ends'>;
     view: RoomView;
@@ -21,7 +20,6 @@
     now: number;
     /** Counts the messengers that were stopped before a game time. */
     stopped: (before: number) => number;
-    /** Shown beside the clock. */
     children?: Snippet;
   }
   let { model, view, goal, now, stopped, children }: Props = $props();

@@ -40,7 +40,7 @@
   const budget = $derived(header?.campaign?.catches ?? limits?.moves);
   const left = $derived((budget ?? 0) - (model.red?.march.spent ?? 0));
 
-  /** In these games messengers are quicker, and would seem to vanish halfway. In milliseconds of game time. */
+  /** The walking time in ms of game time. These games have quicker messengers, which would seem to vanish halfway. */
   const walk = $derived(view.campaign === null && limits === undefined ? undefined : 5000);
   const messengers = $derived(
     seen.walkers.map((walker) => ({
@@ -59,7 +59,6 @@
   /** For how long the result of a tap replaces the tip, in milliseconds of game time. */
   const RESULT_MS = 4000;
   let result = $state.raw<{ readonly words: () => string; readonly at: number } | null>(null);
-  /** What a tap on a messenger does. */
   let weapon = $state<Exclude<RedMove, 'raid'>>('capture');
   /** The targets of the moves that await an answer. A double tap must not spend a second move on one. */
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- Nothing is drawn from it.

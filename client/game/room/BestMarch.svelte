@@ -3,7 +3,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { formatGameTime } from '../../ui/words/events.ts';
 
-  /** The room's best result, once it has finished a march. */
   let { best }: { best: CampaignView['best'] } = $props();
 </script>
 

@@ -19,7 +19,7 @@
   const { full, outline } = $derived(protocolIn(protocols, view));
   $effect(() => full.prefetch());
 
-  /** The lessons that tell the story have the ids of its scenes. */
+  /** A lesson that tells part of the story has the same id as its scene. */
   const scene = $derived(
     view.story ?? outline.story?.scenes.find((id) => id === view.lesson?.id && view.lesson.own === null),
   );

@@ -78,7 +78,6 @@
     line-height: 1;
     white-space: nowrap;
   }
-  /* The road from one night to the next. */
   .stop::before,
   .stop::after {
     content: '';

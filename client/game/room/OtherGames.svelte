@@ -8,7 +8,6 @@
   import { roomSettingsEditor } from './settings/settings-editor.svelte.ts';
   import { sceneAfter, startGame } from './start-game.ts';
 
-  /** The battles that a host can start instead of what comes next. */
   let { model, played }: { model: RoomModel; played: PlayerHeader } = $props();
 
   const protocols = playableProtocols();

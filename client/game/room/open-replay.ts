@@ -6,7 +6,6 @@ import { hasOtherPlayers } from '../model/room-view.ts';
 import { refusalWords } from '../../ui/words/refusals.ts';
 import { isSameGamePhase, type RoomModel } from '../model/room-model.svelte.ts';
 
-/** Navigates to a stored record. */
 type Go = (id: string) => Promise<unknown>;
 
 /**

@@ -67,7 +67,6 @@ export interface SetEndingProps {
   model: Pick<RoomModel, 'record'>;
   view: RoomView;
   set: BattleSetView;
-  /** What to do next. */
   children: Snippet;
 }
 
@@ -96,11 +95,10 @@ export interface BattleDawnProps<I = SessionIndex, V = Verdict, A = Account> ext
   retry: string | null;
   /** Called once the result is shown. */
   onrest: () => void;
-  /** What to do next. */
   children: Snippet;
 }
 
-/** For those of a protocol's settings that need a control of their own. The form draws every row that has a label. */
+/** For a protocol's settings that need a custom control. The form itself draws every setting that has a label. */
 export interface SettingsProps<Own = object> {
   draft: EditableSettings<RoomSettings & Own>;
 }

@@ -5,7 +5,6 @@
   import type { PlayerGame } from '../../ui/board/player-game.ts';
   import type { Words } from '../../ui/words/protocol-words.ts';
 
-  /** Reads each arriving letter to screen readers. */
   let { play, words }: { play: Pick<PlayerGame, 'view'>; words: Words } = $props();
 
   const cast = useCast();

@@ -4,13 +4,11 @@
   import { PolledValue } from '../../ui/parts/ticking.svelte.ts';
   import { formatGameTime } from '../../ui/words/events.ts';
 
-  /** The time that is left, in a seat's bar. */
   interface Props {
     now: () => number;
     /** The game time at which it runs out. */
     until: number;
     label: string;
-    /** Last orders have been called. */
     isLast?: boolean;
   }
   let { now, until, label, isLast = false }: Props = $props();

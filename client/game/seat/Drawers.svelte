@@ -21,7 +21,6 @@
     drawers: readonly Drawer[];
     /** The icon of the open drawer. */
     open: string | null;
-    /** Shown at the end of every drawer. */
     children: Snippet;
   }
   let { drawers, open = $bindable(), children }: Props = $props();

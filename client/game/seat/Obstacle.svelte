@@ -5,7 +5,6 @@
   import { refusalWords } from '../../ui/words/refusals.ts';
   import type { MoveSubmitter } from './submission.svelte.ts';
 
-  /** Says why the last tap sent nothing. */
   let { submission }: { submission: MoveSubmitter<View, Command> } = $props();
 
   const { obstacle, objection, warning } = $derived(submission);

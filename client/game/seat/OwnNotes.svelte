@@ -3,7 +3,6 @@
 
   /** Lists the keys of the stored notes, newest first. */
   const INDEX = 'drafts';
-  /** The most games whose notes are kept. */
   const GAMES = 12;
 
   function notesAt(key: string): string {

@@ -51,7 +51,6 @@
     /** What the board shows of the seat's letters: cards on their senders' hills, a table, or only those that wait. */
     pins?: ((from: Seat) => readonly PinnedCard[]) | undefined;
     table?: Snippet<[room: number, slack: number]> | undefined;
-    /** Drawn in the valley. */
     scenery?: Snippet | undefined;
     /** The desk's prompt. A hint replaces it, and a mishap or a lesson's story comes before it. */
     prompt: string;
@@ -60,13 +59,11 @@
     help: StepwiseHelp | null;
     /** True while a hint replaces the prompt. */
     isHinting?: boolean;
-    /** The player has nothing to do. */
     waits: boolean;
-    /** In a campaign, a description of the seat's job. */
     job: string;
     /** How many sent letters a raid has wiped from the player's memory. */
     forgotten?: number;
-    /** The seat's rules, and what a laptop keeps of them in sight. */
+    /** `rules`: the seat's rules. `aside`: the part of them that stays in sight on a laptop. */
     rules: Snippet;
     aside?: Snippet | undefined;
     /** Says why the rules are worth opening now. */

@@ -3,7 +3,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import type { MoveSubmitter } from './submission.svelte.ts';
 
-  /** The two answers to a warning. */
   let { submission }: { submission: Pick<MoveSubmitter, 'dismiss' | 'insist'> } = $props();
 
   function takeBack({ currentTarget }: { currentTarget: HTMLElement }): void {

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** A row of stamps. Its label is shown unless the row is `bare`. */
   interface Props {
     label: string;
     bare?: boolean;

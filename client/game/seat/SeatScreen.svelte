@@ -34,7 +34,6 @@
     waiting?: ((from: Seat) => readonly PinnedCard[]) | undefined;
     /** The screen's single line of text, such as a prompt or a hint. A warning replaces it. */
     line: Snippet;
-    /** Set while that line is a hint. */
     hint?: ScreenReport['hint'];
     /** A key that changes whenever the meaning of the controls does. */
     situation: string;
@@ -42,7 +41,7 @@
     /** Set if a phone has little room for the line, which is then smaller there. */
     isTight?: boolean;
     drawers: readonly Drawer[];
-    /** Above the board, drawn in the valley, beside the line, and beside the board on a laptop. */
+    /** In order, these go above the board, in the valley, beside the line, and beside a laptop's board. */
     top: Snippet;
     scenery?: Snippet | undefined;
     beside?: Snippet;
@@ -282,7 +281,7 @@
     z-index: 2;
     inset: auto var(--s-2) var(--s-2);
   }
-  /* It covers the controls, and leaves the table for the instructor to talk about. */
+  /* The pause notice covers the controls, but leaves the table visible for the instructor to talk about. */
   .paused {
     position: absolute;
     inset: 0 0 var(--s-1);

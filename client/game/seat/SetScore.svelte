@@ -3,11 +3,9 @@
   import type { BattleSetView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
-  /** A mark for each battle of a set. */
   interface Props {
     set: Pick<BattleSetView, 'battles'>;
     isPlaying?: boolean;
-    /** The marks stand alone, without the score in words. */
     isBare?: boolean;
   }
   let { set, isPlaying = false, isBare = isPlaying }: Props = $props();

@@ -14,7 +14,6 @@
     offers: readonly Offer[];
     /** Whether the stamps have keyboard shortcuts. Only the desk's own row does. */
     hasKeys?: boolean;
-    /** The digit for the first stamp. */
     firstKey?: number;
   }
   let { label, step, offers, hasKeys = true, firstKey = 1 }: Props = $props();

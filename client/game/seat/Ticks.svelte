@@ -1,5 +1,4 @@
 <script lang="ts" generics="Value extends string">
-  /** A group of checkboxes in Write freely. */
   interface Props {
     legend: string;
     options: readonly Value[];

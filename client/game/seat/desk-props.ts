@@ -31,7 +31,6 @@ export interface MoveRetry<Command extends Move = Move> extends ReplayedDesk {
   /** The steps of help, after which `show` makes the right move. */
   readonly hints: readonly string[];
   readonly show: () => void;
-  /** The player chooses to send nothing. */
   readonly wait: () => void;
   /** The outcome of the last attempt. It replaces the desk's prompt. */
   readonly words: string;
@@ -47,7 +46,6 @@ export interface DeskProps<View extends PlayerView = PlayerView, Command extends
   /** Game time. */
   now: () => number;
   connected: boolean;
-  /** No move can be made now. */
   paused: boolean;
   /** Set in a replay, which makes the desk read-only. */
   past?: ReplayedDesk | null;

@@ -6,7 +6,6 @@ import { onStorageChange, recall, remember } from '../../platform/browser/storag
 import type { PlayerGame } from '../../ui/board/player-game.ts';
 
 const KEY = 'unsent';
-/** The most seats whose drafts are kept. */
 const SEATS = 12;
 
 type Game = Pick<PlayerGame, 'header' | 'seat' | 'view' | 'notebooks'>;

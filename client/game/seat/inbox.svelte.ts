@@ -10,11 +10,10 @@ interface Source<L> {
   readonly past: () => ReplayedDesk | null | undefined;
   /** Remembers which letter the player has taken up. */
   readonly drafts: MoveDrafts;
-  /** Whether a letter calls for an answer. */
   readonly isDue: (letter: L) => boolean;
   /** True while the desk shows something more urgent, so that a letter opens only if the player picks it. */
   readonly isTaken?: () => boolean;
-  /** The letter's stamps would replace others. It then waits at the gate until the player has moved. */
+  /** Whether the letter's stamps would replace others. If so, it waits until the player has moved. */
   readonly displaces: (letter: L) => boolean;
 }
 
@@ -48,7 +47,6 @@ export class Inbox<L extends Letter> {
       next === undefined || isTaken?.() === true || (isUnderFinger && displaces(next)) ? null : next);
   });
 
-  /** How many more letters are waiting. */
   readonly waiting = $derived.by(() => this.#queue.filter((letter) => letter !== this.open).length);
 
   constructor(source: Source<L>) {

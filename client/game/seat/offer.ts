@@ -2,7 +2,6 @@ import type { LetterFace } from '../../ui/words/protocol-words.ts';
 
 /** A move that a desk offers as a stamp. */
 export interface Offer extends LetterFace {
-  /** Identifies the stamp's action. */
   readonly key: string;
   /** For screen readers, if the face doesn't say enough. */
   readonly label?: string | undefined;

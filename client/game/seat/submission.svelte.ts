@@ -41,7 +41,6 @@ export class MoveSubmitter<View extends PlayerView = PlayerView, Command extends
     this.#desk = desk;
   }
 
-  /** No move can be made now. */
   get paused(): boolean {
     return this.#desk.props().paused;
   }
@@ -104,7 +103,6 @@ export class MoveSubmitter<View extends PlayerView = PlayerView, Command extends
     if (found === undefined || shown === undefined || hintWords(found) !== hintWords(shown)) this.dismiss();
   }
 
-  /** The referee's objection, if that is why the last tap sent nothing. */
   get objection(): MoveWarning | null {
     return (this.obstacle?.kind === 'objection' && this.obstacle.hints[0]) || null;
   }

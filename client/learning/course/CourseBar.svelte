@@ -4,7 +4,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import CoursePlace from '../../ui/parts/CoursePlace.svelte';
 
-  /** The header's link to the course, above the place of the item on this page. `item` is null outside the course. */
+  /** The header's link to the course, with this page's position in it. `item` is null outside the course. */
   let { item }: { item: Item | null } = $props();
 </script>
 

@@ -176,7 +176,6 @@
     color: var(--ink);
     text-decoration: none;
   }
-  /* The whole card is the link. */
   a::after {
     content: '';
     position: absolute;

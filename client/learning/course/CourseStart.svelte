@@ -16,7 +16,6 @@
     track?: Track;
     /** For a page that has a more important action. */
     compact?: boolean;
-    /** A link beside the progress. */
     children?: Snippet;
   }
   let { track: given, compact = false, children }: Props = $props();

@@ -50,7 +50,6 @@
     headlineOf: (goals: readonly GoalResult[], acted: boolean) => Headline;
     /** Lays out the protocol's account of the game around the result and the story. */
     ending: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
-    /** What a guest or a class does next. */
     next: Snippet;
     /** For goals that depend on the game time. */
     clock?: GameTimes | null;
@@ -101,16 +100,13 @@
     asked: sceneAnswers.of(session),
     decided: areDecisionsRight(session),
   });
-  /**
-   * The player's noted results. They are in browser storage, so they are reread after the questions and after each
-   * corrected slip.
-   */
+  /** Browser storage isn't reactive, so these are reread after the questions and after each corrected mistake. */
   let notes = $derived.by(() => {
     void isClosing;
     return readNotes();
   });
   let mended = $state(0);
-  /** The server scores homework from its record, so there the questions are only practice, and the slips stay. */
+  /** The server scores homework from its record, so the questions are only practice and correct no mistakes. */
   const isHomework = $derived(view.attempt !== null);
   const erred = $derived(notes.slips[isHomework ? mended : 0] ?? null);
   const own = $derived.by((): OwnContribution => {

@@ -11,7 +11,6 @@
   import { itemTitle } from '../../ui/words/course.ts';
   import type { ExamEntry } from './exam.ts';
 
-  /** The score, and what each miss should have taught. */
   interface Props {
     entries: readonly ExamEntry[];
     answers: readonly string[];

@@ -31,9 +31,7 @@
   const FIRST = '06:00';
 
   let step = $state<Step>('write');
-  /** The bookings that have been delivered, in order. */
   let arrived = $state.raw<readonly Pick<Message, 'from' | 'to'>[]>([]);
-  /** The generals who have accepted the proposal. */
   let accepted = $state.raw<readonly number[]>([]);
   const isOver = $derived(step === (id === 'replicas' ? 'chosen' : 'disagree'));
   keepPageState(

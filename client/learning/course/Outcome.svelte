@@ -2,12 +2,10 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Note from '../puzzles/Note.svelte';
 
-  /** Explains what the student has just done, and offers the way forward. */
   interface Props {
     /** Empty until there is something to say. */
     text: string;
     right?: boolean;
-    /** Shows a Continue button. */
     onnext?: (() => void) | undefined;
   }
   let { text, right = false, onnext }: Props = $props();

@@ -15,7 +15,6 @@
   interface Props {
     question: string;
     options: readonly QuizOption[];
-    /** Puts short options side by side. */
     inline?: boolean;
     onnext?: () => void;
   }

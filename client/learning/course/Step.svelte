@@ -3,7 +3,6 @@
   import { focusScreenHeading } from '../../platform/browser/keep-focus.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
 
-  /** One step of a page: a picture, and beside or below it what the student does with it. */
   interface Props {
     /** Counts from 0. */
     index: number;

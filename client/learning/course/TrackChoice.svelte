@@ -5,7 +5,6 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { trackTitle } from '../../ui/words/course.ts';
 
-  /** The course's tracks side by side, each with the student's progress. */
   let { chosen, onchoose }: { chosen: Track; onchoose: (track: Track) => void } = $props();
 </script>
 

@@ -17,7 +17,6 @@ export interface ExamAttempt {
   readonly short: boolean;
   /** The ids of the picked options, in the order of the questions. */
   readonly answers: readonly string[];
-  /** The score has been added to the student's progress. */
   readonly submitted: boolean;
 }
 

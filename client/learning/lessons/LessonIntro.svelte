@@ -12,12 +12,10 @@
   /** Introduces a lesson's starting situation, without revealing the outcome. */
   interface Props {
     lesson: LessonForPlayers;
-    /** The role that the player will have. */
     role: Role | null;
     heading: Snippet;
     /** Shown beside the lesson's duration. */
     chips?: Snippet;
-    /** The controls that start the lesson. */
     children: Snippet;
     below?: Snippet;
   }

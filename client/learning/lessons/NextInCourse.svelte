@@ -58,7 +58,7 @@
     gap: var(--s-2);
     width: 100%;
   }
-  /* In a row of other buttons, it takes the line above them. */
+  /* In a row of buttons, this label takes a line of its own above them. */
   .finished {
     display: flex;
     flex-basis: 100%;

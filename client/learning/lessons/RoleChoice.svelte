@@ -6,7 +6,6 @@
   import { offeredProtocols } from '../../protocol.ts';
   import { roleWords } from '../../ui/words/lessons.ts';
 
-  /** Selects a solo player's role. The recommended role is first. */
   let { seats, of, role = $bindable() }: { seats: readonly Role[]; of: Named; role: Role | null } = $props();
 
   const protocols = offeredProtocols();

@@ -87,7 +87,7 @@
     }
     if (option === null) return goOn();
     const right = option === question.key;
-    // A plain lesson comes before any concept of its protocol, so its answers count towards none.
+    // A plain lesson is played before its protocol's concepts are taught, so its answers count towards none.
     const concept = cast.isPlain?.(play.header) === true ? null : question.concept;
     sceneAnswers.keep(play.header.id, { index: step, right, concept });
     if (concept !== null) progress.answered(concept, right);
@@ -135,7 +135,7 @@
 {/if}
 
 <style>
-  /* Stays in reach under a long explanation. */
+  /* The button stays in reach under a long explanation. */
   button {
     position: sticky;
     bottom: 0;

@@ -6,7 +6,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
 
-  /** The board from this role's place. */
   let { setting, role }: { setting: Setting; role: Role | null } = $props();
 
   provideCast(() => setting);

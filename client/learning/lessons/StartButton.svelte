@@ -12,7 +12,6 @@
     lesson: Lesson;
     /** Null selects the recommended role. */
     role?: Role | null;
-    /** True for a custom lesson. */
     own?: boolean;
     children: Snippet;
   }

@@ -71,7 +71,6 @@ export function noteAnswerShown(
 /** A wrong decision or answer that the player can make up for. */
 export interface LessonMistake {
   readonly concept: Concept;
-  /** Records that the player has made up for it. */
   readonly makeUp: () => void;
 }
 

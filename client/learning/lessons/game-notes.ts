@@ -2,7 +2,6 @@
 import { recall, remember } from '../../platform/browser/storage.ts';
 
 export interface ResultNote {
-  /** Which question or decision of the lesson it was. */
   readonly index: number;
   readonly right: boolean;
 }
@@ -23,7 +22,6 @@ export class GameNotes<One extends ResultNote> {
     return this.#kept().find(([id]) => id === session)?.[1] ?? [];
   }
 
-  /** Stores a note, replacing an earlier one with the same index. */
   keep(session: string, note: One): void {
     const others = this.of(session).filter(({ index }) => index !== note.index);
     const rest = this.#kept().filter(([id]) => id !== session);

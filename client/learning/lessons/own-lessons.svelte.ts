@@ -33,7 +33,6 @@ export class OwnLessons {
     this.look();
   }
 
-  /** True if all lessons will survive a reload. */
   get lasting(): boolean {
     return this.#unkept.size === 0;
   }
@@ -55,7 +54,6 @@ export class OwnLessons {
     return this.all.find(({ text }) => lessonIdIn(text) === id) ?? null;
   }
 
-  /** Adds a lesson and returns its key. */
   add(text: string): string {
     askToPersist();
     const key = newId();

@@ -8,7 +8,6 @@
   import AnswersInView from '../questions/AnswersInView.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';
 
-  /** Asks some questions one after another, from the first that has no answer. */
   interface Props {
     questions: readonly Question[];
     /** The ids of the picked options, in the order of the questions. */
@@ -64,7 +63,7 @@
     min-height: var(--touch);
     margin-block: calc(-1 * var(--s-3));
   }
-  /* Stays in reach under a long explanation. */
+  /* The main button stays in reach under a long explanation. */
   @media not all and (max-height: 500px) {
     .primary {
       position: sticky;

@@ -6,7 +6,6 @@
   import { fileFaultWords } from '../../ui/words/files.ts';
   import { progress } from './progress.svelte.ts';
 
-  /** Lets learners save their progress to a file, import it in another browser, or delete it. */
   let said = $state('');
   let wrong = $state(false);
 
@@ -15,7 +14,7 @@
     const chosen = input.files?.[0];
     if (chosen === undefined) return;
     const file = await readText(chosen, 'progress').catch(() => null);
-    // The same file may be chosen again.
+    // Clears the input, so that the same file can be chosen again.
     input.value = '';
     if (!file?.ok) {
       wrong = true;

@@ -1,7 +1,4 @@
-/**
- * Stores a learner's progress in this browser. Each change first reads the storage, because another tab may have
- * written to it.
- */
+/** Stores a learner's progress in this browser. Each change rereads it first, in case another tab wrote it. */
 import { untrack } from 'svelte';
 import {
   FIRST_TRACK,

@@ -22,7 +22,6 @@ export const PRACTISED_MOVES = [
 export type PractisedMove = (typeof PRACTISED_MOVES)[number];
 
 export interface LessonProgress {
-  /** How often it was played to the end. */
   readonly times: number;
   /** The most goals that were reached in one game, and how many there are. */
   readonly best: number;
@@ -39,7 +38,6 @@ export type EarnedStars = Readonly<Record<(typeof PUZZLE_STARS)[number], boolean
 
 /** The best result of a finished puzzle or course page. It is empty if the item has no score. */
 export interface ItemResult {
-  /** The fewest moves that solved a puzzle. */
   readonly fewest?: number;
   /** Every star that any attempt has earned. */
   readonly stars?: EarnedStars;
@@ -48,7 +46,6 @@ export interface ItemResult {
   readonly goals?: number;
 }
 
-/** The answers to questions on one concept. */
 export interface ConceptAnswers {
   readonly asked: number;
   /** Whether each of the latest answers was right, newest last. */
@@ -83,7 +80,6 @@ export const NO_PROGRESS: StoredProgress = {
 
 /** The number of counted games to remember, so that a reload does not count a game twice. */
 export const MAX_COUNTED_GAMES = 60;
-/** The number of answers to remember for each concept. */
 export const MAX_RECENT_ANSWERS = 5;
 /** The most lessons, rules or concepts that are read. Custom lessons can be added and removed without end. */
 const MOST_IDS = 200;
@@ -208,13 +204,11 @@ function better(one: LessonProgress, other: LessonProgress): LessonProgress {
   };
 }
 
-/** The lowest of the scores. Any of them may be missing. */
 export function fewestOf(...scores: readonly (number | null | undefined)[]): Pick<LessonProgress, 'fewest'> {
   const counts = scores.filter(isCount);
   return counts.length === 0 ? {} : { fewest: Math.min(...counts) };
 }
 
-/** The earliest valid time. */
 function doneOf(...times: readonly unknown[]): Pick<LessonProgress, 'done'> {
   const valid = times.filter((time): time is number => Number.isSafeInteger(time));
   return valid.length === 0 ? {} : { done: Math.min(...valid) };

@@ -21,7 +21,6 @@
     task?: string;
     /** The line of the plan that is under attack, if it isn't the faulty one. */
     rule?: string | undefined;
-    /** Shown before the first move. */
     intro: string;
     /** Comes before the hints that the search finds. */
     firstHint?: string;
@@ -35,7 +34,6 @@
       readonly words: string;
     };
     onward: Snippet;
-    /** Leaves the game without winning it. */
     onleave?: () => void;
   }
   let { attempt, task, rule, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
@@ -82,7 +80,6 @@
     const lostFor = search.result.undo ?? 0;
     isTold = lostFor > 0 && (untrack(() => isTold) || askedAfter === moves || hasRunOut || lostFor >= LEEWAY);
   });
-  /** How many moves to go back. */
   const undo = $derived((isTold && search.result?.undo) || null);
 
   /** Every move that the student has tried, whether or not it was undone. */
@@ -205,7 +202,7 @@
 {/if}
 
 <style>
-  /* It runs on from the goal. */
+  /* This text continues on the same line as the goal. */
   .line {
     display: inline;
   }

@@ -5,7 +5,6 @@
   import Badge from '../../ui/parts/Badge.svelte';
   import type { BoardLetter } from './scene.ts';
 
-  /** A letter that waits to be let through. */
   interface Props {
     letter: BoardLetter;
     from: Seat;

@@ -20,11 +20,8 @@
     conclusion?: string;
     setup: T['challenge'];
     positions: readonly T['position'][];
-    /** The line of the plan that is under attack. */
     rule?: string | undefined;
-    /** The lines that a repair has changed. */
     added?: readonly string[];
-    /** The position at which the film begins. */
     from?: number;
     /** After this position, the red army no longer interferes. */
     attackEnds?: number;
@@ -33,14 +30,11 @@
      * the armies charging together.
      */
     dawn?: boolean;
-    /**
-     * The film runs to this position without captions, and waits there with the verdict. The student may then play on.
-     */
+    /** The film runs to this position without captions, and pauses with the verdict. The student may play on. */
     stopAt?: number | undefined;
     opensAtStop?: boolean;
     /** The student's prediction, which is marked along with the verdict. */
     guess?: PredictionResult | undefined;
-    /** The text before the first move. */
     intro?: string;
     /** Adds occasional captions to ordinary moves, for an attack that the student has never seen. */
     isNarrated?: boolean;

@@ -8,7 +8,6 @@
   import PlanCard from '../../ui/parts/PlanCard.svelte';
   import { textDifferences } from './differences.ts';
 
-  /** A plan whose lines can be rewritten in place. */
   interface Props {
     plan: readonly PlanSection[];
     /** The choices for each unlocked line, or for its gap if it has one. The choice that matches the present text is selected. */
@@ -47,7 +46,6 @@
     elementOf(line)?.parentElement?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** Closes the list of choices, and returns the focus to their line. */
   function close(): void {
     if (open !== null) elementOf(open)?.focus();
     open = null;

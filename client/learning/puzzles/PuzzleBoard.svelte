@@ -322,7 +322,6 @@
     white-space: nowrap;
     cursor: pointer;
   }
-  /* Enlarges the touch target. */
   .powers button::after {
     content: '';
     position: absolute;

@@ -8,17 +8,13 @@
   import { listed } from '../../ui/words/text.ts';
   import SceneBoard from './SceneBoard.svelte';
 
-  /**
-   * The layout of every stage of a puzzle: the rule under attack, the board, and one line. A laptop has room for the
-   * whole plan around the rule.
-   */
+  /** The layout of every puzzle stage: the rule under attack (the whole plan on a laptop), board and text. */
   interface Props {
     heading: string;
     /** `lead` puts the heading at the start of the text instead of above it. `page` makes it the page's `<h1>`. */
     headingAs?: 'title' | 'lead' | 'page' | 'hidden';
     /** The plan, whose active line is the rule under attack. Omit it if a picture needs the space. */
     code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
-    /** For content with two columns. */
     isWide?: boolean;
     /** The board shrinks to the room that the text and the controls leave. Not for a board with moves on it. */
     isFitted?: boolean;
@@ -29,7 +25,6 @@
     /** Stops the board from shrinking to make room for that text. */
     isSteady?: boolean;
     board?: ComponentProps<typeof SceneBoard>;
-    /** Shown instead of the board. */
     picture?: Snippet;
     children?: Snippet;
     actions: Snippet;
@@ -70,7 +65,6 @@
   const isTight = $derived(maySqueeze && isSqueezed);
 
   const cast = useCast();
-  /** The charge in words, for a screen reader. */
   const dawnWords = $derived.by(() => {
     if (board?.ending === undefined) return '';
     if (board.ending.orders.length === 0) return board.ending.words;
@@ -147,7 +141,7 @@
 
 <style>
   .screen {
-    /* `--above` is the height of anything that a page puts between its header and this. */
+    /* `--above` is the height of anything that a page puts between its header and this screen. */
     --room: calc(100dvh - 3.25rem - var(--above, 0px));
     display: flex;
     flex-direction: column;
@@ -242,7 +236,6 @@
   .actions > :global(.next > .button + .button.button) {
     flex-basis: 100%;
   }
-  /* The answers to a question. */
   .actions > :global([role='group']) {
     display: flex;
     flex: 1;

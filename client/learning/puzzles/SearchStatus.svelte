@@ -5,7 +5,6 @@
   import Note from './Note.svelte';
   import type { PuzzleSearch } from './search.svelte.ts';
 
-  /** Shows the progress of a search for a winning attack, and its result if it finds none. */
   interface Props {
     search: PuzzleSearch<T>;
     unbroken?: (positions: { count: number }) => string;

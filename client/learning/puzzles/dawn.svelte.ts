@@ -21,7 +21,6 @@ export function withArmiesAtOfficers(ending: PuzzleEnding, { officersOrder, near
 export class DawnAnimation {
   /** Undefined while it is still night. */
   readonly ending: PuzzleEnding | undefined;
-  /** The waves that have set out so far. */
   readonly waves: readonly (DawnBattle & { readonly hour: string; readonly charging: boolean })[];
   readonly isOver: boolean;
 

@@ -2,7 +2,6 @@ import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { PuzzleKit } from './kit.ts';
 
-/** The puzzle's faulty line, and what went wrong. */
 export function puzzleFaultWords<T extends Types>(kit: PuzzleKit<T>, id: string): readonly string[] {
   const puzzle = kit.model.puzzle(id);
   const line = kit

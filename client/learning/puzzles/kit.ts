@@ -61,12 +61,10 @@ export interface RepairProps {
   readonly onanswer: (isRight: boolean) => void;
 }
 
-/** How a protocol shows its puzzles. */
 export interface PuzzleKit<T extends Types = Types> {
   readonly model: Model<T>;
   /** The URL of a worker that calls `serveSearches` with the model. */
   readonly searchScript: string;
-  /** Describes the last position of a game. */
   readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => BoardScene | OwnScene;
 
   /** A plan may leave a line out until one of the game's `positions` has run it. */
@@ -89,15 +87,12 @@ export interface PuzzleKit<T extends Types = Types> {
   readonly puzzleWords: (id: string) => PuzzleWords;
   /** The puzzle's own goal, as a phrase that fits on two lines of a phone. It stays on screen during the attack. */
   readonly taskWords: (id: string, position?: T['position']) => string;
-  /** Why a wrong repair fails. */
   readonly failureWords: (repair: string) => string;
-  /** How to make a move. */
   readonly howWords: () => string;
   /** The goal, shown instead of `taskWords` in any other challenge, such as an attack on a repair. */
   readonly goalWords: (challenge: T['challenge'], position?: T['position']) => string;
   /** The goal and the powers of an attack on a repair, which may differ from the puzzle's. */
   readonly powerWords: (challenge: T['challenge']) => string;
-  /** Describes the last move. */
   readonly turnWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
   /** Why a game can't be won. Its last position is the first lost one. */
   readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
@@ -129,5 +124,4 @@ export interface PuzzleKit<T extends Types = Types> {
   readonly Impossible?: Component<{ kit: PuzzleKit<T> }>;
 }
 
-/** The line of the plan that a puzzle attacks. */
 export const attackedLineOf = (kit: PuzzleKit, { flaw }: Puzzle): string | undefined => flaw?.line ?? kit.testedLine;

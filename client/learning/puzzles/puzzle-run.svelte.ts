@@ -30,7 +30,6 @@ export type PredictionResult = Asked & { readonly isRight: boolean };
 
 interface Trial extends Rematch<object> {
   readonly challenge: object;
-  /** The lines that the repair has changed. */
   readonly added: readonly string[];
   /** Where the film waits with its verdict, unless the attack still works. */
   readonly stopAt: number | undefined;
@@ -76,7 +75,6 @@ export class PuzzleRun {
     else if (stage !== 'attack') this.showAttack();
   }
 
-  /** The line of the plan that is under attack. */
   get rule(): string | undefined {
     return attackedLineOf(this.kit, this.puzzle);
   }
@@ -106,7 +104,6 @@ export class PuzzleRun {
     return new PuzzleAttack(kit, puzzle, found.kind === 'win' ? found.moves : []).allMoves;
   }
 
-  /** Replays the attack against this repair. */
   trial(repair: string): Trial {
     const { kit, puzzle } = this;
     const challenge = kit.model.repaired(puzzle, repair);
@@ -136,7 +133,6 @@ export class PuzzleRun {
     };
   }
 
-  /** What the student has just predicted about this repair. */
   guess(repair: string): PredictionResult | undefined {
     if (this.#picked === null) return undefined;
     const prediction = this.prediction(repair);
@@ -163,7 +159,6 @@ export class PuzzleRun {
     this.#picked = option;
   }
 
-  /** Marks the puzzle as done, and goes to the summary. */
   finish(): void {
     this.markDone();
     this.#picked = null;

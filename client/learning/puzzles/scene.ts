@@ -12,7 +12,6 @@ export interface BoardMove extends LetterFace {
   readonly label: string;
 }
 
-/** A line under a seat's name. */
 export interface CampLine {
   /** A prefix that only screen readers get. */
   readonly spoken?: string;
@@ -48,7 +47,6 @@ export interface Road {
 export interface BoardLetter extends BoardMove {
   /** `ask` and `tell` are the two phases. */
   readonly look: 'ask' | 'tell' | 'lost';
-  /** A note below the letter. */
   readonly note?: string | undefined;
   /** True if the letter can't be let through yet. */
   readonly isHeld?: boolean;
@@ -73,7 +71,6 @@ export interface BoardScene {
   readonly near: readonly Seat[];
   readonly campOf: (seat: Seat) => BoardCamp;
   readonly down?: readonly Seat[];
-  /** The camp in which the last move happened. */
   readonly active?: Seat | undefined;
   /** The camps that need space for the red army's power buttons at some point in this game. */
   readonly targets?: 'far' | 'all' | undefined;
@@ -81,18 +78,15 @@ export interface BoardScene {
   readonly officersOrder?: boolean;
   readonly rows: number;
   readonly stops: readonly RoadSpot[];
-  /** The roads that the last move used. */
   readonly used: readonly Road[];
   /** The letter that the last move let through, and the reply that came straight back. */
   readonly delivered?: RoadSpot | undefined;
   readonly reply?: (Road & { readonly text: string }) | undefined;
-  /** Names the red camp. */
   readonly red?: string;
 }
 
 /** What the armies would do at dawn, if the night ended in this position. */
 export interface PuzzleEnding extends DawnBattle {
-  /** The outcome, in a few words. */
   readonly words: string;
   readonly news: ChosenNews | null;
 }

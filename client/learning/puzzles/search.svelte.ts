@@ -1,4 +1,3 @@
-/** A search that runs in the worker, as the page sees it. */
 import type { BirpcReturn } from 'birpc';
 import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import type { PuzzleAnalysis, SearchProgress } from '../../../shared/learning/puzzles/search.ts';
@@ -56,7 +55,6 @@ export class PuzzleSearch<T extends Types = Types> {
     return () => this.stop();
   }
 
-  /** Stops the search and forgets its result. */
   stop(): void {
     if (this.#id !== null) {
       Reflect.deleteProperty(listeners, this.#id);
@@ -69,7 +67,6 @@ export class PuzzleSearch<T extends Types = Types> {
     this.failed = false;
   }
 
-  /** The shortest win, once one has been found. */
   get win(): readonly T['move'][] | null {
     return this.result?.found.kind === 'win' ? this.result.found.moves : null;
   }

@@ -15,14 +15,10 @@
     picked?: string | null;
     /** The right option, once it may be shown. */
     key?: string | undefined;
-    /** Other options that count as right. */
     alsoRight?: readonly string[] | undefined;
-    /**
-     * Labels the options with letters, for discussion in class. An instructor's options always have them, since they may
-     * refer to each other.
-     */
+    /** Labels the options with letters. An instructor's always have them, since they may refer to each other. */
     lettered?: boolean;
-    /** Without it, the stamps can't be pressed. */
+    /** If omitted, the stamps can't be pressed. */
     onpick?: ((id: string) => void) | undefined;
     below?: Snippet<[id: string]>;
   }

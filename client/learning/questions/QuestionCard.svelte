@@ -13,11 +13,9 @@
   interface Props {
     /** Without its key, an answer is shown as a selection until the server has marked it. */
     question: PosedClassQuestion | ClassQuestion;
-    /** The id of the option that was picked. */
     answer: string | null;
     /** The position is from the game on screen. */
     own?: boolean;
-    /** True if the card has the page's whole width. */
     fillsPage?: boolean;
     /** For graded, final answers: a tap only selects an option, and a button confirms it. */
     confirms?: boolean;

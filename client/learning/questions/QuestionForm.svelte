@@ -20,9 +20,7 @@
   /** Edits an instructor's question beside a preview. `onchange` gets every draft, valid or not. */
   interface Props {
     question: OwnQuestion;
-    /** The meeting's protocol. */
     of: Named;
-    /** Shows all validation errors at once. */
     checked?: boolean;
     onchange: (question: OwnQuestion) => void;
   }

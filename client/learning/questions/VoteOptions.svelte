@@ -3,7 +3,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import OptionStamps from './OptionStamps.svelte';
 
-  /** The options of a discussion, with the key and both tallies once they are revealed. */
   interface Props {
     discussion: DiscussionView;
     picked?: string | null;

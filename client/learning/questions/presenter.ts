@@ -7,7 +7,6 @@ import type { PosedQuestion, Question } from '../../../shared/learning/questions
 import type { Line } from '../../ui/board/Notebook.svelte';
 import type { LetterFace } from '../../ui/words/protocol-words.ts';
 
-/** How a protocol shows its generated questions. */
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
   /** Null for a question that has no position. */
   readonly pictureOf?: (question: Posed) => QuestionPicture | null;
@@ -29,7 +28,6 @@ export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = 
   readonly misconceptionWords: (misconception: Belief) => string;
 }
 
-/** What the seat of a question sees. */
 export interface QuestionPicture {
   readonly seat: Seat;
   readonly far: readonly Seat[];

@@ -21,7 +21,6 @@ import { firstLine } from '../../ui/words/first-line.ts';
 import type { OptionFace, Presenter } from './presenter.ts';
 import { hasFormula, withoutPictures } from '../../ui/words/formulas.ts';
 
-/** The protocols that a question may be about. */
 export type QuestionProtocols = readonly {
   readonly outline: Outline;
   readonly full: Lazy<{ readonly presenter?: Presenter }>;
@@ -37,7 +36,6 @@ export function presenterOf(protocols: QuestionProtocols, concept: Concept): Pre
 /** A short first paragraph in which nothing could be Markdown. */
 const PLAIN_LEAD = /^(?![-+>#=\s]|\d+[.)])([^\n`*_~[\\&<|]{1,160})(?:\n\s*\n|\n(?=```)|$)/;
 
-/** The most characters in a summary. */
 const SUMMARY = 160;
 
 /** An instructor's text, divided into a heading and the Markdown below it. Either may be empty. */
@@ -73,7 +71,6 @@ export function optionLabel(protocols: QuestionProtocols, question: PosedClassQu
   return optionLetter(question, option, isOwn(question) ? [] : presenterOf(protocols, question.concept)?.names);
 }
 
-/** The first line of what an option says. */
 function optionLine(protocols: QuestionProtocols, question: PosedClassQuestion, option: string): string {
   const whole = faceWords(optionFaces(protocols, question).find(({ id }) => id === option) ?? { title: '' });
   return whole.includes('\n') ? `${firstLine(whole)}…` : whole;

@@ -26,7 +26,6 @@
     /** The controls after a defeat. `split` is the attack, if it made the armies disagree. */
     lost: Snippet<[fault: DesignFault, split: PuzzleAttack<T> | null]>;
     won: Snippet;
-    /** Called as soon as the design has passed both tests. */
     onwon?: () => void;
     onleave: () => void;
   }
@@ -52,7 +51,7 @@
     if (test === 'liveness' && isLive) untrack(() => onwon?.());
   });
 
-  /** The red army's moves, and then a fresh round. */
+  /** The positions of the liveness test's film: the red army's moves, and then a fresh round. */
   function outageFilm(moves: readonly T['move'][]): readonly T['position'][] {
     const before = model.positionsOf(outage, moves);
     return [...before, ...kit.freshRound(outage, before.at(-1) ?? model.opening(outage), down)];

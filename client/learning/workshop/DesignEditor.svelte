@@ -14,7 +14,6 @@
     seed: string;
     /** The lines whose choice in `design` is hidden. */
     blanks?: readonly string[];
-    /** A word or two beside a line. */
     markOf?: (line: string) => string | undefined;
     onpick: (line: string, choice: string) => void;
   }

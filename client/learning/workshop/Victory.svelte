@@ -13,10 +13,8 @@
   /** The end of a track: the armies take the red camp together, and the seat that its opening sold twice is sold only once. */
   interface Props {
     heading: string;
-    /** The real systems that run this protocol, and what for. */
     uses: string | undefined;
     stars: Snippet;
-    /** The student's plan and the notes on it, which open in a dialog. */
     plan: Snippet;
     onward: Snippet;
   }

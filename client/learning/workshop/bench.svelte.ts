@@ -38,7 +38,6 @@ export class WorkshopSession<T extends Types, D extends Design> {
     return Object.fromEntries(this.#task.given?.map((line) => [line, this.#kit.textbook[line]]) ?? []);
   }
 
-  /** Whether this is the design that last faced the red army. */
   get isUnchanged(): boolean {
     return this.#work.faced === writeDesign(this.#kit, this.design);
   }

@@ -17,9 +17,8 @@ export interface Task extends WorkshopDemands {
   readonly brief: () => string;
   /** For the task that ends a track: names what the student has built. */
   readonly built?: (design: Design) => string;
-  /** For the same task: the real systems that run it. */
+  /** For the task that ends a track: the real systems that run this protocol. */
   readonly uses?: () => string;
-  /** Paragraphs on a winning design. */
   readonly notes: (design: Design) => readonly string[];
 }
 
@@ -50,7 +49,6 @@ export interface WorkshopKit<T extends Types, D extends Design> extends Workshop
 
 type Lines = Pick<WorkshopKit<Types, Design>, 'textbook' | 'choices' | 'lineIds' | 'reasonOf'>;
 
-/** The lines that the student writes, in reading order. */
 export function editableLines({ lineIds, choices }: Lines, { locked }: Task): readonly string[] {
   return Object.keys(lineIds).filter((line) => line in choices && !(line in locked));
 }

@@ -17,7 +17,6 @@
     /** The line that is shown at first, and all of its game's side lines. */
     first: ReplayedGame;
     lines: readonly ReplayedGame[];
-    /** A query string that selects the starting moment. */
     search: string;
     /** The link that leaves the embed. It receives the query string of the moment on screen. */
     exit: Snippet<[string]>;

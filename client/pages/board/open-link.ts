@@ -1,4 +1,3 @@
-/** Opens the game that is encoded in a /board or /embed URL. */
 import { RECORD_FORMAT } from '../../../shared/engine/game/header.ts';
 import { writeRecord } from '../../../shared/engine/game/record.ts';
 import { isSideLine, type SideLine } from '../../../shared/engine/replay/side-line.ts';
@@ -26,7 +25,7 @@ async function open(protocols: ReplayProtocols, text: string): Promise<OpenedLin
   return opened.ok ? opened : DAMAGED_LINK;
 }
 
-/** Empty if they can't be read. */
+/** Empty if the side lines can't be read. */
 function sideLinesIn(hash: string): readonly SideLine[] {
   const lines = unpackFragment(packedLinesIn(hash));
   return lines.ok && Array.isArray(lines.value) ? lines.value.filter(isSideLine) : [];

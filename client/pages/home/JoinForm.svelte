@@ -37,7 +37,6 @@
   /** The room or class that asked the current follow-up question. */
   let target = $state.raw<{ readonly of: 'class' | 'room'; readonly code: string } | null>(null);
   const isQuestioned = $derived(questions.current !== null && findJoinCode(code) === target?.code);
-  /** The target's public details, if it is a class. */
   let card = $state.raw<ClassCard | null>(null);
   const homework = $derived(findJoinCode(code) === card?.code ? card.homework : undefined);
   const leadsWithHomework = $derived(

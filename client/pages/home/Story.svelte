@@ -1,7 +1,6 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
 
-  /** What the game is about, in three pictures. */
   const SCENES = [
     { scene: 'together', words: m.home_story_together },
     { scene: 'messengers', words: m.home_story_messengers },
@@ -89,7 +88,6 @@
   .hill {
     fill: var(--paper);
   }
-  /* Strokes down the slope, as on the map. */
   .slope {
     fill: none;
     stroke: var(--ink);

@@ -5,7 +5,6 @@
   import RedCamp from '../../ui/board/RedCamp.svelte';
   import Walk from './Walk.svelte';
 
-  /** `still`: the messengers don't walk. */
   let { still = false }: { still?: boolean } = $props();
 </script>
 

@@ -7,7 +7,6 @@ export const withBase = (path: string): string => BASE_PATH + path;
 /** False on a static site, which has only single-player games. */
 export const HAS_SERVER = document.documentElement.dataset['server'] !== 'none';
 
-/** True if the server has campus sign-in. */
 export const HAS_SIGN_IN = 'signIn' in document.documentElement.dataset;
 
 /** True at /embed, and in any frame of a server's page. Such a page has no router and uses no storage. public/early.js decides it. */

@@ -15,7 +15,6 @@ type LazyPage = () => Promise<{ readonly default: Component }>;
 export type Pages = Record<PageAddress | typeof SIGN_IN_PAGE | '*', LazyPage>;
 
 let router: RouterApi<Pages>;
-/** The path of the page that is shown. */
 let shown: string | null = null;
 
 /** Called once, before anything else here. */
@@ -77,7 +76,6 @@ export function showFragment(): void {
 }
 
 export const route = {
-  /** The parameters of the address, such as `:code` and `:id`. */
   get params(): Readonly<Record<string, string | undefined>> {
     return router.route.params;
   },
@@ -150,7 +148,6 @@ export function goToReplay(id: string, seq = 0, fort?: number): Promise<unknown>
   return router.navigate('/replay/:id', { params: { id }, ...(Object.keys(search).length > 0 && { search }) });
 }
 
-/** Starts the guided tour of a game that has just ended. */
 export function goToTour(id: string): Promise<unknown> {
   return router.navigate('/replay/:id', { params: { id }, search: { tour: 1 } });
 }

@@ -2,7 +2,6 @@
 
 /** Stands in for notices that have no room on the screen. */
 export interface NoticeSummary {
-  /** The text of the most urgent notice. */
   readonly words: string;
   readonly count: number;
   readonly isBad: boolean;

@@ -27,10 +27,7 @@ for (const [name, value] of Object.entries(COPYING)) {
   if (!(name in Array.prototype)) Object.defineProperty(Array.prototype, name, { value, writable: true });
 }
 
-/**
- * Popover polyfill. A button toggles a popover. An outside click or Escape closes it. styles/parts.css hides closed
- * ones.
- */
+/** A button toggles a popover, and an outside click or Escape closes it. styles/parts.css hides closed ones. */
 export function polyfillPopovers(page: Document): void {
   page.documentElement.classList.add('no-popovers');
   const closeAll = (but: (sheet: Element) => boolean): void => {

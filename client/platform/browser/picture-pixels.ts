@@ -1,4 +1,3 @@
-/** Scales a picture's pixels down, and chooses what goes behind the transparent ones. */
 import type { PictureSize } from '../../../shared/files/picture.ts';
 
 /** Red, green, blue and opacity, row by row, as in `ImageData`. */

@@ -11,5 +11,4 @@ export function readPublicUrl(html: string): void {
 /** The home page's address for a link that leaves this browser, without a final slash. */
 export const siteAddress = (): string => siteConfig.publicUrl ?? location.origin + BASE_PATH;
 
-/** Whether this page was opened at the public address. */
 export const isAtPublicUrl = (): boolean => siteConfig.publicUrl === location.origin + BASE_PATH;

@@ -12,7 +12,6 @@ export function safeName(name: string): string {
 /** Keeps the object URL valid this long, because a busy browser may read the content late. */
 const READ_MS = 60_000;
 
-/** Downloads bytes or text as a file, without a server. */
 export function saveFile(name: string, content: BlobPart, type: string): void {
   const url = URL.createObjectURL(new Blob([content], { type }));
   const link = document.createElement('a');

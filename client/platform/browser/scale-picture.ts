@@ -81,7 +81,7 @@ async function* tilesOf(image: Drawable): AsyncGenerator<PixelTile> {
       context.clearRect(0, 0, TILE, TILE);
       context.drawImage(image, -left, -top);
       yield { left, top, width, height, data: context.getImageData(0, 0, width, height).data };
-      // Lets the page respond in between.
+      // Lets the page respond to input between tiles.
       await nextTask();
     }
   }

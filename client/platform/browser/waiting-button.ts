@@ -5,7 +5,6 @@ const DELAY_MS = 300;
 
 /** The control whose press is being handled. Enter in a form also clicks its button. */
 let pressed: Element | null = null;
-/** How many requests each control waits for. */
 const waits = new WeakMap<Element, number>();
 
 addEventListener(

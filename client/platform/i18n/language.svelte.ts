@@ -22,7 +22,6 @@ class Language {
   #locale = $state<Locale>(initialLanguage(recallSetting('language'), navigator.languages));
   /** The most recently chosen language. It may still be loading. */
   #wanted = $state<Locale | null>(null);
-  /** True if the chosen language could not be fetched. */
   lost = $state(false);
 
   get locale(): Locale {
@@ -38,7 +37,6 @@ class Language {
     return TAGS[this.#locale];
   }
 
-  /** The tag for formatting dates and times. */
   get regional(): string {
     return regionalTag(this.#locale, navigator.languages);
   }

@@ -9,10 +9,8 @@ import { loadTextbook, textbookWordings, type Locale, type TextbookWording } fro
 class Terms {
   #chosen = $state(recallSetting('terms') === 'textbook');
   #loaded = $state(false);
-  /** True if the textbook's words could not be fetched. */
   lost = $state(false);
 
-  /** True while the page shows the textbook's words alone. */
   get textbook(): boolean {
     return this.#chosen && (this.#loaded || textbookWordings.en !== undefined);
   }
@@ -22,7 +20,6 @@ class Terms {
     return this.#chosen && !this.textbook && downloads.areInterrupted;
   }
 
-  /** The texts that replace the story's, if any do. */
   wording(locale: Locale): TextbookWording | undefined {
     return this.textbook ? textbookWordings[locale] : undefined;
   }

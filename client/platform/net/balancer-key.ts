@@ -7,7 +7,6 @@ export const NEW_BALANCER_KEY = newId();
 
 export const balancerKeyOf = (code: string): string => recall(`home/${code}`) ?? code;
 
-/** Remembers the class that a room belongs to. */
 export function rememberBalancerKey(room: string, home: string): void {
   if (home !== room) remember(`home/${room}`, home);
 }

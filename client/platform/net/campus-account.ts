@@ -4,7 +4,6 @@ import { HAS_SIGN_IN } from '../browser/base.ts';
 import { forget, recall, remember, tabStorage } from '../browser/storage.ts';
 import type { Credential } from './credentials.ts';
 
-/** The instructor who has signed in here. */
 export interface CampusAccount {
   readonly label: string;
   /** The proof of sign-in. It expires after an hour, but the class tokens don't. */
@@ -49,7 +48,6 @@ export function requireFreshSignIn(signOut = recall(SIGN_OUT)): void {
 
 export const needsFreshSignIn = (): boolean => recall('sign-in-afresh') !== null;
 
-/** The provider's sign-out URL for the previous user. */
 export const campusSignOutUrl = (): string | null => tabStorage.recall(SIGN_OUT);
 
 let mustTie = true;
@@ -59,7 +57,6 @@ export function allowUntiedClass(): void {
   mustTie = false;
 }
 
-/** The account's fields for an `openClass` request. */
 export function accountProofFields(): { readonly proof?: string; readonly mustTie?: boolean } {
   const account = HAS_SIGN_IN ? recallAccount() : null;
   return account === null ? {} : { proof: account.proof, mustTie };

@@ -54,7 +54,6 @@ const PAUSE_MS = 2000;
 
 export class Connection {
   status = $state.raw<ConnectionStatus>({ state: 'connecting' });
-  /** The number of requests whose answer is noticeably late. */
   #overdue = $state(0);
   readonly #socket: ClientSocket;
   #waiting: readonly Waiting[] = [];
@@ -104,7 +103,6 @@ export class Connection {
     return this.status.state === 'online' && this.#overdue > 0;
   }
 
-  /** Adds a listener for frames from the server. Returns a function that removes it. */
   listen(frames: Partial<ConnectionEvents>): () => void {
     this.#listeners = [...this.#listeners, frames];
     return () => (this.#listeners = this.#listeners.filter((one) => one !== frames));

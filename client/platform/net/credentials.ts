@@ -20,7 +20,6 @@ export interface NamedCredential extends Credential {
 }
 
 export interface CredentialStore {
-  /** This tab's credential for the code. */
   readonly recall: (code: string) => Credential | null;
   /** All of this browser's credentials for the code. The last one to join comes last. */
   readonly all: (code: string) => readonly NamedCredential[];
@@ -33,9 +32,7 @@ export interface CredentialStore {
   readonly confirm: (code: string) => void;
   /** Leaves this tab without a credential, so that somebody else can join. The credential stays in the browser. */
   readonly release: (code: string) => void;
-  /** Deletes this tab's credential for the code. */
   readonly forget: (code: string) => void;
-  /** Deletes a credential that is no longer valid. */
   readonly drop: (place: Credential) => void;
   /** Drops this tab's credentials that the browser no longer has. True if there were any. */
   readonly dropDeleted: () => boolean;

@@ -25,7 +25,6 @@ export class DebriefFollower {
   cursor = $state.raw<DebriefCursor | null>(null);
   leading = $state(false);
   followers = $state.raw<FollowerCounts>(NOBODY);
-  /** The refusal, if this page tried to lead and was refused. */
   refusal = $state.raw<Refused | null>(null);
   /** The turning points, in ascending order. They are known once this page has judged the game. */
   halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPosition[] } | null>(null);
@@ -75,7 +74,6 @@ export class DebriefFollower {
     if (room === this.#room) this.followers = { follow, wander };
   }
 
-  /** Makes this page the presenter, starting at this cursor. */
   begin(cursor: DebriefCursor): void {
     this.leading = true;
     this.refusal = null;
@@ -90,13 +88,13 @@ export class DebriefFollower {
     void this.#pump();
   }
 
-  /** True if a debrief is running and is not known to be at its last halt. */
+  /** True if a debrief is running and is not known to be at its last turning point. */
   get goesOn(): boolean {
     const { cursor, halts } = this;
     return cursor !== null && (halts?.session !== cursor.session || halts.places.some(({ seq }) => seq > cursor.seq));
   }
 
-  /** Moves to the next or previous halt. This page then leads. */
+  /** Moves to the next or previous turning point. This page then leads. */
   step(by: 1 | -1): void {
     const from = this.#wanted ?? this.cursor;
     if (from === null || this.halts?.session !== from.session) return;
@@ -123,7 +121,6 @@ export class DebriefFollower {
     if (this.cursor !== null) void this.#say();
   }
 
-  /** Fetches the game that is being presented. */
   fetch(): Promise<Reply<'debrief'>> {
     return this.#request('debrief', this.#named);
   }
@@ -182,7 +179,6 @@ function isSame(one: DebriefCursor, other: DebriefCursor): boolean {
   return one.session === other.session && one.seq === other.seq && one.at === other.at && one.eyes === other.eyes;
 }
 
-/** The first cursor of a debrief, with the view of no particular seat. */
 export function firstDebriefCursor(session: string, { seq, at } = DEBRIEF_START): DebriefCursor {
   return { session, seq, at, eyes: 'all' };
 }

@@ -21,7 +21,6 @@ import type { ClassSettings } from '../../../shared/class/parts/rooms.ts';
 const asked = new Map<string, string>();
 /** Colleagues' tokens that an owner is trying out, by code. They last until a reload, and never replace the owner's. */
 const tried = new Map<string, string>();
-/** The maximum number of listed classes. */
 const MOST = 12;
 
 export function recallOwnClass(code: string): Credential | null {
@@ -62,7 +61,6 @@ function ledHere(): readonly string[] {
   return (recall('desks') ?? '').split(' ').filter((code) => code !== '');
 }
 
-/** Removes a class that no longer exists from the list. */
 export function forgetOwnClass(code: string): void {
   forgetClassNote(code);
   removeAccountClass(code);
@@ -116,7 +114,6 @@ async function mayOwn(connection: Connection, code: string): Promise<boolean> {
 /** The token of a request without a successful response. A retry reuses it and gets the same class. */
 let unanswered: string | null = null;
 
-/** `password` is the server's password for opening classes. */
 export async function openClass(
   password: string,
   plan: readonly MeetingStep[] = BATTLE_AGENDAS[50],

@@ -52,11 +52,9 @@ export async function lookUpCode(code: string, brief = false): Promise<Reply<'lo
 /** Tokens of requests without a successful response, by code. A retry reuses the token and gets the same membership. */
 const unanswered = new Map<string, string>();
 
-/** The requests that differ between a room and a class. */
 interface Entrance {
   readonly credentials: CredentialStore;
   readonly join: (place: Credential, said: SelfIdentification) => Promise<Reply<'join'>>;
-  /** The current name of a credential's holder. */
   readonly nameOf: (connection: Connection, place: Credential) => Promise<string | null | Refusal>;
 }
 

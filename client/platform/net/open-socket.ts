@@ -1,4 +1,3 @@
-/** Opens the socket for a room or a class: to the server, or to this browser's local games. */
 import { soloSocket } from './solo-worker-socket.ts';
 import { isSoloCode } from './solo-room-code.ts';
 import { balancerKeyOf } from './balancer-key.ts';

@@ -27,7 +27,6 @@ export class Outbox<Kind extends Sendable> {
   waiting = $state.raw<readonly (Kind & QueuedCommand)[]>([]);
   readonly #storage: OutboxStorage<Kind>;
   readonly #post: OutboxTransport<Kind>;
-  /** Callers in this page that wait for a response. */
   #askers: readonly Asker[] = [];
   #open = false;
   #busy = false;

@@ -31,15 +31,12 @@ const REPEATABLE: ReadonlySet<string> = new Set<RequestName | 'sheets'>([
 ]);
 
 export class Rejoin<Name extends EnterRequest> {
-  /** True while a request to enter is pending. */
   #entering = false;
   readonly #connection: Connection;
   readonly #name: Name;
   readonly #callbacks: Callbacks<Name>;
   readonly #stopListening: () => void;
-  /** The page has entered on this connection. */
   #isIn = false;
-  /** The requests that are held until the page has entered. */
   readonly #held = new Set<{ readonly send: () => void; readonly giveUp: () => void }>();
   #closed = false;
   /** The pending request's answer may be out of date when it arrives. */

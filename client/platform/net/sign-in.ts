@@ -27,7 +27,6 @@ export type SignInPurpose =
 /** A sign-in under way. Only the tab that began it has this, so nobody can plant their own sign-in with a link. */
 export interface PendingSignIn {
   readonly purpose: SignInPurpose;
-  /** The page to return to. */
   readonly to: string;
   readonly flow: string;
   /** The provider's response, kept until the server has answered it. */

@@ -6,7 +6,6 @@ import { reloadIfUpgraded } from '../browser/update.svelte.ts';
 import type { RequestName, Requests } from '../../../shared/wire/schemas.ts';
 import { RECONNECTION, WIRE_VERSION, type ResponseCallback, type ServerToClient } from '../../../shared/wire/wire.ts';
 
-/** Events of the socket itself, beside the frames of the protocol. */
 interface OwnEvents {
   readonly connect: () => void;
   readonly disconnect: (reason: string) => void;
@@ -38,14 +37,10 @@ export interface ClientSocket {
 /** Loads the library lazily, because most pages show something before they need a socket. */
 const library = (): Promise<typeof import('socket.io-client')> => import('socket.io-client');
 
-/**
- * Connects to the page's own origin, with any transport that works. In a cluster, sockets with the same `home` reach the
- * same server.
- */
+/** Connects to this origin by any transport. In a cluster, sockets with the same `home` share a server. */
 export function connectSocket(home: string, { brief = false, compress = false }: SocketOptions = {}): ClientSocket {
   let socket: Socket | null = null;
   let wanted = false;
-  /** Listeners to attach once the socket exists. */
   const listening: ((line: Socket) => void)[] = [];
   const failing: ((error: Error) => void)[] = [];
 

@@ -42,7 +42,6 @@ export function startSoloWorker(): Promise<Worker> {
 
 type Listener = (...args: readonly unknown[]) => void;
 
-/** Forks a local game from a moment of another game. */
 export function forkSoloGame(fork: ForkOptions): Promise<({ readonly ok: true } & OpenedFork) | Refused | Offline> {
   return askOnce('fork', fork);
 }

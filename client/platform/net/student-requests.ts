@@ -16,7 +16,6 @@ export function previewLink(code: string, secret: string): Promise<Reply<'signIn
   );
 }
 
-/** Signs in with the secret of a personal link, and stores the credential. */
 export async function signIn(code: string, link: string): Promise<Reply<'signIn'>> {
   const reply = await sharedRequester(code)('signIn', { code, link });
   if (reply.ok) keepPersonalLink({ code, token: reply.token });

@@ -1,4 +1,3 @@
-/** What a page needs to play Paxos. */
 import { isAcceptor } from '../../../shared/engine/game/seats.ts';
 import { countNewLetters } from '../../../shared/engine/game/view.ts';
 import { orderForToldTime, unansweredRequests } from '../../../shared/protocols/paxos/play/bots/general-bot.ts';

@@ -1,4 +1,3 @@
-/** What a page needs to show a finished game of Paxos. */
 import { protocol } from '../../../shared/protocols/paxos/protocol.ts';
 import { defineViewer } from '../../protocol.ts';
 import diagram from './diagram.ts';

@@ -1,4 +1,3 @@
-/** What the board shows under each name in two-phase commit. */
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import { STATE_OF } from '../../../shared/protocols/two-phase-commit/letters.ts';
 import type { Referee } from '../../../shared/protocols/two-phase-commit/referee.ts';

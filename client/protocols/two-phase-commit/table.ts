@@ -1,4 +1,3 @@
-/** What a page needs to play two-phase commit. */
 import { isAcceptor } from '../../../shared/engine/game/seats.ts';
 import { countNewLetters } from '../../../shared/engine/game/view.ts';
 import type { PlayerView } from '../../../shared/protocols/two-phase-commit/view.ts';

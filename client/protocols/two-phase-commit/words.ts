@@ -5,10 +5,9 @@ import { messageFor } from '../../ui/words/by-id.ts';
 import { defineWords } from '../../ui/words/protocol-words.ts';
 import { cast } from './cast.ts';
 
-/** A letter says only its kind. */
+/** A letter's text. In two-phase commit, a letter carries nothing but its kind. */
 export const kindWords = (kind: string): string => messageFor(`tpc_kind_${kind as LetterKind}`);
 
-/** Explains what a kind of letter means. */
 export const meansWords = (kind: LetterKind): string => messageFor(`tpc_means_${kind}`);
 
 /** A kind of letter's meaning in two or three words, for a card or a stamp. */

@@ -4,7 +4,6 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
-  /** Who presents, whether this viewer follows, and the buttons for both. */
   interface Props {
     icon: 'eye' | 'fork' | 'host';
     words: string;

@@ -18,7 +18,6 @@
     debrief: DebriefFollower;
     session: FullSession;
     name: string;
-    /** Announces a change to a screen reader. */
     onsay: (words: () => string) => void;
     onleave: () => void;
   }
@@ -102,7 +101,6 @@
     font: inherit;
     opacity: 0.75;
   }
-  /* A phone has no keyboard. */
   @media (pointer: coarse), (max-width: 36rem) {
     kbd {
       display: none;

@@ -7,7 +7,6 @@
   import DebriefBar from './DebriefBar.svelte';
   import { withFortName } from '../viewer/forts.ts';
 
-  /** A follower's debrief: fetches the game, then follows the presenter. */
   interface Props {
     debrief: DebriefFollower;
     name: string;

@@ -1,4 +1,3 @@
-/** Connects a replayed game to its debrief. */
 import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
 import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';

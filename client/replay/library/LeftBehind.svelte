@@ -30,7 +30,7 @@
     classes: () => m.left_classes({ codes: listed(taughtClassCodes().map(formatCode)) }),
   };
 
-  /** A term's progress and the only link to a class can't be had again, so they begin unticked. */
+  /** Course progress and the only link to a class can't be recovered, so they start unticked. */
   const ticked = $state<Record<Kind, boolean>>({ games: true, work: false, places: true, classes: false });
   const chosen = $derived(kinds.filter((kind) => ticked[kind]));
   let hasFailed = $state(false);

@@ -12,7 +12,6 @@ import { library } from './library.ts';
 import { RoomGameSaver, RETRYABLE_REFUSALS, type RoomProtocols } from './room-games.ts';
 import { storeRecord } from './store-session.ts';
 
-/** Why a game's whole record is unavailable. */
 export type MissingReason = 'withheld' | 'unreachable' | 'gone';
 
 type Fetched = { readonly id: string } | { readonly lack: MissingReason };

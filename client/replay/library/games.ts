@@ -43,7 +43,6 @@ export function gamesIn(cards: readonly SessionSummary[]): readonly Game[] {
   });
 }
 
-/** The reader's own log of a game, if it is stored. */
 const ownLogOf = (game: Game): SessionSummary | undefined => (game.seat === null ? game.ownLogs?.[0] : game);
 
 /** Whether the reader's own log of a game has a mistake. The card's `rules` also include those that safe moves broke. */

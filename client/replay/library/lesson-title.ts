@@ -12,7 +12,6 @@ import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 
 type LessonSources = readonly { readonly outline: Outline; readonly table: Lazy<{ readonly lessons?: Lessons }> }[];
 
-/** The title of the lesson that a room has just played. */
 export async function lastLessonTitle(protocols: LessonSources, lesson: LessonView | null): Promise<Text | null> {
   if (lesson === null || lesson.played === null) return null;
   return lesson.own?.id === lesson.played ? lesson.own.title : builtInTitle(protocols, lesson.played);

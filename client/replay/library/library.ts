@@ -14,7 +14,6 @@ export type StorageTrouble = 'full' | 'closed';
 export interface Library {
   /** Newest first. */
   list(): Promise<readonly SessionSummary[]>;
-  /** Null if no session has this id. */
   find(id: string): Promise<StoredSession | null>;
   /** Replaces a session with the same id. */
   keep(kept: StoredSession): Promise<void>;

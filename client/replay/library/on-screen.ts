@@ -27,7 +27,6 @@ export function provideShownGame(read: Read): void {
   setContext(ON_SCREEN, read);
 }
 
-/** Call it during component initialisation. */
 export const useShownGame = (): Read => getContext<Read | undefined>(ON_SCREEN) ?? (() => null);
 
 /** The part of `ShownGame` that a reader with only their own log has too. There, `seq` counts that seat's events. */

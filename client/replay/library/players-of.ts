@@ -47,7 +47,6 @@ export function playersOf(
   );
 }
 
-/** The name of the person who commanded the red army. */
 export function redCommanderName(view: RoomView): string | null {
   const night = nightIn(view);
   return (night === undefined ? view.red : night.players.find(({ place }) => place === 'red'))?.name ?? null;

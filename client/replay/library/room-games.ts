@@ -27,7 +27,6 @@ type Refusal = Exclude<Reply<'record'>, { ok: true }>;
 /** The game's id in the library, or the reason why the room didn't give its record. */
 export type SaveResult = { readonly ok: true; readonly id: string } | Refusal;
 
-/** The protocols that a room may play. */
 export type RoomProtocols = readonly {
   readonly outline: Outline;
   readonly table: Lazy<
@@ -167,7 +166,7 @@ export class RoomGameSaver {
       const from = { ...sourceOf(view), lesson: await lastLessonTitle(this.#protocols, view.lesson), ...company };
       const { mistakes } = await protocolIn(this.#protocols, log.header).table.load();
       const id = await storeOwnLog(this.#library, log, verdict, mistakes?.(log) ?? [], from);
-      // Stop only once the own log is stored, because it leads to the record. The player may leave the page before then.
+      // Keep awaiting the game until its own log is stored, because the player may leave the page before then.
       stopAwaiting(log.header.id);
       return id;
     });

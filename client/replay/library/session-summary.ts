@@ -14,7 +14,6 @@ export interface Judgement {
   readonly extent: JudgedExtent;
 }
 
-/** Where a session comes from, and when. */
 export interface Source extends RoomDetails, Pick<SessionSummary, 'lesson' | 'unopened'> {
   readonly origin: Origin;
   readonly name: string;

@@ -57,7 +57,6 @@ export async function openStored(library: Library, id: string): Promise<StoredSe
   return opened;
 }
 
-/** Adds what a room knows about a stored game. */
 export async function addRoomDetails(library: Library, id: string, company: RoomDetails): Promise<void> {
   const kept = await library.find(id);
   if (kept === null) return;
@@ -120,7 +119,6 @@ export async function storeOwnLog(
   return id;
 }
 
-/** Games that this browser played, as one player saw them. */
 export function ownLogsIn(cards: readonly SessionSummary[]): readonly SessionSummary[] {
   return cards.filter(({ seat }) => seat !== null);
 }

@@ -10,7 +10,6 @@ export function playerNamesOf({ players = [] }: Pick<SessionSummary, 'players'>)
   return new Map(players.flatMap(({ place, name }) => (place === 'red' || name === null ? [] : [[place, name]])));
 }
 
-/** Where the reader played. */
 export const readerSeatOf = ({ seat, place }: Pick<SessionSummary, 'seat' | 'place'>): Seat | null =>
   place === 'red' ? null : (place ?? seat);
 

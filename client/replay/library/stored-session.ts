@@ -8,7 +8,6 @@ import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 
 export type Origin = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';
 
-/** A session's search terms and size. */
 export interface SearchFacts {
   /** The codes of the room and the class. Empty if the game was played elsewhere. */
   readonly codes: readonly string[];
@@ -16,7 +15,7 @@ export interface SearchFacts {
   readonly times: readonly string[];
   /** Broken rules: by any player in a whole record, by this player in an own log. */
   readonly rules: readonly string[];
-  /** Characters of its text. */
+  /** The length of the session's text, in characters. */
   readonly size: number;
 }
 
@@ -50,7 +49,6 @@ export interface CampaignNight {
 
 /** What the room knew about a game, and its record doesn't say. Imported files and older entries have none of it. */
 export interface RoomDetails {
-  /** The people who played. Empty in a solo game. */
   readonly players?: readonly Player[];
   /** Where this browser's member played. */
   readonly place?: Place;
@@ -62,7 +60,6 @@ export interface GamePreview extends GameLabel {
   readonly hasMove: boolean;
 }
 
-/** The data that the list of sessions shows. */
 export interface SessionSummary extends RoomDetails, Partial<GamePreview> {
   /** The session's id, plus the seat for one player's view: `ID` or `ID.A2`. */
   readonly id: string;

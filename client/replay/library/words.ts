@@ -27,7 +27,7 @@ export function sessionDisplayName(protocols: readonly Offered[], card: SessionS
   return gameSubjectWords(protocols, card) ?? (about?.codes.includes(name) === true ? room : name);
 }
 
-/** Also says whose view it is, if it is only one seat's. */
+/** The game's display name, with the seat's name if this is only one seat's view. */
 export function sessionTitle(protocols: readonly Offered[], card: SessionSummary): string {
   const room = sessionDisplayName(protocols, card);
   if (card.seat === null || card.night !== undefined) return room;

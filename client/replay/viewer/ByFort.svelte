@@ -16,7 +16,6 @@
     fort: number | null;
     onselect: (fort: number | null) => void;
     names: Names;
-    /** Things to do with the whole night. */
     actions?: Snippet;
     /** Shown at the end of an open fort's bar. */
     status?: Snippet;

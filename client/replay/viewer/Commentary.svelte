@@ -5,14 +5,12 @@
   import Caption from './Caption.svelte';
   import type { ReplayPosition } from './position.svelte.ts';
 
-  /** The caption, with buttons under it to continue or leave a side line. */
   interface Props {
     position: ReplayPosition;
     analysis: GameAnalysis;
     /** The viewer follows a presenter. */
     led: boolean;
     canMove: boolean;
-    /** More buttons, on a screen that has room for them. */
     children?: Snippet | undefined;
   }
   let { position, analysis, led, canMove, children }: Props = $props();

@@ -5,7 +5,6 @@
   import type { ReplayPosition } from './position.svelte.ts';
   import Timeline from './Timeline.svelte';
 
-  /** Back, play and next, and the timeline. */
   interface Props {
     position: ReplayPosition;
     /** Nothing after the playhead is shown. */

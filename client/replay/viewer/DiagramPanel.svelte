@@ -20,7 +20,7 @@
     veiled: boolean;
     /** The name of an exported picture. Without it, there is no filter or export. */
     name: string | undefined;
-    /** Set it to open the export menu. */
+    /** Set to true to open the export menu. */
     exports: boolean;
   }
   let { session, head, veiled, name, exports = $bindable() }: Props = $props();

@@ -25,7 +25,6 @@
     battle?: DawnBattle | null;
     /** The armies are still on their way, so the battle's outcome isn't shown yet. */
     charging?: boolean;
-    /** The seats that stand in the spotlight. */
     lit?: readonly Seat[];
     /** Animates letters and armies at the pace of the dawn film. */
     filmed?: boolean;
@@ -90,7 +89,7 @@
     if (!filmed && box && depth > 0 && box.scrollHeight > box.clientHeight + 1) depth -= 1;
   });
 
-  /** An order is shown under the player who gave it, or else this officer, since a general's notebook may show another time. */
+  /** A general's officer. Orders are shown there by default, as a general's notebook may show another time. */
   const commanderOf = (general: Seat): Seat =>
     sides.near.find((one) => cast.army(one) === cast.army(general)) ?? general;
   /** In a film, an order is shown under both general and officer, or at a glance one of them would seem to stay behind. */

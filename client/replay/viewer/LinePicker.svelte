@@ -3,7 +3,6 @@
   import { useCast } from '../../ui/parts/cast.ts';
   import type { GameAnalysis } from './analysis.svelte.ts';
 
-  /** Switches between a game's lines, once it has several. */
   let { analysis }: { analysis: GameAnalysis } = $props();
 
   const cast = useCast();

@@ -22,7 +22,7 @@
     only?: ComponentProps<typeof PositionBoard>['only'];
     /** The name of an exported diagram. Without it, there is no export. */
     name?: string;
-    /** Set it to open that export. */
+    /** Set to true to open the export menu. */
     exports?: boolean;
   }
   let { position, shown, veiled, analysis, only, name, exports = $bindable(false) }: Props = $props();

@@ -19,7 +19,6 @@
     controls?: boolean;
     /** Shown in place of the board. */
     picture?: Snippet | undefined;
-    /** More controls. */
     children?: Snippet;
   }
   let { game, as = 'all', led = false, controls = true, picture, children }: Props = $props();
@@ -68,7 +67,6 @@
     padding: 0.3em 0.8em 0;
     font-size: var(--caption, var(--text-3));
   }
-  /* On a phone held sideways, the caption goes beside the board. */
   @media (max-height: 500px) {
     @media not all and (max-width: 36rem) {
       .player {

@@ -18,7 +18,6 @@
   interface Props {
     position: ReplayPosition;
     analysis?: GameAnalysis | undefined;
-    /** Makes the board non-interactive. */
     still?: boolean;
     /** A phone shows one part of the board at a time. */
     only?: 'table' | 'notebooks' | 'letters' | undefined;

@@ -176,7 +176,6 @@
     max-width: 11rem;
     text-overflow: ellipsis;
   }
-  /* A phone has no keyboard. */
   @media (pointer: coarse) {
     .keys {
       display: none;

@@ -2,7 +2,6 @@
   import type { Snippet } from 'svelte';
   import Page from '../../ui/parts/Page.svelte';
 
-  /** Shown when there is no replay, or none yet. */
   let { title, children }: { title: string; children: Snippet } = $props();
 </script>
 

@@ -58,7 +58,7 @@
     presents?: boolean;
     /** Buttons that leave the replay. A phone shows only their icons. */
     exits?: Snippet;
-    /** Share, and the menu's things to do with the game. A debrief has neither, because its class may not have released it. */
+    /** The share button and the menu's actions. A debrief has neither: its class may not have released the game. */
     share?: Snippet;
     actions?: Snippet;
   }
@@ -401,7 +401,6 @@
       font-size: 0;
     }
   }
-  /* A phone held sideways has the picture beside the rest. */
   @media screen and (max-height: 500px) {
     @media not all and (max-width: 36rem) {
       .desk {

@@ -6,7 +6,7 @@
   interface Props {
     standing: SeatCard | null | undefined;
     order?: string | undefined;
-    /** Only the note. */
+    /** Shows only the note. */
     brief?: boolean;
   }
   let { standing, order, brief = false }: Props = $props();

@@ -36,7 +36,6 @@
     },
   };
 
-  /** The letter that has just come, or was just answered. */
   const letter = $derived.by(() => {
     const event = events[count - 1];
     if (event?.type === 'delivered') return event.letter.id;

@@ -7,7 +7,6 @@
   let { position, veiled }: { position: ReplayPosition; veiled: boolean } = $props();
 
   const { game, head, as, lines, move, moves, caption } = $derived(position);
-  /** The last move that may be shown. */
   const end = $derived(veiled ? move : moves);
   const spans = $derived.by(() => {
     const phases = game.phases(as).map((phase) => ({ ...phase, from: lineIndexAt(lines, phase.seq) }));

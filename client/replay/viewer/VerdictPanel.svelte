@@ -9,7 +9,6 @@
   import type { ReplayedGame } from './game.svelte.ts';
   import { countMistakes } from './story.ts';
 
-  /** The verdict in full: the result's cause, the facts and the mistakes. */
   let { game }: { game: ReplayedGame } = $props();
 
   const cast = useCast();

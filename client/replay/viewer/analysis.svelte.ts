@@ -51,7 +51,6 @@ export class GameAnalysis {
   /** The game or line on screen. The playhead of the game as played stays where it was, since others may be following it. */
   game: ReplayedGame;
   lines = $state.raw<readonly ReplayedGame[]>([]);
-  /** Whether the list of possible moves is shown. */
   isAsking = $state(false);
   /** For a lecture: nothing after the playhead is shown. */
   hidesFuture = $state(false);
@@ -146,7 +145,7 @@ export class GameAnalysis {
     return this.#playWith((engine, record) => engine.playOn(record, after, action), action.type !== 'finish', 'end');
   }
 
-  /** Changes one thing, and lets correct players finish. */
+  /** Plays one different action, and then lets correct players finish the game. */
   ask(action: Action): Promise<void> {
     const { seq } = this;
     return this.#playWith((engine, record) => playWhatIf(engine, record, seq, action), true, 'change');

@@ -153,7 +153,6 @@ export class ReplayedGame<S extends Session = Session> {
     return (as === 'all' ? this.account?.blame[0]?.seq : undefined) ?? this.track(as).seqs.at(-1) ?? 0;
   }
 
-  /** The list of moves. */
   lines(as: Viewpoint): readonly MoveLine[] {
     return as === 'all' && this.verdict !== null ? (this.#lines ??= this.#linesAs(as)) : this.#linesAs(as);
   }

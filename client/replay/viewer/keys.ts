@@ -1,4 +1,3 @@
-/** Keyboard shortcuts for the replay, like those of video players. */
 import { pressedKey } from '../../platform/browser/keyboard.ts';
 import type { ReplayPosition } from './position.svelte.ts';
 
@@ -51,7 +50,6 @@ export function shortcutOf(event: KeyboardEvent, fits = false): Shortcut | null 
   return shortcut?.type === 'step' && event.shiftKey ? { ...shortcut, type: 'other-step' } : shortcut;
 }
 
-/** Carries out the shortcuts that move the playhead. */
 export function runShortcut(shortcut: Shortcut, position: ReplayPosition): void {
   const { head, track, halts, moves } = position;
   switch (shortcut.type) {

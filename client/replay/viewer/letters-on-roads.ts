@@ -1,4 +1,3 @@
-/** The letters that the board shows at one moment of a replay. */
 import { binarySearch } from '../../../shared/engine/diagram/binary-search.ts';
 import { isHeld, isWaitingItsTurn } from '../../../shared/engine/diagram/messenger-progress.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';

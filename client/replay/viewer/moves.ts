@@ -106,7 +106,6 @@ export function noteChanges(lines: readonly MoveLine[], played: readonly MoveLin
   }
 }
 
-/** The index of the last line that has begun by this event. */
 export const lineIndexAt = (lines: readonly MoveLine[], seq: number): number =>
   binarySearch(lines, ({ first }) => first > seq) - 1;
 

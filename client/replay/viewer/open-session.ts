@@ -1,4 +1,3 @@
-/** The input of a replay: a whole session, or one player's view of it. */
 import type { Setting } from '../../../shared/engine/game/header.ts';
 import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
@@ -34,14 +33,12 @@ export type OpenSessionResult<S extends Session = Session> =
   | { readonly ok: true; readonly session: S }
   | { readonly ok: false; readonly flaw: RecordError };
 
-/** The protocols that a session may be of. */
 export type ReplayProtocols = readonly {
   readonly outline: Outline;
   readonly viewer?: Lazy<ReplayProtocol>;
   readonly full: Lazy<ReplayProtocol>;
 }[];
 
-/** Loads the session's protocol, and then reads the session. */
 export async function openSession(protocols: ReplayProtocols, body: StoredBody): Promise<OpenSessionResult> {
   if (body.kind === 'record') return openRecord(protocols, body.text);
   const protocol = await viewerOf(protocolIn(protocols, body.log.header)).load();

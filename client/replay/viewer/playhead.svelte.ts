@@ -25,7 +25,6 @@ export class Playhead {
   moment = $state(0);
   playing = $state(false);
   speed = $state<number>(1);
-  /** The slider is being dragged. */
   dragged = $state(false);
   #halts: readonly number[] = [];
   /** The current stretch of playback. `to`: the event to pause at. `pace`: game time per millisecond. `wait`: the pause first. */
@@ -96,7 +95,6 @@ export class Playhead {
     cancelAnimationFrame(this.#frame);
   }
 
-  /** Selects the next faster or slower speed. */
   changeSpeed(by: 1 | -1): void {
     const at = PLAYBACK_SPEEDS.findIndex((speed) => speed >= this.speed);
     this.speed = PLAYBACK_SPEEDS[at + by] ?? this.speed;

@@ -29,7 +29,6 @@ export class ReplayPosition {
   readonly track = $derived(this.game.track(this.as));
   readonly stops = $derived(this.game.stops(this.as));
   readonly lines = $derived(this.game.lines(this.as));
-  /** The seqs of the turning points. */
   readonly halts = $derived(this.stops.map(({ seq }) => seq).filter((seq, i, all) => seq !== all[i - 1]));
 
   /** The latest event in this viewpoint's track. One player's track leaves out the events that they can't see. */

@@ -1,4 +1,3 @@
-/** Words the question that a side line answers. */
 import { letterSentBy, seatChangedBy, type GameEvent } from '../../../shared/engine/game/events.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import type { RecordEvent } from '../../../shared/engine/game/record.ts';

@@ -1,4 +1,3 @@
-/** The components that a protocol may add to the replay. */
 import type { Component } from 'svelte';
 import type { GameEvent } from '../../../shared/engine/game/events.ts';
 import type { Setting } from '../../../shared/engine/game/header.ts';
@@ -20,14 +19,13 @@ export interface ReplayTableProps<I = SessionIndex, V = Verdict, A = Account> {
   /** The height that it may take, and how much more before it folds rows with a verdict, in pixels. */
   readonly room: number;
   readonly slack: number;
-  /** Goes to an event. */
   readonly onpick: ((seq: number) => void) | undefined;
 }
 
 export interface ReplayPanels {
   /** A table that is drawn in the board's valley. */
   readonly Table?: Component<ReplayTableProps>;
-  /** The pseudocode of the move on screen, and what else holds that the board doesn't show. */
+  /** Shows the pseudocode of the move on screen, and other facts that the board doesn't show. */
   readonly facts?: () => Promise<{ readonly default: Component<{ index: SessionIndex; seq: number }> }>;
   /** Undefined if a reader can make no moves in such a game. */
   readonly analyser?: (setting: Setting) => Lazy<SideLineAnalyser> | undefined;

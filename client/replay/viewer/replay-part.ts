@@ -28,7 +28,7 @@ export interface Stop {
   readonly moves?: readonly Move[];
   /** The turning point depends on how the game ended. */
   readonly tellsEnd?: boolean;
-  /** Why it matters. */
+  /** Why this turning point matters. */
   readonly reason?: (cast: NamedCast) => string | null;
 }
 
@@ -55,7 +55,6 @@ export interface ReplayPart {
 
   /** The account from which every page describes a game. `index` is null for a viewer who may not have the record. */
   account(verdict: Verdict, index: SessionIndex | null): Account;
-  /** The account in words. */
   story(account: Account, reader: Reader): Story;
   /** The captions that lead through the replay, in order. The story's own ending follows them. */
   stops(index: SessionIndex, account: Account): readonly Stop[];
@@ -83,7 +82,7 @@ export interface ReplayPart {
 
   /** The name of the fort at which the game was played, if it was. */
   fortName?(header: Setting): string | null;
-  /** What a player has learned, each with the number of events in its log by then. */
+  /** Each value that a player has learned, with the number of events in their log at that point. */
   learned?(log: PlayerLog): Iterable<readonly [value: string, count: number]>;
   /** The mistakes that a player's own log shows, numbered by their places in it. */
   ownMistakes?(log: PlayerLog): readonly Violation[];

@@ -11,7 +11,6 @@ import type { Story } from './story.ts';
 import type { SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 
 export interface RoadPart {
-  /** In the reader's language. */
   names(night: Setting): readonly string[];
   /** A player's or a watcher's header for one fort. */
   headerOf(night: PlayerHeader, fort: number): PlayerHeader;
@@ -27,7 +26,6 @@ export interface RoadPart {
     isLast?: boolean;
     children?: Snippet;
   }>;
-  /** How a night ended. */
   readonly Result: Component<{
     night: { readonly record: SessionRecord; readonly index: SessionIndex };
     onopen?: ((fort: number) => void) | undefined;

@@ -13,7 +13,6 @@ import { listed } from '../../ui/words/text.ts';
 export interface StoryBeat {
   readonly seq: number;
   readonly words: string;
-  /** Whom it is about. */
   readonly seats: readonly Seat[];
   readonly letters: readonly Letter[];
   /** `captured`: its letters never arrive. */
@@ -44,7 +43,6 @@ export interface VerdictFact {
 export interface RuleCharge {
   readonly kind: 'mistake' | 'safe' | 'rain';
   readonly words: string;
-  /** Who made these moves. */
   readonly who: string;
   readonly isOwn: boolean;
   readonly rule: RuleId;

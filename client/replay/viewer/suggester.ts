@@ -21,7 +21,6 @@ export interface Alternative {
   readonly action: Action;
 }
 
-/** The engine functions that are needed to answer a "What if?" question. */
 export interface WhatIfEngine {
   /** The game's events after an action at the event `seq`, or why it is impossible. */
   playOn(record: SessionRecord, seq: number, action: Action): readonly RecordEvent[] | (() => string);
@@ -57,7 +56,6 @@ const [OFFERED, SEARCHED] = [3, 24];
 /** The most events in a game whose questions are tried. Each is played out, which would block the page in a longer game. */
 const LONGEST = 1000;
 
-/** Finds questions about a game as played, by trying them. */
 export class WhatIfSuggester {
   readonly #played: ReplayedGame;
   readonly #record: SessionRecord;

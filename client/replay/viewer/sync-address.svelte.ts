@@ -84,7 +84,7 @@ export function syncAddress(
     if (analysis.lines.length > 0 && lazyPacking.value === undefined) await lazyPacking.load();
     const { lines, game, head, hidesFuture } = analysis;
     if (status.isReading || lines === standIns || !isHere()) return;
-    // If they don't all fit, a reload finds the others in the browser's storage.
+    // If not all lines fit in the URL, fewer are written. A reload finds the rest in the browser's storage.
     const withLink = lines.filter((one) => one === game || ofLink.includes(one));
     for (const some of [lines, withLink, lines.filter((one) => one === game)]) {
       const packed = some.length === 0 ? '' : lazyPacking.value?.packLines(sideLinesOf(some));

@@ -12,7 +12,6 @@ import { eventWords, seatingTime } from '../../ui/words/events.ts';
 import type { Cast, Words } from '../../ui/words/protocol-words.ts';
 import type { ReplayProtocol } from './replay-part.ts';
 
-/** From whose perspective a session is shown. */
 export type Viewpoint = 'all' | Seat;
 
 export interface Track {

@@ -16,7 +16,7 @@ import type { Words } from '../../ui/words/protocol-words.ts';
 import { listed, sentences } from '../../ui/words/text.ts';
 import type { StoryBeat, RuleCharge, PlayerCredit, Reader, Story } from './story.ts';
 
-/** A star's reason names this many kinds of mistake. The verdict has them all. */
+/** The most kinds of mistake to name when explaining a missed star. The verdict lists them all. */
 const NAMED_MISTAKES = 3;
 
 const lastPerson = ({ seatings }: Pick<Account, 'seatings'>, seat: Seat) =>

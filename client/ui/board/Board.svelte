@@ -41,7 +41,6 @@
     height?: number;
     /** A table in the valley, with a column under each far camp. It is given its target height, and how much more it may take. */
     table?: Snippet<[room: number, slack: number]> | undefined;
-    /** The viewer's seat, if it is among the camps. */
     you?: Seat | null;
     /** Notes that lie over the valley. */
     children?: Snippet;
@@ -89,7 +88,6 @@
     width: width || 390,
     height: height || 240,
   });
-  /** The width that each camp has to itself. */
   const room = $derived((layout.width - (gutter ?? 0)) / Math.max(far.length, near.length));
   /** The height available to the table, between the far hills and the near flags. The scenery gets whatever is left. */
   const tableRoom = $derived(height === 0 ? Infinity : height - 2.6 * ridge);
@@ -217,7 +215,7 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     overflow: hidden;
-    /* Unlike `hidden`, this can't be scrolled by the focus. Safari has it from version 16. */
+    /* Unlike `hidden`, `clip` can't be scrolled by a change of focus. Safari supports it from version 16. */
     overflow: clip;
     background: radial-gradient(var(--valley) 35%, var(--valley-deep));
     forced-color-adjust: none;
@@ -230,7 +228,6 @@
       --red-on-valley: var(--captured);
       --day: color-mix(in srgb, var(--valley-line) 22%, var(--paper));
     }
-    /* Without a victory, the valley only turns grey. */
     .overcast {
       --valley: color-mix(in srgb, var(--valley-deep) 55%, gray);
     }

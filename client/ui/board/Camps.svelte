@@ -1,8 +1,5 @@
 <script lang="ts" module>
-  /**
-   * Breakpoints for a camp's width. Below each in turn: the textbook's term is hidden, the name shrinks, and the name
-   * moves under the badge.
-   */
+  /** Camp widths below which, in turn, the term is hidden, the name shrinks, and it moves under the badge. */
   const WIDE = 240;
   export const NARROW_CAMP_WIDTH = 170;
   export const CROWDED_CAMP_WIDTH = 110;

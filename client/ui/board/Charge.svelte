@@ -5,10 +5,7 @@
   import type { ChargeGround } from './layout.ts';
   import Troops from './Troops.svelte';
 
-  /**
-   * Each army that attacks runs at the red camp. Once they are no longer `charging`, those that are too few fall, and the
-   * sun's rays shine over a victory.
-   */
+  /** The attacking armies run at the red camp. When `charging` ends, those that are too few fall. */
   interface Props {
     battle: DawnBattle;
     field: ChargeGround;

@@ -16,7 +16,7 @@
     far: readonly Seat[];
     /** A seat's letters, newest first. The newest is under the name, and the others hang in the fog below it. */
     pins?: ((from: Seat) => readonly PinnedCard[]) | undefined;
-    /** Takes the place of the pins. */
+    /** A table that is shown instead of `pins`. */
     table?: Snippet<[room: number, slack: number]> | undefined;
     walkers?: readonly Walker[];
     queue?: Snippet<[Seat]> | undefined;

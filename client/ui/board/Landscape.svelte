@@ -8,11 +8,9 @@
   import { valleyFloorOf, gateOf, hillDepthOf, type Layout } from './layout.ts';
   import RedCamp from './RedCamp.svelte';
 
-  /** The river, the red camp, and the two hills with their camps. */
   interface Props {
     layout: Layout;
     redAt: number;
-    /** The red camp has been taken. */
     fallen: boolean;
     /** Drawn on the valley's floor. */
     children: Snippet;
@@ -23,7 +21,6 @@
   const DEPTH = 84;
   /** How far a hill's outline runs outside the picture. */
   const OUTSIDE = 90;
-  /** Where the woods stand, as fractions of the picture. */
   const WOODS = [
     [0.04, 0.3],
     [0.33, 0.33],
@@ -66,7 +63,6 @@
       { x: left, y: DEPTH / 2 },
     ];
   }
-  /** Converts a fraction of the floor's depth to a y coordinate. */
   const down = (y: number): number => floor.y + (y - 0.5) * floor.depth;
   const river = $derived(
     `M-9 ${down(0.56)}Q${width * 0.14} ${down(0.52)} ${width * 0.3} ${down(0.6)}T${width * 0.66} ${down(0.62)}T${width + 9} ${down(0.5)}`,

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** A few words that lie over the valley. */
   let { children }: { children: Snippet } = $props();
 </script>
 

@@ -3,7 +3,6 @@
   interface Props {
     army: number | null;
     pose?: 'standing' | 'marching' | 'cheering' | 'fallen';
-    /** They face to the left. */
     turned?: boolean;
     /** The whole army is drawn, and not only its front. */
     massed?: boolean;

@@ -1,6 +1,5 @@
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 
-/** What one army did at dawn. */
 export interface ArmyAtDawn {
   readonly seat: Seat;
   /** The player who gave the order, if that is known. */
@@ -11,7 +10,6 @@ export interface ArmyAtDawn {
   readonly fate: 'stays' | 'attacks' | 'repelled';
 }
 
-/** What the armies did at dawn. */
 export interface DawnBattle {
   readonly won: boolean;
   readonly orders: readonly ArmyAtDawn[];

@@ -1,7 +1,4 @@
-/**
- * Draws hills with hachures, as on old maps: short strokes down the slope, thick above and pointed below. The strokes
- * are generated, so they work for a valley with any number of armies.
- */
+/** Generates hills for any number of armies, drawn with hachures: short strokes down the slope. */
 export interface Point {
   readonly x: number;
   readonly y: number;

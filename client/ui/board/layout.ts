@@ -3,7 +3,6 @@ import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { isAcceptor, isProposer, type Seat } from '../../../shared/engine/game/seats.ts';
 import type { Point } from './hill.ts';
 
-/** A letter in the valley. */
 export interface Flight {
   readonly key: string;
   readonly from: Seat;
@@ -19,7 +18,7 @@ export interface Layout {
   readonly height: number;
   /** The board of a seat on a laptop, whose hills and pieces are larger. */
   readonly grand?: boolean;
-  /** Set if a table hangs in the valley. Its rows' names take this much room to the left of the far camps. */
+  /** Set if a table is drawn over the valley: the width of its row labels, left of the far camps. */
   readonly gutter?: number | undefined;
   /** The y coordinate of that table's lower edge. */
   readonly foot?: number | undefined;
@@ -58,7 +57,7 @@ export function chargeGroundOf(layout: Layout): ChargeGround {
   };
 }
 
-/** The two edges for someone without a seat: the generals far, and the officers near. */
+/** The two edges of a spectator's board: generals on the far one, and officers on the near one. */
 export function sidesOf(outline: Outline, armies: number, without: readonly Seat[] = []): Pick<Layout, 'far' | 'near'> {
   const seats = outline.seats(armies).filter((seat) => !without.includes(seat));
   return { far: seats.filter(isAcceptor), near: seats.filter(isProposer) };

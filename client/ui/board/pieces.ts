@@ -1,4 +1,3 @@
-/** What a seat can put on its board. */
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { IconName } from '../parts/drawings.ts';
 import type { LetterFace } from '../words/protocol-words.ts';

@@ -22,11 +22,10 @@
   }
   let { index, name, inView, filter }: Props = $props();
 
-  /** The name without the record's file extension. */
   const stem = $derived(name.replace(/\.(jsonl|json|txt)$/i, ''));
 
   const protocol = viewerProtocol();
-  /** A file may be passed on, so it names seats and not players. */
+  /** The exported file may be passed on, so it names seats and not players. */
   const part = $derived(diagramPartOf(protocol));
   let range = $state<'whole' | 'stretch'>('whole');
   let failed = $state(false);

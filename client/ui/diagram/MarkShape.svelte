@@ -7,7 +7,7 @@
   interface Props {
     part: DiagramPart;
     placed: PictureMark;
-    /** Small, with numbers only. */
+    /** Draws the mark small, with numbers only. */
     less: boolean;
     /** Whether the stamp has turned gold by the cursor's position. */
     golden: boolean;

@@ -12,7 +12,6 @@
   import MarkShape from './MarkShape.svelte';
   import { letterTitle, markTitle } from './picture-words.ts';
 
-  /** The cursor's event, and its position along the time axis. */
   interface Cursor {
     readonly seq: number;
     readonly place: number;
@@ -43,7 +42,6 @@
       ? { x, y: y + gone, width, height: Math.max(0, height - gone) }
       : { x: x + gone, y, width: Math.max(0, width - gone), height };
   });
-  /** Letters that are under way at the cursor. */
   const walking = $derived(
     cursor === null || picture.detail === 'least'
       ? []
@@ -65,7 +63,6 @@
     return { x: start.x + (end.x - start.x) * part, y: start.y + (end.y - start.y) * part };
   }
 
-  /** A line across all lanes. */
   function across(place: number, [from, to]: readonly [number, number]): string {
     return turned ? `M${from} ${place}H${to}` : `M${place} ${from}V${to}`;
   }

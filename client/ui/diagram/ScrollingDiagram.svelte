@@ -29,7 +29,6 @@
     /** For an audience: nothing after the playhead is drawn. */
     veiled?: boolean;
     filter?: Filter;
-    /** Called with the event of a letter or mark that the user picked. */
     onpick?: (seq: number) => void;
   }
   let {
@@ -134,7 +133,6 @@
     return true;
   }
 
-  /** Picks the clicked item, or the nearest one. */
   function picks(svg: SVGSVGElement): () => void {
     const pick = ({ target, clientX, clientY }: MouseEvent) => {
       const hit = target instanceof Element ? target.closest('[data-seq]') : null;

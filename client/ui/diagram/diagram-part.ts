@@ -11,13 +11,11 @@ export interface DiagramPart {
   letterLines?(letter: Letter): readonly string[];
   /** The label of a diamond, an eye or a pennant, and the text on a page. */
   label(mark: ProtocolMark): string;
-  /** A mark as a sentence. */
   title(mark: ProtocolMark, cast: Cast): string;
   /** Says what has been decided so far, for screen readers. */
   outcome(state: SpaceTime, cast: Cast): string;
 }
 
-/** What the diagram needs of a protocol. */
 export interface DiagramProtocol {
   readonly outline: Outline;
   readonly words: Words;
@@ -28,7 +26,7 @@ export interface DiagramWithWords extends DiagramPart {
   readonly words: Words & { readonly cast: NamedCast };
 }
 
-/** Only what the engine draws: lanes, letters, raids, rain and broken rules. */
+/** The default, which shows only what the engine draws: lanes, letters, raids, rain and broken rules. */
 const PLAIN: DiagramPart = {
   notation: { lines: {}, awaitsAnswer: () => false, earliest: () => 0, draw: () => undefined },
   label: () => '',

@@ -6,7 +6,6 @@ import { letterTitle, markTitle } from './picture-words.ts';
 
 export interface DiagramItem {
   readonly key: string;
-  /** The event that it stands for. */
   readonly seq: number;
   /** A letter is a line. For a mark, `start` and `end` are the same point. */
   readonly start: Point;
@@ -33,7 +32,6 @@ export function diagramItemsOf(part: DiagramWithWords, { letters, marks, edge }:
   return items.sort((a, b) => a.seq - b.seq);
 }
 
-/** The nearest item within `reach`. */
 export function nearestItem(items: readonly DiagramItem[], point: Point, reach: number): DiagramItem | null {
   let best: DiagramItem | null = null;
   let least = reach;

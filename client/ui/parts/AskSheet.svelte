@@ -7,7 +7,6 @@
   /** A sheet with a question and its position. It lies over the live board and dims it, and can be folded away. */
   interface Props {
     heading: string;
-    /** A line above the heading that says what the question is about. */
     eyebrow?: string;
     children: Snippet;
   }
@@ -19,7 +18,6 @@
   let folded = $state(false);
 
   onMount(() => {
-    /** The element that had the focus before the sheet opened. */
     const back = document.activeElement;
     sheet?.focus({ preventScroll: true });
     return () => {
@@ -90,7 +88,6 @@
     background: var(--sunk);
     font-weight: 700;
   }
-  /* The whole heading folds and unfolds the sheet. */
   h2 button {
     width: 100%;
     min-height: var(--touch);

@@ -8,7 +8,7 @@
   interface Props {
     title: string;
     onclose: () => void;
-    /** Asked on Escape and by the close button. The dialog stays open if it returns false. */
+    /** Called on Escape and by the close button. The dialog stays open if it returns false. */
     mayClose?: () => boolean;
     /** On a phone, the dialog is a bottom sheet. */
     low?: boolean;
@@ -16,7 +16,6 @@
     roomy?: boolean;
     children: Snippet;
   }
-  /** A modal dialog. It opens when it is mounted. */
   let { title, onclose, mayClose = () => true, low = false, roomy = false, children }: Props = $props();
 
   const uid = $props.id();

@@ -4,7 +4,6 @@
   /** A collapsible card. Its content is created each time it opens. With `kept`, the content always exists. */
   interface Props {
     heading: string | Snippet;
-    /** Text beside the heading, shown both open and closed. */
     beside?: string;
     level?: 2 | 3;
     open?: boolean;

@@ -17,7 +17,7 @@
   /** A formula with its delimiters. It appears as it was typed until KaTeX has loaded, and if it has an error. */
   let { source }: { source: string } = $props();
 
-  /** A formula with more characters may be wider than a phone. */
+  /** A formula with more characters than this may be wider than a phone. */
   const SHORT = 20;
 
   const isInEditor = hasContext(EDITOR);

@@ -3,7 +3,6 @@
   import type { NextTry } from '../../platform/net/join-backoff.svelte.ts';
   import { PolledValue } from './ticking.svelte.ts';
 
-  /** Says why joining takes longer, and that the page retries by itself. */
   let { again }: { again: NextTry } = $props();
 
   const clock = new PolledValue(() => performance.now());

@@ -3,7 +3,6 @@
   import { nightBriefing, nightTitle } from '../words/nights.ts';
   import type { Cast } from '../words/protocol-words.ts';
 
-  /** Introduces a night: its title, its picture if the campaign has pictures, and its briefing. */
   interface Props {
     cast: Cast;
     mission: number;

@@ -8,9 +8,7 @@
   interface Props {
     /** The page's title, without the name of the game. */
     title: string;
-    /** The header bar's content between the game's name and the settings. */
     bar?: Snippet;
-    /** Shows the player's seat at the table on this page. */
     seat?: Snippet | undefined;
     /** False during play, because the table needs the full height. */
     footer?: boolean;

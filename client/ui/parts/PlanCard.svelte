@@ -7,9 +7,7 @@
   /** A plan as pseudocode. Lines are named by their ids. */
   interface Props {
     plan: readonly PlanSection[];
-    /** The lines that are being carried out. */
     active?: readonly string[];
-    /** The lines that are broken or at fault. */
     faulty?: readonly string[];
     /** The lines that a repair has just added or changed. */
     added?: readonly string[];

@@ -6,7 +6,6 @@
   interface Props {
     heading: string;
     words: string;
-    /** Other actions, besides the link to the home page. */
     children?: Snippet;
   }
   let { heading, words, children }: Props = $props();

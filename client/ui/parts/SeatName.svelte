@@ -4,7 +4,6 @@
   import Emblem from './Emblem.svelte';
   import { useCast } from './cast.ts';
 
-  /** A seat as the game shows it, or a whole army. */
   let { who }: { who: Seat | `army ${number}` } = $props();
 
   const cast = useCast();

@@ -4,7 +4,6 @@
   /** The textbook's word, to follow the story's in a label: "General 2 · acceptor". */
   interface Props {
     of: string;
-    /** Gives it a line of its own. */
     below?: boolean;
   }
   let { of, below = false }: Props = $props();

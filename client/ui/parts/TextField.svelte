@@ -5,9 +5,8 @@
     id?: string;
     label: string;
     value: string;
-    /** Sets the attributes that such a text needs. */
+    /** Selects the input's attributes from `KINDS`. */
     kind?: keyof typeof KINDS;
-    /** The error message. Null if there is no error. */
     error?: string | null;
     /** The id of another element that describes this field. */
     note?: string | null;

@@ -6,7 +6,6 @@
     checked: boolean;
     onchange?: (checked: boolean) => unknown;
     class?: string;
-    /** A label with markup. */
     children?: Snippet;
   }
   let { label, checked = $bindable(), onchange, class: look, children }: Props = $props();

@@ -8,9 +8,8 @@
   /** Loads the protocol that `of` names, and provides it to all components inside. */
   interface Props {
     of: Named;
-    /** Without it, only what a game needs is loaded. */
+    /** If false or omitted, only what is needed to play a game is loaded. */
     full?: Full;
-    /** See Later.svelte. */
     quiet?: boolean;
     children: Snippet<[Full extends true ? PageProtocol : TableProtocol]>;
   }

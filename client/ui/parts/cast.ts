@@ -12,7 +12,7 @@ function castGetter(named: () => Named, names?: () => Names): () => NamedCast {
   return () => namedCast(protocolIn(protocols, named()).cast, names?.());
 }
 
-/** Without `names`, seats are nameless again below this component, as they must be in a position from another game. */
+/** Without `names`, descendants show no player names, as a position from another game requires. */
 export function provideCast(named: () => Named, names?: () => Names): void {
   setContext(CAST, castGetter(named, names));
 }

@@ -2,9 +2,7 @@
 
 export interface IconDrawing {
   readonly line?: string;
-  /** A path that is also filled. */
   readonly solid?: string;
-  /** A line that is wider than the others. */
   readonly thick?: { readonly width: number; readonly path: string };
 }
 

@@ -22,7 +22,6 @@ export interface Gap {
   readonly after: string;
 }
 
-/** A placeholder for the gap, at which a sentence is split in two. */
 const GAP = '\0';
 
 export function withGap(sentence: (params: { gap: string }) => string, words: string): { text: string; gap: Gap } {

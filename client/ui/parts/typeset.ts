@@ -6,10 +6,10 @@ import { m } from '../../platform/i18n/generated/messages.js';
 
 /** KaTeX limits the number of expansions but not their size, so a macro that doubles its argument would hang the page. */
 const DEFINITION = /\\(?:[egx]?def|(?:future)?let|(?:new|renew|provide)command)(?![a-zA-Z])/;
-/** It also makes as many columns as these environments ask for. */
+/** KaTeX also creates as many columns as these environments ask for, without a limit. */
 const MANY_COLUMNS = /\\begin\s*\{align(?:ed)?at\*?\}(?!\s*\{\d\})/;
 
-/** The originals need a `style` attribute, which the content security policy forbids. */
+/** KaTeX's own `\vec` and `\pmb` need a `style` attribute, which the content security policy forbids. */
 const MACROS = { '\\vec': '\\overrightarrow', '\\pmb': '\\boldsymbol' };
 
 /** KaTeX lays equation numbers over the formula. This moves them beside it, into the columns of `Formula.svelte`. */

@@ -51,7 +51,6 @@ export function finishedWords(path: Path): string {
   return path.kind === 'extras' ? m.course_finished_extras({ title }) : m.course_finished_chapter({ title });
 }
 
-/** The title of a lesson's chapter. Empty for a lesson that is not in the course. */
 export function lessonChapterTitle(id: string): string {
   const chapter = chapterOfLesson(id);
   return chapter === null ? '' : chapterTitle(chapter);

@@ -26,7 +26,6 @@ export function sourceWords({ question, played }: Pick<DiscussionView, 'question
   return played ? m.discuss_played() : m.discuss_generated();
 }
 
-/** What students should do at this stage. */
 export function stageWords(stage: DiscussionStage): string {
   return {
     'first-vote': m.discuss_stage_first,
@@ -47,7 +46,7 @@ function namesWords(students: readonly Student[], view: DashboardView): string {
   return students.map(nameOf).join(m.list_comma());
 }
 
-/** Whose move it was. This is for the dashboard only. */
+/** Names the students who made the move. This is for the dashboard only. */
 export function moverWords({ students }: Origin, view: DashboardView): string {
   return students.length === 0 ? '' : m.discuss_whose({ names: namesWords(students, view) });
 }

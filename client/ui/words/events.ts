@@ -5,7 +5,6 @@ import type { Letter } from '../../../shared/engine/game/message-log.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import type { Cast, Words } from './protocol-words.ts';
 
-/** One of the engine's events, or of a protocol's own. */
 type AnyEvent = { readonly type: string; readonly at: number };
 type Find = (id: string) => Letter | null;
 
@@ -83,13 +82,11 @@ function divertedWords({ due, fate }: Extract<GameEvent, { type: 'diverted' }>):
   return due === null ? m.watch_held : m.watch_sent_on;
 }
 
-/** Game time as minutes and seconds. */
 export function formatGameTime(milliseconds: number): string {
   const seconds = Math.floor(milliseconds / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }
 
-/** The maximum number of events named in one list. */
 export const SHOWN = 12;
 
 /** "event 9", or "events 9, 14, 20", the first dozen of a long list. */

@@ -38,7 +38,7 @@ function environmentAt(source: string): string | undefined {
 
 /** The formula with which `source` begins, with its delimiters. `before` is the plain text that precedes it. */
 export function formulaAt(source: string, before = ''): string | undefined {
-  // None begins in the middle of "5$" or "$$$".
+  // No formula begins in the middle of "5$" or "$$$".
   if (/^(?:[a-z\d]\$(?!\$)|\$\$\$)/i.test((before.at(-1) ?? ' ') + source.slice(0, 2))) return undefined;
   if (before.endsWith('$$')) return undefined;
   const formula = DELIMITED.exec(source)?.[0] ?? environmentAt(source);
@@ -110,7 +110,6 @@ export function texOf(formula: string): { readonly tex: string; readonly display
   return { tex, display: opening !== '$' && opening !== '\\(' };
 }
 
-/** Replaces each picture with its description. */
 export function withoutPictures(markdown: string): string {
   return markdown.replaceAll(PICTURE, '$1');
 }

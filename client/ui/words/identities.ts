@@ -40,7 +40,7 @@ export function rosterLabels(roster: readonly RosterEntry[]): ReadonlyMap<string
 
 interface RollEntry {
   readonly label: string;
-  /** Empty if they have not come to this meeting. A merged record may have come twice. */
+  /** Empty if the student hasn't come to this meeting. A merged record may have come twice. */
   readonly students: DashboardView['students'];
 }
 
@@ -65,7 +65,6 @@ export function attendanceOf(view: Pick<DashboardView, 'roster' | 'students' | '
   };
 }
 
-/** Everyone who has joined the class, including those who are absent from this meeting. */
 export function allStudents({ students, absent }: Pick<DashboardView, 'students' | 'absent'>): DashboardView['absent'] {
   return [...students, ...absent];
 }

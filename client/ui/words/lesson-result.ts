@@ -11,7 +11,6 @@ import { messageFor } from './by-id.ts';
 interface Played {
   readonly lesson: Pick<Lesson, 'headline'>;
   readonly goals: readonly GoalResult[];
-  /** The player made at least one move. */
   readonly acted: boolean;
 }
 

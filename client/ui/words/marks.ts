@@ -6,7 +6,6 @@ export function markKindWords(kind: MarkKind): string {
   return kind === 'understanding' ? m.marks_understanding() : m.grades_part();
 }
 
-/** How a set of questions is marked. */
 export function markingSchemeWords({ scheme }: SchemeField): string {
   return scheme ? m.marks_blanks_free() : m.marks_graded_rule();
 }

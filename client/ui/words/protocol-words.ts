@@ -104,7 +104,7 @@ export interface Words {
     cast: Cast,
     find: (id: string) => Letter | null,
   ) => string | null;
-  /** At a fort, the vanguard had the players' seats before them. */
+  /** The vanguard: those who played a fort of the march in the same seats, before the players sat down. */
   readonly vanguard?: {
     /** The seq of its last event, or 0. */
     end(events: readonly { readonly type: string }[]): number;

@@ -9,7 +9,6 @@ export function seatLabel(who: Violation['by']): string {
   return isAcceptor(who) ? m.seat_general({ army }) : m.seat_officer({ army });
 }
 
-/** A short seat label, for spaces that fit only two characters. */
 export function seatSign(seat: Seat): string {
   const army = armyOf(seat);
   return isAcceptor(seat) ? m.seat_sign_general({ army }) : m.seat_sign_officer({ army });

@@ -8,6 +8,5 @@ export const scenePremise = (scene: string): string => messageFor(`acted_${scene
 /** The scene's moral, which is true however the players have played it. */
 export const sceneMoral = (scene: string): string => messageFor(`acted_${scene}_moral`) ?? '';
 
-/** A battle's name, and its trick in one sentence. */
 export const battleTitle = (trick: Trick): string => messageFor(`trick_${trick}`);
 export const trickWords = (trick: Trick): string => messageFor(`trick_${trick}_words`);

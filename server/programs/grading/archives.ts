@@ -9,7 +9,7 @@ import { readFileStart } from '../start-advice.ts';
 import { decodeName, safePathSegments, unusedName } from './file-names.ts';
 import { openZip } from './open-zip.ts';
 
-/** No program needs these, and they can be far larger than the rest. */
+/** Entries that aren't unpacked. No program needs them, and they can be far larger than the rest. */
 const SKIPPED = /^(__MACOSX|__pycache__|\.git|site-packages|\._.*)$/;
 const UNICODE_PATH_FIELD = 0x7075;
 const SYMBOLIC_LINK = 0o12;

@@ -31,7 +31,6 @@ type Open = (entry: Omit<Entry, 'name'>) => Promise<Layout<Entry>>;
 export const joinPathBytes = (folder: Buffer, name: Buffer | string): Buffer =>
   Buffer.concat([folder, Buffer.from(path.sep), Buffer.from(name)]);
 
-/** Archives are unpacked into `scratch`. */
 export async function openDownload(
   download: string,
   lab: Lab,

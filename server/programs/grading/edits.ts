@@ -94,7 +94,6 @@ function inferOrigin(row: Row, { roles }: Lab): Row {
   };
 }
 
-/** The roles of the lab that have scores among these columns, in words. */
 export const scoredRolesWords = (columns: readonly string[], { roles }: Lab): string =>
   roles.flatMap((role) => (columns.includes(scoreColumnsOf(role)[0] ?? '') ? role.name : [])).join(' and ');
 

@@ -40,7 +40,7 @@ export const safePathSegments = (name: string): string[] =>
 export function originalName(file: string): string {
   const { name, ext } = path.parse(file);
   const stem = name.replace(COPY_MARK, '') || name;
-  // With extensions hidden, an editor adds another.
+  // When Windows hides extensions, an editor may add a second one.
   const isDoubled = CODE.test(stem) && ['.txt', path.extname(stem).toLowerCase()].includes(ext.toLowerCase());
   const original = isDoubled ? stem : stem + (/^\.(py|[cm]?js|sh)$/i.test(ext) ? ext.toLowerCase() : ext);
   return original === file ? file : originalName(original);

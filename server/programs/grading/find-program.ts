@@ -22,7 +22,7 @@ const INTERPRETERS = new Map([
 const VERSION = /[ _-]?(v?\d{1,2}|final|new|fixed|latest)(?=\.\w+$)/;
 /** Words that students put in the name of a file that isn't meant to be graded. */
 const SET_ASIDE = /(?<![a-z])(old(er)?|bak|backups?|orig(inal)?|prev(ious)?|drafts?|broken|tests?)(?![a-z])|旧|备份/i;
-/** Where Moodle and Canvas put what was typed into a form. */
+/** The files in which Moodle and Canvas put text that a student typed into a form. */
 const TYPED_TEXT = /^(onlinetext|text|link)\.html$/;
 const SETTINGS = /(makefile|dockerfile|\.(json|toml|ya?ml|lock|xml|mod|sum|cfg|ini|iml|csv|out|h))$/i;
 const MOST_NAMED = 4;
@@ -92,7 +92,6 @@ export const plainPath = (file: string): string =>
 const isNamed = (file: string, wanted: string): boolean =>
   [file.toLowerCase(), plainPath(file)].some((name) => (path.sep + name).endsWith(path.sep + wanted.toLowerCase()));
 
-/** Those that pass the test, or all if none does. */
 const preferring = (files: readonly string[], test: (file: string) => boolean): readonly string[] =>
   files.some(test) ? files.filter(test) : files;
 
@@ -171,7 +170,7 @@ function isStarter(role: Role, file: string, content: Buffer): boolean {
 function supply({ root }: WorkingCopy, file: string, name: string): string {
   const [source, target] = [path.join(root, file), path.join(root, path.dirname(file), name)];
   if (isReadable(target) && readFileSync(target).equals(readFileSync(source))) return name;
-  // It may be a link, which must not be written through.
+  // The target may be a link, which must not be written through.
   rmSync(target, { force: true });
   copyFileSync(source, target);
   return name;

@@ -1,4 +1,3 @@
-/** Grades one submission in a temporary copy. */
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { cut } from '../../../shared/learning/lab/phrases.ts';
@@ -22,7 +21,6 @@ export interface GradeOptions {
   readonly seed: string;
   /** In seconds, for all roles together. */
   readonly timeLimit: number;
-  /** Further options for `check`. */
   readonly passedOn: readonly string[];
 }
 
@@ -43,7 +41,6 @@ export interface Mark {
   readonly record?: string;
 }
 
-/** What is needed of the line that `check --json` prints. */
 interface Summary {
   readonly passed: boolean;
   readonly games: number;
@@ -63,7 +60,7 @@ const obstructed = (role: Role, obstacle: Obstacle): Mark => ({
   scores: obstacle.status === 'missing' ? noScores(role) : null,
 });
 
-/** A program can make its files impossible to delete. */
+/** Ignores failure, because a program can make its files impossible to delete. */
 export const tryRemoveFolder = (folder: string): Promise<void> =>
   rm(folder, { recursive: true, force: true, maxRetries: 2 }).catch(() => undefined);
 
@@ -82,7 +79,7 @@ export async function gradeSubmission(
     folder = await mkdtemp(path.join(scratch, 'run-'));
     const commands = [...plan.commands.values()].flat().join(' ');
     const copy = await makeWorkingCopy(parts, path.join(folder, 'submission'), commands, stop);
-    // All are found before any runs, because a program may write files.
+    // Find every role's program before running any, because a program may write files.
     const programs = [...plan.commands].map(([role, command]) => ({ role, found: findProgram(copy, role, command) }));
     const began = performance.now();
     for (const [i, { role, found }] of programs.entries()) {

@@ -12,7 +12,6 @@ export interface Result {
   readonly marks: readonly Mark[];
 }
 
-/** Each cell's text by its column's heading. */
 export type Row = Readonly<Record<string, string>>;
 
 export const statusOf = ({ marks }: Result): Mark['status'] =>

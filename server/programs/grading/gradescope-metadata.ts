@@ -37,7 +37,7 @@ export function readSubmitters(file: Buffer): Map<string, Submitter[]> {
   }
 }
 
-/** Cuts the file by indentation. A submission's fields other than its submitters aren't needed, and all else is. */
+/** Cuts the file by indentation, marking a submission's fields other than its submitters as not needed. */
 function piecesOf(file: Buffer): Piece[] {
   const pieces: Piece[] = [];
   let [start, isNeeded] = [0, true];
@@ -75,7 +75,7 @@ function neededText(pieces: readonly Piece[]): string | null {
   return more.filter(({ isNeeded }) => isNeeded).length > needed.length ? neededText(more) : text;
 }
 
-/** The keys are Ruby's symbols. */
+/** The metadata's keys are Ruby symbols, such as `:name`. */
 function submittersIn(metadata: string): Map<string, Submitter[]> {
   const fieldOf = (record: unknown, key: string): unknown =>
     record instanceof Map ? (record.get(`:${key}`) ?? record.get(key)) : undefined;

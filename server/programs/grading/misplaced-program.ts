@@ -1,4 +1,3 @@
-/** Helps `check` when its command names a program that isn't in the folder. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -38,7 +37,6 @@ export async function relocateProgram(
   }
 }
 
-/** Names the files nearby that the command may have meant. */
 export function nearbyFilesAdvice(command: readonly string[], cwd: string): string | undefined {
   const wanted = missingProgramFile(command, cwd) ?? '';
   const nameOf = (file: string): string => path.basename(plainPath(file.replaceAll('\\', path.sep)));

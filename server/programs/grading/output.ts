@@ -162,7 +162,6 @@ export class GradesWriter {
     this.#replace(path.join(this.feedback, FEEDBACK_MARK), JSON.stringify(this.#memory));
   }
 
-  /** Writes a file atomically, by renaming a temporary one. */
   #replace(file: string, content: string): void {
     const draft = path.join(this.feedback, '.draft');
     makeFolder(path.dirname(file));

@@ -24,7 +24,6 @@ function executable(): readonly string[] {
   return files.map((file) => path.join(packageRoot(), file));
 }
 
-/** `kill` ends the check at once. */
 export async function runCheck(args: readonly string[], cwd: string, kill: AbortSignal): Promise<CheckOutput> {
   kill.throwIfAborted();
   const id = randomUUID();

@@ -19,7 +19,6 @@ import {
 import { FormerNames } from './former-names.ts';
 import type { Submission } from './layouts.ts';
 
-/** The limits for all of a submission's archives together. */
 const LIMITS = { megabytes: 500, files: 50_000 };
 const DEEPEST_NESTING = 4;
 const VIRTUAL_ENVIRONMENT = /^venv$/;

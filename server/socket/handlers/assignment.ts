@@ -1,4 +1,3 @@
-/** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
 import {
   assignmentIn,
   attemptByToken,

@@ -1,4 +1,3 @@
-/** Handlers for entering a class as instructor or student, and for students' requests in a class. */
 import { timingSafeEqual } from 'node:crypto';
 import { isLongPassphrase, MIN_PASSPHRASE_LENGTH } from '../../../shared/class/model/people.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';

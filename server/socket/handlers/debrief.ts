@@ -10,7 +10,6 @@ import type { SocketDeps } from '../deps.ts';
 import type { Handlers, SocketSession, EnteredClass } from '../session.ts';
 import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 
-/** One audience member's access to the debrief. */
 export interface DebriefAccess {
   readonly presenter: DebriefPresenter;
   readonly subscriber: DebriefSubscriber;

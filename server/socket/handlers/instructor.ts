@@ -79,7 +79,6 @@ export const INSTRUCTOR_HANDLERS = {
     const games: Record<string, readonly RuleBreak[]> = {};
     for (const { session, room, gone } of state.played) {
       if (gone || !sessions.includes(session)) continue;
-      // Skips a game that cannot be read.
       const found = (await verdicts.summary(session).catch(() => null))?.ruleBreaks;
       const students = playersIn(state, room, sees);
       const studentOf = (member: string | null) => (member === null ? null : (students.get(member) ?? null));

@@ -1,4 +1,3 @@
-/** Handlers for marks: everyone's for the instructor, and their own for a student. */
 import { attemptByToken } from '../../../shared/class/state/assignments.ts';
 import { diagnosisOf } from '../../../shared/class/marks/diagnosis.ts';
 import { NO_WORK, scopeKey, workIn, type Scope } from '../../../shared/class/model/evidence.ts';

@@ -1,4 +1,3 @@
-/** Handlers for the roster, the students' records and their personal links. */
 import { peopleIn } from '../../../shared/class/state/assignments.ts';
 import { deletionRequests, isStudent } from '../../../shared/class/state/students.ts';
 import { clashesBetween } from '../../../shared/class/students/adjustments.ts';
@@ -76,7 +75,7 @@ export const RECORDS = {
   nameStudent: asInstructor(async (classroom, { student: who, name, key }) => {
     const { state } = classroom;
     const isPerson = peopleIn(state).has(who);
-    // People who do homework choose their own names.
+    // People who do homework choose their own names, so an instructor may only delete or match them.
     const isKnown = isPerson ? name === null || key !== undefined : isStudent(state, who);
     if (!isKnown) return refused('unknown-student');
     return (await (name === null ? deleteName(classroom, who) : rename(classroom, who, name, key))) ?? { ok: true };

@@ -61,7 +61,6 @@ export function activitiesOf(
 
 export type CountableActivity = CountingStatus & ActivityDetail;
 
-/** The activities of the current sitting that the instructor can count or rule out, in order. */
 export function countableActivities(protocols: Outlined, state: ClassState, now: number): readonly CountableActivity[] {
   const current = countingAt(state, now);
   const left = [...(state.closed?.keys() ?? [])].filter((activity) => !isGame(activity));
@@ -94,7 +93,7 @@ function markedIn(state: ClassState, meeting: number, who: string): readonly Ent
   const work = markedWork(state, { meeting }, who);
   const final = state.term.ended[meeting - 1]?.marks;
   const own = final === undefined || who in final ? entriesOf(work) : [];
-  // A game that could be marked only after its meeting had ended is not part of the mark.
+  // Omit games that were marked only after the meeting had ended: they aren't part of its mark.
   const markUpTo = (index: number): number =>
     participationOf({ ...work, activities: Object.fromEntries(own.slice(0, index + 1)) }).participation;
   const last = own.findLastIndex((_, i) => markUpTo(i) === final?.[who]?.participation);
@@ -121,7 +120,6 @@ function missedView({ misses, excused }: Work, id: Activity): Missed {
   };
 }
 
-/** A game describes itself, and every other activity of a meeting is described by its step. */
 const describe: ActivityRules['describe'] = (protocols, state, of) => {
   const [kind, session] = of.activity.split(' ');
   if (kind === 'game') return { kind, at: state.played.find((game) => game.session === session)?.at ?? null };

@@ -26,7 +26,6 @@ export interface GameActivity {
   readonly red: PersonActivity;
 }
 
-/** `violations`: the judge's findings for this record. */
 export function activityIn(
   protocol: PlayedProtocol,
   record: SessionRecord,
@@ -77,10 +76,7 @@ export interface StudentActivity extends PersonActivity {
   readonly stopped?: number;
 }
 
-/**
- * The activity of each student. `beside`: members that the record does not name, such as partners. A partner shares the
- * activity of the seat.
- */
+/** `beside`: members that the record doesn't name, such as partners. They share their seat's activity. */
 export function activityByStudent(
   { lasted, seats, red }: GameActivity,
   students: ReadonlyMap<Member, Student>,

@@ -23,7 +23,6 @@ export interface ActRow {
   readonly broken: readonly BrokenRule[];
 }
 
-/** `violations`: the judge's findings for this record. */
 export function actRows(
   { header, events }: SessionRecord,
   violations: readonly Violation<RuleId>[],

@@ -71,7 +71,6 @@ export function hasLastedEnough(state: ClassState, { since }: Pick<OpenActivity,
   return since !== null && timeSince(state, since, now) >= SHORTEST_ACTIVITY_MS;
 }
 
-/** Puts an activity into these students' marks. Those who have taken part keep their credit. */
 export function offerActivity(
   { meeting }: ClassState,
   activity: Activity,

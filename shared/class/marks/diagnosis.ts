@@ -17,7 +17,6 @@ const isMissed = (one: Evidence): boolean => ['wrong', 'helped'].includes(attemp
 
 export interface ConceptDifficulty {
   readonly concept: Concept;
-  /** How many students encountered the concept. */
   readonly students: number;
   /** Those who got a first attempt at it wrong, or needed help. */
   readonly missedBy: readonly string[];
@@ -66,7 +65,6 @@ const REPEATED = 3;
 
 type Skippable = 'warm-up' | 'game' | 'vote' | 'ticket';
 
-/** What a student is said to have skipped, for each kind of activity. */
 const SKIPPED_AS: Readonly<Record<StepActivity | 'game', Skippable>> = {
   'warm-up': 'warm-up',
   game: 'game',
@@ -75,7 +73,6 @@ const SKIPPED_AS: Readonly<Record<StepActivity | 'game', Skippable>> = {
   ticket: 'ticket',
 };
 
-/** Why a student needs help. */
 export interface Struggle {
   /** From 0 to 100: roughly the share of their attempts and activities that they missed. */
   readonly weakness: number;

@@ -1,4 +1,4 @@
-/** Finds each person's first attempts in a finished game, from its record and the aid that their pages reported. */
+/** Finds each person's first attempts in a finished game, from its record and the help that pages reported. */
 import type { Move } from '../../engine/game/commands.ts';
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
 import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
@@ -88,7 +88,6 @@ export function evidenceInGame(
   return new Map(seats.flatMap((seat) => seat.people()));
 }
 
-/** Follows one seat through a game. */
 class SeatAttempts {
   readonly view: PlayerView;
   readonly #protocol: PlayedProtocol;
@@ -165,7 +164,7 @@ class SeatAttempts {
     if (this.#player === null) return;
     if (this.#tried.has(decision)) return stopped ? undefined : this.#noteInsisting(decision, command, seq);
     const rule = faultOf(view, command);
-    // The player may still make a harmless move after its warning, and it counts then.
+    // A harmless move that drew a warning counts only if the player goes on to make it.
     if (stopped && rule === null) return;
     const isGiven =
       rule === null
@@ -203,10 +202,7 @@ class SeatAttempts {
     return !routine.has(key) && Boolean(routine.add(key));
   }
 
-  /**
-   * Pages report warnings and blocks alike. If the record shows that the player made the mistake anyway, this marks it
-   * `warned`.
-   */
+  /** Pages report warnings and blocks alike. This marks a mistake `warned` if the player made it anyway. */
   #noteInsisting(decision: string, command: Move, seq: number): void {
     const own = this.#evidence.get(this.#player ?? '') ?? [];
     const index = own.findIndex(

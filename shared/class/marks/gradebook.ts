@@ -12,7 +12,6 @@ import type { SectionDeadline } from '../model/sections.ts';
 
 interface Column {
   readonly id: ColumnId;
-  /** The instructor has left it out of the average. */
   readonly leftOut?: true;
   /** Nobody has a mark in it, so it doesn't count. */
   readonly unmarked?: true;
@@ -41,7 +40,6 @@ export interface HomeworkColumn extends Column {
   /** The deadline for everyone without an extension, in milliseconds since 1970. */
   readonly until: number | null;
   readonly deadlines?: readonly SectionDeadline[];
-  /** Students may still do the homework. */
   readonly open?: true;
 }
 
@@ -55,7 +53,6 @@ export interface UploadedColumn extends Column, UploadSettings {
 export type WorkColumn = MeetingColumn | HomeworkColumn;
 export type GradebookColumn = WorkColumn | UploadedColumn;
 
-/** What differs between the kinds of column. */
 export interface ColumnTraits {
   /** Where its evidence is stored. Null if it has none. */
   readonly scope: Scope | null;
@@ -111,7 +108,6 @@ export interface GradebookRow extends RecordView {
 export interface Gradebook {
   readonly columns: readonly GradebookColumn[];
   readonly rows: readonly GradebookRow[];
-  /** The mark that the instructor has picked as the grade. */
   readonly gradeBy: MarkKind;
   /** Milliseconds until the next deadline changes what is pending. Null if there is none. */
   readonly staleIn: number | null;
@@ -174,7 +170,6 @@ export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
   return (averageOf(book, row, gradeBy) ?? 100) < 50 || (grades[0]?.grade === 0 && grades[1]?.grade === 0);
 }
 
-/** The indices of the columns that make up the average. */
 export function countedColumns(book: Gradebook, kind: MarkKind): readonly number[] {
   return book.columns.flatMap((column, i) => {
     const isBlank = (row: GradebookRow): boolean => cellOf(book, row, i, kind).grade === null;

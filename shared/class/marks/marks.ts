@@ -29,10 +29,7 @@ export function ticketMarks(protocols: Outlined, work: Work, size: number, schem
     : { ...marks, understanding: 0, incomplete: true };
 }
 
-/**
- * The marks for a set of `size` questions. A blank earns what a guess does on average, which is nothing. Under the first
- * scheme, it counts as a wrong answer.
- */
+/** A blank earns nothing, like an average guess. Under the first scheme, it counts as a wrong answer. */
 export function questionSetMarks(
   protocols: Outlined,
   work: Work,
@@ -47,10 +44,7 @@ export function questionSetMarks(
   return { ...marksOf(protocols, work), ...schemed, understanding, graded: { size, answered: answers.length, right } };
 }
 
-/**
- * The marks where every attempt counts. Every concept weighs the same, so that many routine moves on one concept cannot
- * outweigh the others.
- */
+/** Counts every attempt. Concepts weigh the same, so routine moves on one can't outweigh the others. */
 export function marksOf(protocols: Outlined, work: Work = NO_WORK): Marks {
   return MARKS([work, protocols], () => countMarks(protocols, work));
 }

@@ -1,4 +1,3 @@
-/** Everyone's marks in one meeting or one assignment, under the rule that applies there. */
 import type { Outlined } from '../../engine/game/outline.ts';
 import { NO_WORK, isUnanswered, workIn, type Scope, type Work } from '../model/evidence.ts';
 import { contentsOf, requiredStreakOf, type Task, type Worksheet } from '../model/homework.ts';
@@ -50,7 +49,6 @@ export function studentMarksIn(
   };
 }
 
-/** One student's marks in a meeting, under that meeting's rule. */
 export function meetingMarks(protocols: Outlined, state: ClassState, meeting: number, work: Work = NO_WORK): Marks {
   if (!isGradedByTicket(state, meeting)) return marksOf(protocols, work);
   const [size = 0, counted] = [state.term.ticketSizes[meeting], state.term.counted?.[meeting]];
@@ -84,7 +82,6 @@ export function currentMarks(protocols: Outlined, state: ClassState): SittingRes
   );
 }
 
-/** The ended sittings and the current one, in order. */
 export function sittingResultsOf(protocols: Outlined, state: ClassState): readonly SittingResult[] {
   const { term } = state;
   return [...term.ended, { began: term.began, marks: currentMarks(protocols, state) }].map((meeting, i) =>

@@ -18,7 +18,6 @@ export interface HeldSitting extends SittingResult, Sitting {
   readonly isRequired: boolean;
 }
 
-/** The sittings in which somebody was marked, in order. */
 export function heldSittings(protocols: Outlined, state: ClassState): readonly HeldSitting[] {
   const isAtEnd = currentTraits(state.plan).isWrapUp;
   return sittingResultsOf(protocols, state).flatMap((one, i) => {

@@ -174,7 +174,7 @@ export function markedPseudonym(
   return countedIn(protocols, state, scope, ended ?? marksInScope(protocols, state, scope), record);
 }
 
-/** The pseudonyms whose work under release 0.3.0 is ignored. It counted only the first with any evidence, and its marks stand. */
+/** The pseudonyms whose work release 0.3.0 ignored. It counted only the first with any evidence, and its marks stand. */
 function ignoredEarlier(state: ClassState, scope: Scope, pseudonyms: readonly string[]): readonly string[] {
   if ('meeting' in scope) return [];
   const counted = pseudonyms.find((who) => hasEvidence(workIn(state.portfolio, scope).get(who))) ?? pseudonyms[0];
@@ -191,7 +191,6 @@ function progressOf(protocols: Outlined, state: ClassState, scope: Scope, who: s
     : null;
 }
 
-/** The deadline that the instructor has given this student alone. */
 export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
   return record?.adjustments[homeworkColumnId(assignment)]?.until;
 }

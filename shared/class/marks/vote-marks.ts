@@ -25,7 +25,7 @@ export function revealVote(state: ClassState, vote: Discussion, now: number): re
   const { number, meeting, question, origin, first, seen } = vote;
   const scope = { meeting };
   const observed = [...first].flatMap(([who, option]): ClassEvent[] => {
-    // These students have met the position before, and their move is evidence already.
+    // These students faced this position in their game, and that move is already their evidence.
     if (origin?.similar === false && origin.students.includes(who)) return [];
     const misconception = question.explanation.misconceptions[option];
     const evidence: Evidence = {
@@ -58,12 +58,10 @@ function participation(state: ClassState, vote: Discussion, now: number): readon
   ];
 }
 
-/** Whether anybody's participation includes this vote yet. */
 export function isVoteInMarks({ portfolio }: ClassState, { meeting, number }: Discussion): boolean {
   return [...workIn(portfolio, { meeting }).values()].some(({ activities }) => `vote ${number}` in activities);
 }
 
-/** The students who are expected to vote. */
 export function expectedVoters({ students }: ClassState): readonly Student[] {
   const seated = [...students].flatMap(([student, { place }]) => (place === null ? [] : [student]));
   return seated.length > 0 ? seated : [...students.keys()];

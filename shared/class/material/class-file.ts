@@ -70,7 +70,7 @@ export function readClassFile(protocols: BaseProtocols, bytes: Uint8Array): Read
   return shown.ok ? { ...shown, material } : shown;
 }
 
-/** The first fault in the material. It is no stricter than a class, where an old plan may name a deleted lesson. */
+/** Finds the material's first fault. Like a class, it allows an old plan to name a deleted lesson. */
 function misfitInMaterial(
   protocols: BaseProtocols,
   { meetings, homework, lessons }: Material<LocalTime>,

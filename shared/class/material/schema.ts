@@ -1,4 +1,3 @@
-/** The schema of a class's material, in a request or in a file. */
 import * as v from 'valibot';
 import { selectableProtocols } from '../../engine/game/outline.ts';
 import { number } from '../../engine/game/schemas.ts';

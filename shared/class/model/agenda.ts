@@ -69,7 +69,6 @@ export interface TicketStep extends StepBase<'ticket'> {
   readonly questions?: readonly OwnQuestion[];
 }
 
-/** Every kind of step. The compiler asks for the rules and the views of each. */
 export type MeetingStep =
   | StepBase<'arrive'>
   | BriefStep
@@ -108,26 +107,23 @@ export type PinnedScreen = (typeof PINNED_SCREENS)[number];
 
 export interface Agenda {
   readonly steps: readonly StoredStep[];
-  /** The index of the current step in `steps`. */
   readonly at: number;
   /** The slide shown, and the clicks made within it. Both are counted from 0. */
   readonly slide: number;
   readonly beat: number;
   /** When the current step began, in milliseconds since 1970. Null until the first step is taken. */
   readonly since: number | null;
-  /** The round that is played at this step. */
   readonly round: number;
-  /** The scene that the instructor holds on the projector until the next step. */
+  /** The screen that the instructor has pinned to the projector until the next step. */
   readonly held: string | null;
   /** The last sitting has ended, and nobody has started this one. */
   readonly recess?: boolean;
-  /** The missions of this step are the nights of a campaign. */
   readonly campaign?: true;
   /** The secret seed from which each night's road is derived. Without it, Paxos plays the older campaign instead of the march. */
   readonly roads?: string;
   /** Each room shows the picture of its first night of the march before it starts. */
   readonly preview?: true;
-  /** The step that the running or paused games follow, if whoever started them was shown a different version than the plan's. */
+  /** The running or paused step as its starter's client saw it, if that differs from the plan's version. */
   readonly startedAs?: StoredStep;
   /** The current step has games, but none is started, because the class has only returned to the step. */
   readonly idle?: true;
@@ -135,9 +131,7 @@ export interface Agenda {
   readonly paused?: string;
   /** The instructor has paused the class, so no room starts its next night. */
   readonly nightsHeld?: boolean;
-  /** The ids of the steps from which the class has moved on. */
   readonly finished: readonly string[];
-  /** The last meeting's steps. */
   readonly previous: readonly StoredStep[] | null;
 }
 
@@ -290,7 +284,6 @@ export function minutesOf(steps: readonly Pick<MeetingStep, 'minutes'>[]): numbe
   return steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
 }
 
-/** A plan before its first step. */
 export function newAgenda(steps: readonly StoredStep[], round = 1, previous: Agenda['previous'] = null): Agenda {
   return { steps, at: 0, slide: 0, beat: 0, since: null, round, held: null, finished: [], previous };
 }
@@ -300,7 +293,6 @@ export function stepId({ steps, at }: Pick<Agenda, 'steps' | 'at'>, index = at):
   return steps[index]?.id ?? String(index);
 }
 
-/** The puzzle that the current step names, if any. */
 export function namedPuzzle({ steps, at }: Pick<Agenda, 'steps' | 'at'>): string | undefined {
   const step = steps[at];
   return step && 'puzzle' in step ? step.puzzle : undefined;

@@ -32,7 +32,6 @@ type Handlers<Union, Context, Result = ClassDecision> = {
 };
 
 interface Members<Declaration> {
-  /** The fields' values before the first event. */
   state: Declaration;
   /** Each handler returns the fields that its event changes. */
   events: Handlers<Declaration, Outlined, Partial<ClassState>>;
@@ -55,5 +54,4 @@ export type ClassPart<Part> = { readonly [Key in keyof Part & keyof Members<neve
   readonly trim?: (state: ClassState) => OwnChanges<Part>;
 };
 
-/** The handler for a command that is logged unchanged as its own event. */
 export const logAsEvent = (_state: ClassState, event: ClassEvent): ClassDecision => done(event);

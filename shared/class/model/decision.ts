@@ -1,4 +1,3 @@
-/** The inputs and results of deciding a class's commands. */
 import type { SubjectToOpen } from './discussion.ts';
 import type { ClassEvent, ClassState } from './class.ts';
 import type { SectionLookup } from './sections.ts';
@@ -10,14 +9,12 @@ export type ClassDecision =
 
 export const done = (...events: ClassEvent[]): ClassDecision => ({ ok: true, events });
 export const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
-/** A decision's events, or none if it was refused. */
 export const eventsOf = (decision: ClassDecision): readonly ClassEvent[] => (decision.ok ? decision.events : []);
 
 /** What the host has gathered for a decision, beyond the class's own state. */
 export interface DecisionContext {
   /** The codes of rooms that were opened for this command, as many as its `PreparedCommand` asked for. */
   readonly fresh: readonly string[];
-  /** Rooms where a game is on. */
   readonly playing: ReadonlySet<string>;
   /** The subject of the next discussion, for a command that opens one. */
   readonly subject?: SubjectToOpen;
@@ -32,43 +29,31 @@ export interface DecisionContext {
 }
 
 export type ClassRefusal =
-  /** The class is locked and admits no new students. */
   | 'class-locked'
-  /** The class was a rehearsal, which is over. */
   | 'rehearsal-ended'
-  /** The class has the maximum number of students. */
   | 'class-full'
-  /** This claim to rejoin is no longer pending. */
   | 'claim-over'
   /** Somebody else has changed the same thing since the sender saw it. */
   | 'changed-meanwhile'
-  /** Not in this class. */
   | 'unknown-student'
   | 'unknown-section'
-  /** The class has the maximum number of sections. */
   | 'too-many-sections'
-  /** The meeting does not exist or was removed. */
   | 'unknown-meeting'
-  /** The class has the maximum number of prepared meetings. */
   | 'too-many-meetings'
   | 'too-many-dates'
   /** A meeting's plan plays this lesson. */
   | 'lesson-in-use'
-  /** Not a room of this class. */
   | 'not-in-class'
-  /** Somebody else sits there. */
   | 'place-taken'
   /** A partner can only join a seat that has a player. */
   | 'nobody-to-pair'
   | 'no-such-seat'
   | 'nobody-waits'
-  /** A game is running in one of the affected rooms. */
   | 'game-on'
   /** This question, option or puzzle is not on offer now. */
   | 'not-offered'
   /** The moves don't solve the puzzle, or there is no solution to show. */
   | 'not-solved'
-  /** The current step is not a discussion. */
   | 'no-discussion'
   | 'vote-closed'
   | 'no-such-option'
@@ -78,7 +63,6 @@ export type ClassRefusal =
   | 'meeting-begun'
   /** The meeting's protocol isn't played in rooms. */
   | 'no-rooms'
-  /** The meeting's protocol has no battles. */
   | 'no-battles'
   /** A step names a puzzle of another protocol. */
   | 'other-puzzle'
@@ -86,16 +70,12 @@ export type ClassRefusal =
   /** The new plan lacks the step that the class is at. */
   | 'current-step'
   | 'unknown-lesson'
-  /** The class has the maximum number of lessons. */
   | 'too-many-lessons'
-  /** The assignment does not exist or was removed. */
   | 'unknown-assignment'
   | 'unknown-column'
   | 'column-exists'
   | 'too-many-columns'
-  /** The assignment accepts no new attempts. */
   | 'assignment-closed'
-  /** The class has the maximum number of assignments. */
   | 'too-many-assignments'
   /** The student has had as many of this homework's questions as a day allows. Retry in `hours`. */
   | 'daily-limit'

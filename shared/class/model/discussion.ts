@@ -59,7 +59,6 @@ export interface Discussion extends Subject, GameFootage {
   /** Counted from 1 over all meetings. */
   readonly number: number;
   readonly meeting: number;
-  /** The id of its step. */
   readonly step: string;
   /** When the question was last opened from the shortlist, or its film gave way to the first vote, in milliseconds since 1970. */
   readonly since?: number;
@@ -70,7 +69,6 @@ export interface Discussion extends Subject, GameFootage {
   readonly shot?: number | null;
   /** The instructor went back to the shortlist, or chose another question from it. */
   readonly aside?: boolean;
-  /** The answer was revealed without a second vote. */
   readonly skipped?: boolean;
   /** The answer was revealed, and the instructor then went back. */
   readonly seen?: true;

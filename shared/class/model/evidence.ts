@@ -19,10 +19,8 @@ export interface MoveSource {
   /** The move's event, or the last event before a move that was stopped. */
   readonly seq: number;
   readonly seat: Seat;
-  /** Identifies the decision within its game. */
   readonly decision: string;
   readonly command: Move;
-  /** The letter that the move answered. */
   readonly letter?: Letter;
   readonly rule: RuleId | null;
   /** The referee stopped the move, so it is not in the game's record. */
@@ -43,7 +41,6 @@ export interface PlayerSnapshot {
   readonly letters: readonly Omit<Letter, 'id' | 'to'>[];
 }
 
-/** The id of the letter that a move answers, if any. */
 export function answeredLetterId(move: Move): string | null {
   return 're' in move && typeof move.re === 'string' ? move.re : null;
 }
@@ -66,7 +63,6 @@ interface OwnSource {
 /** A student's first vote in a discussion. Students can read their evidence, so store it only once the answer is revealed. */
 interface VoteSource {
   readonly kind: 'vote';
-  /** Identifies the discussion within its class. */
   readonly discussion: number;
   readonly option: string | null;
 }
@@ -104,7 +100,6 @@ export type ActivityDetail =
   | { readonly kind: 'game'; readonly at: number | null }
   | { readonly kind: 'vote'; readonly question: PosedClassQuestion | null };
 
-/** The kinds that a step of a meeting can have. */
 export type StepActivity = Exclude<ActivityDetail['kind'], 'game' | 'homework' | 'homework end'>;
 
 /** Names something to take part in. The suffix tells several of one kind apart. */
@@ -121,7 +116,6 @@ export interface ActivityMiss {
   readonly late?: true;
 }
 
-/** One student's work in one scope. */
 export interface Work {
   readonly evidence: readonly Evidence[];
   /** The activities that the student was offered, and whether they took part. */
@@ -171,7 +165,6 @@ export function isUnanswered({ source }: Evidence): boolean {
   return source.kind !== 'move' && source.option === null;
 }
 
-/** The option that was picked, if the evidence is an answer. */
 export function optionOf(evidence: Evidence | undefined): string | null {
   return evidence === undefined || evidence.source.kind === 'move' ? null : evidence.source.option;
 }

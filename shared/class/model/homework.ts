@@ -40,7 +40,6 @@ export type Task =
   /** The ids of puzzles, lessons and workshop tasks, and an exam with one generated question on each concept. */
   | { readonly kind: 'course'; readonly items: readonly string[]; readonly concepts: readonly Concept[] };
 
-/** A task as the instructor sends it. */
 export type TaskInput =
   | Exclude<Task, { kind: 'own' }>
   | { readonly kind: 'own'; readonly questions: readonly OwnQuestion[]; readonly sealed: boolean };
@@ -49,7 +48,6 @@ export type TaskInput =
 export type HomeworkDraft<Time = number> = {
   readonly title: string | null;
   readonly until: Time | null;
-  /** Its column won't count towards the average. */
   readonly leftOut?: boolean;
   /** The meeting that it follows. A command that leaves this out keeps the meeting of the draft that it replaces. */
   readonly meeting?: MeetingKey | null;
@@ -86,12 +84,10 @@ export function contentsOf(task: Task): { items: readonly string[]; concepts: re
   }
 }
 
-/** What is assigned. */
 export type Homework =
   | {
       /** A copy of the lesson when it was assigned, unaffected by later edits. It is played as an examination. */
       readonly lesson: Lesson;
-      /** The lesson is the class's own, not a built-in one. */
       readonly own: boolean;
       /** The version-1 lesson of the same id, once a client that can't play scenes has attempted it. */
       readonly script?: Lesson;
@@ -173,7 +169,6 @@ export interface WorksheetStart {
   readonly at: number;
 }
 
-/** Hands in a design for a task of the workshop, in its protocol's notation. */
 export interface SubmitDesign {
   readonly type: 'design';
   readonly item: string;

@@ -5,7 +5,7 @@ import type { Activity, Scope } from './evidence.ts';
 import type { Student } from './people.ts';
 import type { KeyedOwn } from './questions.ts';
 
-/** The mark that the `grade` column of an export carries. */
+/** The two marks, either of which can be the `grade` column of an export. */
 export const MARK_KINDS = ['understanding', 'participation'] as const;
 export type MarkKind = (typeof MARK_KINDS)[number];
 
@@ -25,7 +25,7 @@ export interface ConceptCount {
   readonly right: number;
   readonly wrong: number;
   readonly helped: number;
-  /** The right ones that are `routine`, if there are any. */
+  /** How many of the right attempts were routine moves. Missing if none were. */
   readonly routine?: number;
 }
 
@@ -82,7 +82,7 @@ export interface UploadSettings {
   readonly title: string;
   /** Its weight in the average, where a meeting or a homework has 1. */
   readonly weight: number;
-  /** Otherwise, a student without a mark has a blank. */
+  /** If false, a student without a mark has a blank. */
   readonly missingIsZero: boolean;
   /** What its points are out of, or else 100. Its marks are percentages. */
   readonly outOf?: number;
@@ -98,7 +98,6 @@ export interface GradebookState {
   /** The games that count, by session. Games that an earlier release began are missing, and keep their old grades. */
   readonly games: ReadonlyMap<string, { readonly scope: Scope; readonly marked: boolean }>;
   readonly gradeBy: MarkKind;
-  /** The columns that don't count towards the average. */
   readonly leftOut: readonly ColumnId[];
   readonly uploads?: readonly UploadHeading[];
   /** Increases whenever evidence is stored, so that a page can tell when to fetch the marks again. */
@@ -154,7 +153,6 @@ export interface Grade {
   readonly lasted: number;
 }
 
-/** The grades that an earlier release gave for the first meeting, by student. */
 export type LegacyGrades = Readonly<Record<Student, Grade>>;
 
 export interface Term {

@@ -8,14 +8,12 @@ export interface GradingSettings {
   readonly gradeBy: MarkKind;
   /** The numbers of the meetings that don't count towards the average. */
   readonly leftOutMeetings: readonly number[];
-  /** The headings of the uploaded columns. */
   readonly columns: readonly (UploadSettings & { readonly leftOut?: boolean })[];
 }
 
 /** Its texts refer to its pictures by id. A time is in milliseconds since 1970, or a `LocalTime` in a file. */
 export interface Material<Time = number> {
   readonly name?: string;
-  /** When the first meeting was held, or is to be. */
   readonly start?: Time;
   readonly lessons: readonly Lesson[];
   readonly meetings: readonly (MeetingAgenda & { readonly dates?: readonly MeetingDate<Time>[] })[];

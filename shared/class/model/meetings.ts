@@ -46,6 +46,5 @@ export interface MeetingSummary extends Omit<MeetingAgenda, 'steps'> {
   readonly number: number | null;
   /** When its first sitting began, in milliseconds since 1970. */
   readonly began: number | null;
-  /** Missing if it has none. */
   readonly dates?: readonly MeetingDate[];
 }

@@ -12,17 +12,15 @@ export type RecordId = string;
 
 /** Where a student is: on a seat, beside another player on it, watching, or the commander of the red army. */
 export interface SeatPlace {
-  /** The room's code. */
   readonly room: string;
   /** Null for a watcher, and for the red army. */
   readonly seat: Seat | null;
   readonly role: 'player' | 'partner' | 'watcher' | 'red';
 }
 
-/** A bot for each empty seat; two students on one seat; or students who watch. */
+/** How to fill uneven rooms: bots take the empty seats, or extra students share a seat or watch. */
 export type LeftoverPolicy = 'bots' | 'pairs' | 'watch';
 
-/** The minimum length of a passphrase, in characters. */
 export const MIN_PASSPHRASE_LENGTH = 8;
 
 /** Normalizes a passphrase, so that equivalent ways to type it compare equal. */
@@ -34,7 +32,6 @@ export function isLongPassphrase(words: string): boolean {
   return [...tidyPassphrase(words)].length >= MIN_PASSPHRASE_LENGTH;
 }
 
-/** Somebody who has signed in with a campus account. */
 export interface Account {
   /** A hash of the issuer and the `sub`. */
   readonly person: string;

@@ -17,7 +17,6 @@ export interface Policy {
   readonly marches: boolean;
   /** Converts a step to the version that the sender sees, which is the one that they start. */
   readonly shown: (step: StoredStep) => StoredStep;
-  /** How seats change between single games. */
   readonly rotation: Rotation;
   /** Whether a pair made by the instructor stays a pair after a rotation, even if its new partner could take a bot's seat. */
   readonly keepsPairs: boolean;

@@ -49,7 +49,6 @@ export function keyOwnQuestion(
   };
 }
 
-/** The ids of the options that count as right, beginning with the key. */
 export function rightOptions({ key, alsoRight = [] }: Pick<KeyedOwn, 'key' | 'alsoRight'>): readonly string[] {
   return [key, ...alsoRight];
 }
@@ -77,12 +76,10 @@ export const QUESTION_LIMITS = {
   inHomework: 15,
 } as const;
 
-/** A multiple-choice question as the instructor has written it. */
 export interface OwnQuestion extends RichTextFlag {
   /** Markdown. */
   readonly text: string;
   readonly options: readonly string[];
-  /** The index of the right option. */
   readonly answer: number;
   readonly explanation?: string;
   /** With a concept, the answers also feed the diagnosis. */
@@ -100,7 +97,6 @@ export type QuizEntry = (QuestionSeed | { readonly own: number }) & { readonly s
 /** The questions posed so far, by `quizId`. All but the last of each are answered or skipped. */
 export type Quizzes = ReadonlyMap<string, readonly QuizEntry[]>;
 
-/** The skipped questions of a quiz's view that are still unanswered. */
 export function unansweredSkips<One extends { readonly answer: string | null }>(quiz: {
   readonly skipped?: readonly One[];
 }): One[] {

@@ -1,7 +1,6 @@
 /** The sections of a class, and the sittings in which they hold its meetings (ADR 42). */
 import type { RecordId } from './people.ts';
 
-/** A section is known by its name. */
 export type Section = string;
 
 /** The limit on adding sections by hand. */
@@ -35,7 +34,6 @@ export interface SectionLookup {
 
 /** One occasion on which a meeting is held. */
 export interface Sitting {
-  /** The meeting's number in the gradebook. */
   readonly meeting: number;
   /** Null: the whole class. */
   readonly section: Section | null;

@@ -61,7 +61,6 @@ interface Planning {
     /** With a `protocol`, the meeting also changes to that protocol. */
     | {
         readonly type: 'set-steps';
-        /** Without it, the current meeting. */
         readonly meeting?: MeetingKey;
         readonly steps: readonly MeetingStep[];
         readonly protocol?: string;
@@ -70,7 +69,7 @@ interface Planning {
       }
     /** While it is on, and until the next step, no room starts its next night. */
     | { readonly type: 'hold-nights'; readonly on: boolean }
-    /** Holds a scene on the projector. Null: the projector follows the plan again. */
+    /** Pins a screen to the projector. Null: the projector follows the plan again. */
     | { readonly type: 'hold-wall'; readonly scene: PinnedScreen | null };
   events:
     /** The whole plan. `step`: the current step's new index. */
@@ -201,7 +200,6 @@ export function gamesOf(plan: Agenda): GamesStatus {
   return hasGames(plan.steps[gamesAt(plan)]) ? 'on' : 'none';
 }
 
-/** The id of the step whose games are on or paused. */
 export function gameStepId(plan: Agenda): string | null {
   return gamesOf(plan) === 'none' ? null : stepId(plan, gamesAt(plan));
 }
@@ -274,7 +272,6 @@ function isUntouched(outline: Outline, state: ClassState): boolean {
   return !hasWork && !ACTIVITY_RULES.some((activity) => activity.isBegun?.(outline, state));
 }
 
-/** The number of new rooms that it takes to seat the waiting students at this change. */
 export function roomsForStep(state: ClassState, change: StepChange | null, { protocol, after }: Deciding): number {
   if (change === null) return 0;
   const prepared = after(state, change.prepare(state));

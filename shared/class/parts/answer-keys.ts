@@ -17,7 +17,6 @@ import { withChangeCounted } from './marks.ts';
 
 interface AnswerKeys {
   state: {
-    /** Who has corrected the key of an instructor's question. */
     readonly keyCorrections?: readonly (Authorship & { readonly column: ColumnId })[];
   };
   /** `seen`: the options that the sender saw counted as right. */
@@ -48,7 +47,6 @@ export const answerKeysPart: ClassPart<AnswerKeys> = {
   events: { 'key-corrected': evolveKeys },
 };
 
-/** Corrects the key in one sitting or homework. */
 function correctStoredKey(
   protocols: Outlined,
   state: ClassState,

@@ -92,7 +92,6 @@ declare module '../model/class.ts' {
   }
 }
 
-/** How many browsers can have one worksheet open. */
 const MOST_TOKENS = 4;
 
 export const attemptsPart: ClassPart<Attempts> = {

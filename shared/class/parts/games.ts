@@ -107,7 +107,6 @@ export const gamesPart: ClassPart<Games> = {
   },
 };
 
-/** What a game that begins in this room counts towards. */
 function scopeOfRoom({ attempts, meeting }: ClassState, room: string): Scope {
   const assignment = attempts.get(room)?.assignment;
   return assignment === undefined ? { meeting } : { assignment };

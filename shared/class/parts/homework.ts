@@ -34,9 +34,8 @@ import { decideCountColumn } from './marks.ts';
 
 interface Assignments {
   state: {
-    /** The class's own lessons, by id. */
     readonly lessons: ReadonlyMap<string, Lesson>;
-    /** The first one is number 1. */
+    /** Assignment number 1 is at index 0. */
     readonly assignments: readonly Assignment[];
     readonly drafts?: readonly SavedHomeworkDraft[];
     /** The highest id that a draft has had. */
@@ -51,10 +50,10 @@ interface Assignments {
     | { readonly type: 'save-draft'; readonly homework: HomeworkDraft; readonly replaces?: number }
     | { readonly type: 'drop-draft'; readonly draft: number }
     | (Assigning & {
-        /** It is played without help. `own`: it is one of the class's lessons. */
+        /** The lesson's id. It is played without help. `own`: it is one of the class's lessons. */
         readonly lesson: string;
         readonly own: boolean;
-        /** Stands in for the built-in lesson. The server adds it for a version-1 client. */
+        /** A lesson to play in place of the built-in one. The server adds it for a version-1 client. */
         readonly script?: Lesson | undefined;
       })
     | (Assigning & { readonly task: TaskInput })
@@ -69,16 +68,13 @@ interface Assignments {
       }
     /** Makes it the homework of another meeting, or of none. */
     | { readonly type: 'move-assignment'; readonly assignment: number; readonly meeting: MeetingKey | null }
-    /** Removes the assignment and its results. */
     | { readonly type: 'drop-assignment'; readonly assignment: number };
   events:
-    /** Replaces any lesson with the same id. */
     | { readonly type: 'lesson-kept'; readonly lesson: Lesson }
     | { readonly type: 'lesson-dropped'; readonly lesson: string }
     | (SavedHomeworkDraft & { readonly type: 'draft-saved'; readonly replaces?: number })
     | { readonly type: 'draft-dropped'; readonly draft: number }
     | { readonly type: 'start-set'; readonly at: number }
-    /** Assignments are counted from 1. */
     | (Homework & {
         readonly type: 'assigned';
         readonly assignment: number;
@@ -99,16 +95,12 @@ interface Assignments {
     | { readonly type: 'assignment-dropped'; readonly assignment: number };
 }
 
-/** Assigns a lesson or a worksheet. */
 interface Assigning extends SchemeField {
   readonly type: 'assign';
   readonly title: string | null;
   readonly until: number | null;
-  /** The only students who get it. */
   readonly records?: readonly string[];
-  /** Its column doesn't count towards the average. */
   readonly leftOut?: boolean;
-  /** The draft that it replaces. */
   readonly draft?: number;
   readonly meeting?: MeetingKey | null;
   /** The last assignment that the sender saw, or 0. The command does nothing if its homework has been assigned since. */
@@ -190,7 +182,7 @@ export const homeworkPart: ClassPart<Assignments> = {
   },
   events: {
     'lesson-kept': ({ lessons }, { lesson }) => ({ lessons: withEntry(lessons, lesson.id, lesson) }),
-    /** The drafts that play it keep a copy, as assignments do. */
+    /** Drafts that play the deleted lesson keep a copy of it, as assignments do. */
     'lesson-dropped'(state, { lesson }) {
       const copy = state.lessons.get(lesson);
       const drafts = state.drafts?.map(({ id, homework }) => {
@@ -306,7 +298,7 @@ export function swapHomework(state: ClassState, one: MeetingKey, other: MeetingK
   ];
 }
 
-/** A request may name the concepts, puzzles or lesson of a protocol that only rooms can play. */
+/** Checks that a class offers the homework. A request could name a protocol that only rooms can play. */
 function isOffered(protocols: ClassProtocols, homework: Homework): boolean {
   if ('lesson' in homework) return findProtocol(selectableProtocols(protocols), homework.lesson) !== undefined;
   const { items, concepts } = contentsOf(homework.task);
@@ -320,7 +312,6 @@ function taskToAssign(outline: Outline, task: TaskInput): Homework {
   return { task: withoutQuestions(task), questions, uniform: true };
 }
 
-/** Null if there is no such lesson. */
 export function homeworkOf(
   protocols: ClassProtocols,
   state: ClassState,

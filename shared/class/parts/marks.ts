@@ -54,9 +54,8 @@ type MarksRecord =
 
 interface Marks {
   state: {
-    /** The evidence behind the marks. */
     readonly portfolio: Portfolio;
-    /** The scopes with work on a shelf, each with the length of the log when its shelf was written. No event changes this. */
+    /** The scopes with archived work, each with the log's length when it was archived. No event changes this. */
     readonly shelves: ReadonlyMap<string, number>;
     readonly marking: GradebookState;
     /** Who took part in this sitting's `play` activities. The portfolio has these only while their activity counts. */

@@ -55,7 +55,6 @@ interface MeetingList {
     | { readonly type: 'dates-set'; readonly dates: readonly DateChange[] }
     /** Replaces the prepared meeting with this id, or else goes at the end. */
     | (PreparedMeeting & { readonly type: 'meeting-prepared' })
-    /** The plan of a numbered meeting other than the current one. */
     | { readonly type: 'meeting-revised'; readonly meeting: number; readonly steps: readonly MeetingStep[] }
     | { readonly type: 'meeting-moved'; readonly meeting: string; readonly before: string | null }
     | { readonly type: 'meeting-removed'; readonly meeting: string };
@@ -169,7 +168,6 @@ export function reviseMeeting(
   return ifFitting(protocols, plan, { type: 'meeting-revised', meeting: found.number, steps });
 }
 
-/** Whether the steps have changed since the sender saw them. */
 export function isStale({ replaces }: Pick<CommandOf<'set-steps'>, 'replaces'>, steps: readonly StoredStep[]): boolean {
   return replaces !== undefined && replaces !== digestOf(withIds(steps));
 }

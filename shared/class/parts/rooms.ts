@@ -17,7 +17,6 @@ import { sittingOf, ticketSittings } from '../state/sittings.ts';
 import { firstStepRefusal } from '../steps/table.ts';
 
 export interface ClassSettings {
-  /** The default settings for every room of the class. */
   readonly room: RoomSettings;
   readonly leftovers: LeftoverPolicy;
 }
@@ -144,7 +143,6 @@ function settle(
   return done(...state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })), settled);
 }
 
-/** Changes the meeting's protocol together with its plan. */
 export function withProtocol(
   state: ClassState,
   { protocol, steps }: { readonly protocol?: string; readonly steps: readonly StoredStep[] },

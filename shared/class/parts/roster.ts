@@ -30,12 +30,10 @@ interface Roster {
     readonly absent: ReadonlyMap<Student, string>;
     /** The students who have left, and whether each has asked to be deleted. */
     readonly left: ReadonlyMap<Student, { readonly asks: boolean }>;
-    /** The pseudonyms that the instructor has deleted. */
     readonly deleted: ReadonlySet<string>;
     /** The number of students who ever arrived. It determines the next pseudonym. */
     readonly arrived: number;
     readonly locked: boolean;
-    /** Only students on the roster are admitted. */
     readonly listedOnly: boolean;
     /** Homework and a student's own marks need a personal link. */
     readonly linksOnly: boolean;
@@ -57,14 +55,11 @@ interface Roster {
         readonly isInvited: boolean;
         readonly version?: number;
       }
-    /** An absent student has opened the class. */
     | { readonly type: 'return'; readonly student: Student }
-    /** Replaces this student's token. */
     | { readonly type: 'rekey'; readonly student: Student; readonly token: string }
     | { readonly type: 'list'; readonly only: boolean }
     | RosterRecord;
   events:
-    /** A locked class admits no new students. */
     | { readonly type: 'locked'; readonly on: boolean }
     /** Whether only students on the roster are admitted. The roster is stored with the names. */
     | { readonly type: 'listed'; readonly only: boolean }

@@ -1,4 +1,3 @@
-/** The instructors' changes to a class's sections. */
 import { sameName } from '../../engine/room/names.ts';
 import type { ClassPart } from '../model/class-part.ts';
 import type { ClassEvent, ClassState } from '../model/class.ts';
@@ -169,7 +168,6 @@ function edited(state: ClassState, change: Partial<SectionEdits>): Partial<Class
   return { sections: { ...before, ...change, changes: before.changes + 1 } };
 }
 
-/** Renames a section wherever the class refers to it. */
 function withName(state: ClassState, from: Section, to: Section | null): Partial<ClassState> {
   const { sections: { added, renamed, moved } = NO_SECTION_EDITS, sittings, team, schedule } = state;
   const rename = (section: Section | null): Section | null => (section === from ? to : section);

@@ -15,7 +15,6 @@ export type RehearsalStatus = 'on' | 'ended';
 type TeamRecord =
   /** `passphrase` is a hash. */
   | { readonly type: 'passphrase-set'; readonly passphrase: string }
-  /** A colleague is invited, or their link or role changes. */
   | { readonly type: 'colleague-set'; readonly colleague: Colleague }
   /** The instructor opened the class. This counts as use, so it postpones the class's deletion. */
   | { readonly type: 'visited' };
@@ -29,7 +28,6 @@ interface Team {
     readonly passphrase: string;
     /** The owner's colleagues, in order of invitation. */
     readonly team?: readonly Colleague[];
-    /** Null for a real class. */
     readonly rehearsal: RehearsalStatus | null;
   };
   /** Does nothing in a real class. */

@@ -47,7 +47,10 @@ interface Sittings {
         /** As in `next-meeting`. */
         readonly recess?: true;
       }
-    /** Exchanges a prepared meeting's plan, protocol, topic and homework with the current one's. `replaces` is about the current plan. */
+    /**
+     * Swaps a prepared meeting's plan, protocol, topic and homework with the current one's. `replaces`: the current
+     * plan's digest.
+     */
     | { readonly type: 'swap-meeting'; readonly meeting: string; readonly current: number; readonly replaces?: string };
   /** The next meeting begins with nobody present, and with `steps` as its plan. */
   events: {

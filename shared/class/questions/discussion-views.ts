@@ -43,7 +43,6 @@ export interface DiscussionView {
 }
 
 export interface StudentDiscussion extends DiscussionView {
-  /** This student's own votes. */
   readonly first: string | null;
   readonly second: string | null;
   /** The projector is showing the film that leads up to the question. */
@@ -57,7 +56,6 @@ export interface DashboardDiscussion extends DiscussionView {
   readonly seen: boolean;
   /** The part of the film that belongs to this stage. Null if there is none, or the game has been deleted. */
   readonly film: FilmView | null;
-  /** How many students have voted in each round. */
   readonly voted: { readonly first: number; readonly second: number };
 }
 

@@ -19,7 +19,6 @@ export interface FinishedGame {
   readonly header: GameHeader;
   readonly events: readonly GameEvent[];
   readonly verdict: Verdict;
-  /** The students of the game's room. */
   readonly students: ReadonlyMap<Member, Student>;
   /** The moves that the referee stopped. They are not among the events. */
   readonly stopped: readonly { readonly student: Student; readonly source: MoveSource }[];
@@ -34,14 +33,12 @@ export interface CandidateMoment extends MoveInGame {
   readonly upset?: AgreementFailure['kind'];
 }
 
-/** A subject, with the reasons for its rank. */
 export interface RankedSubject extends Subject {
   readonly upset: AgreementFailure['kind'] | null;
   /** How many students made a mistake on the same concept. */
   readonly erring: number;
 }
 
-/** Every decision in the game. */
 export function candidateMomentsIn(protocol: PlayedProtocol, game: FinishedGame): readonly CandidateMoment[] {
   const { header, events, verdict, students } = game;
   const { marking, discussing } = protocol.teaching;
@@ -65,7 +62,7 @@ export function candidateMomentsIn(protocol: PlayedProtocol, game: FinishedGame)
   return [...played, ...stopped];
 }
 
-/** Marks the decisive turns, and gives them the rule that the referee blames. */
+/** Marks the moves that made agreement fail, and gives each the rule that the referee blames. */
 function withUpset(
   turns: readonly MoveInGame[],
   upset: AgreementFailure | null,
@@ -205,7 +202,7 @@ export function* momentQuestions(
   }
   const isFresh = ({ game, seq, seat }: CandidateMoment): boolean =>
     earlier.every(({ origin }) => origin?.session !== game.session || origin.seq !== seq || origin.seat !== seat);
-  // A game leads the list only once.
+  // A game's failed agreement puts it at the top of the shortlist only until it has been discussed.
   const shown = new Set(earlier.map(({ origin }) => origin?.session));
   const counts = new Map<string, number>();
   const count = (key: string): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;

@@ -29,7 +29,6 @@ export function masteredIn({ inARow, runs }: Mastery): readonly Concept[] {
   return Object.keys(runs).filter((concept) => runs[concept] === inARow);
 }
 
-/** How many more questions it takes if every answer is right. */
 export function questionsLeft({ inARow, runs }: Mastery): number {
   return Object.values(runs).reduce((sum, run) => sum + inARow - run, 0);
 }
@@ -58,7 +57,6 @@ export function waitAfterMistake(
   return Math.max(0, least - Math.max(0, now - (posed.at(-1)?.at ?? 0)));
 }
 
-/** The milliseconds until the student is back under the daily limit of questions. */
 export function waitForTomorrow(posed: readonly QuizEntry[], now: number): number {
   return Math.max(0, (posed.at(-MOST_A_DAY)?.at ?? -Infinity) + DAY_MS - now);
 }

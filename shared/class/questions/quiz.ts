@@ -34,10 +34,9 @@ import { currentTraits } from '../steps/traits.ts';
 
 /** How many seeds are tried to find a question about a new situation, and how many to find any question that isn't a repeat. */
 const TRIES = { situation: 12, question: 100 };
-/** Per student and meeting. It bounds the log, and lasts for half an hour of waiting. */
+/** The limit per student and meeting. It bounds the log, and is enough for half an hour of waiting. */
 const MOST_PREDICTIONS = 120;
 
-/** One person's series of questions. */
 export interface Quiz {
   readonly purpose: 'ticket' | 'prediction' | 'homework';
   readonly scope: Scope;
@@ -81,7 +80,6 @@ export interface QuizView extends SchemeField {
   readonly mastery?: Mastery & { readonly waitMs: number };
 }
 
-/** The exit ticket of the current meeting, for the instructor. */
 export interface TicketView {
   /** How many students are in the meeting, and how many of them have answered or skipped every question. */
   readonly students: number;
@@ -186,7 +184,6 @@ export function decideQuiz(
   return done(...events, ...fixing(state, quiz));
 }
 
-/** Poses the next question, if there is one. */
 function posing(protocols: QuestionSources, state: ClassState, quiz: Quiz): readonly ClassEvent[] {
   const posed = posedIn(state, quiz);
   if (posed.length >= quiz.size) return [];
@@ -377,7 +374,6 @@ export function quizAnswerTo(state: ClassState, quiz: Quiz, posed: QuizEntry): E
   );
 }
 
-/** How many questions the student has answered or skipped. */
 export function answeredOrSkippedCount(state: ClassState, quiz: Quiz): number {
   const posed = posedIn(state, quiz);
   const last = posed.at(-1);

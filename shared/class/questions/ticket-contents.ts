@@ -14,7 +14,6 @@ import { conceptBlueprint } from './blueprint.ts';
 const GENERATED = { least: 5, most: 8 };
 
 interface TicketContents {
-  /** The number of all its questions. */
   readonly size: number;
   /** The plan's concepts for the generated questions. If empty, the protocol's concepts are spread over the meetings. */
   readonly concepts: readonly Concept[];
@@ -69,7 +68,6 @@ export function ownResults(
   });
 }
 
-/** How many students picked one of these options. */
 export function countPicks(tally: OwnQuestionResult['tally'], options: readonly string[]): number {
   return options.reduce((sum, id) => sum + (tally[id] ?? 0), 0);
 }

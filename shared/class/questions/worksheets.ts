@@ -27,9 +27,7 @@ import { masteryOf, questionsLeft, waitAfterMistake, waitForTomorrow, type Maste
 import { answersTo, decideQuiz, posedIn, quizView, type Quiz, type QuizQuestion, type QuizView } from './quiz.ts';
 import type { Section } from '../model/sections.ts';
 
-/** A worksheet as its owner sees it. */
 export interface WorksheetView {
-  /** Null without questions. */
   readonly quiz: QuizView | null;
   readonly solved: readonly string[];
 }

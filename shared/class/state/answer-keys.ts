@@ -20,7 +20,6 @@ export function ownQuestionsIn(state: ClassState, scope: Scope): readonly KeyedO
   return assignment !== undefined && 'task' in assignment ? (assignment.questions ?? []) : [];
 }
 
-/** How often a key has been corrected, for each meeting in which one was. */
 export function correctionsIn(state: ClassState): Readonly<Record<number, number>> {
   const counts = Object.entries(state.term.ticketQuestions).map(
     ([sitting, questions]) =>

@@ -1,4 +1,3 @@
-/** A class's assignments, with the attempts at their lessons and the worksheets of their questions and puzzles. */
 import type { Lesson } from '../../learning/lessons/lesson.ts';
 import { findItem } from '../../learning/course/course.ts';
 import { roleInLesson } from '../../learning/course/lesson-outlines.ts';
@@ -30,7 +29,7 @@ export function questionSet(concepts: readonly Concept[]): Extract<Task, { kind:
   return { kind: 'questions', concepts, count: Math.min(25, Math.max(6, 3 * concepts.length)) };
 }
 
-/** Homework that goes on until it is mastered. A student who makes no mistake gets no more questions than in one attempt. */
+/** A set that goes on until it is mastered. Without mistakes, it is about as long as a `questionSet`. */
 export function masterySet(concepts: readonly Concept[]): Extract<Task, { kind: 'questions' }> {
   const each = Math.floor(questionSet(concepts).count / concepts.length);
   const inARow = Math.min(STREAK_LIMITS.most, Math.max(STREAK_LIMITS.least, each));
@@ -43,7 +42,6 @@ export function draftIn({ drafts = [] }: ClassState, id: number | undefined): Ho
   return drafts.find((one) => one.id === id)?.homework;
 }
 
-/** What counts against `MOST_ASSIGNMENTS`. */
 export function homeworkCount({ assignments, drafts = [] }: ClassState): number {
   return assignments.filter(({ gone }) => !gone).length + drafts.length;
 }
@@ -131,13 +129,11 @@ export function isAcceptingWork(
   return now < extension || (terms.open && now < (deadlineFor(terms, section) ?? Infinity));
 }
 
-/** Whether any section may still work on it. */
 export function isAssignmentOpen(terms: Pick<AssignmentTerms, 'open' | 'until' | 'deadlines'>, now: number): boolean {
   const sections = terms.deadlines?.map(({ section }) => section) ?? [];
   return [null, ...sections].some((section) => isAcceptingWork(terms, now, 0, section));
 }
 
-/** The section's own deadline, or else the class's. */
 export function deadlineFor(
   { until, deadlines }: Pick<AssignmentTerms, 'until' | 'deadlines'>,
   section: Section | null,
@@ -145,7 +141,6 @@ export function deadlineFor(
   return deadlines?.find((one) => one.section === section)?.until ?? until;
 }
 
-/** The reason to refuse this attempt, or null. */
 export function attemptRefusal(
   state: Assigning,
   { assignment: number, role, lesson, at, extension, section }: AttemptStart,

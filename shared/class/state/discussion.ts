@@ -32,7 +32,6 @@ export function tallyVotes(votes: Votes): VoteTally {
   });
 }
 
-/** The results of every discussion so far, by number. */
 export function talliesIn(state: ClassState): ReadonlyMap<number, Tallies> {
   return discussionsOfMeeting(state).reduce(
     (all, { number, first, second }) =>
@@ -87,7 +86,6 @@ export function highlightedMoment({ highlight, meeting, plan }: ClassState): str
   return highlight?.meeting === meeting && highlight.step === stepId(plan) ? highlight.moment : null;
 }
 
-/** The round of voting that is open at this stage. */
 export function votingRoundOf(stage: DiscussionStage): 'first' | 'second' | null {
   return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
 }

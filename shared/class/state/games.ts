@@ -23,15 +23,12 @@ export interface ClassGameEntry {
   readonly activity?: Activity;
   /** The start time in milliseconds since 1970. Null if it was not recorded. */
   readonly at: number | null;
-  /** The id of the game's lesson. */
   readonly lesson: string | null;
   /** The game was deleted because its retention period ended. */
   readonly gone: boolean;
-  /** The number of the assignment, for games that were attempts at one. */
   readonly assignment?: number;
 }
 
-/** Finds a game of this class by session id. Null if it is unknown or deleted. */
 export function findClassGame({ played }: ClassState, session: string): ClassGameEntry | null {
   return played.find((one) => one.session === session && !one.gone) ?? null;
 }
@@ -53,7 +50,6 @@ export function scopeOfGame({ games }: GradebookState, { session, assignment }: 
   return games.get(session)?.scope ?? (assignment === undefined ? { meeting: 1 } : { assignment });
 }
 
-/** The games of a scope that are still stored. */
 export function sessionsIn({ played, marking }: ClassState, scope: Scope): readonly string[] {
   const key = scopeKey(scope);
   return played.flatMap((game) => (scopeKey(scopeOfGame(marking, game)) === key && !game.gone ? [game.session] : []));

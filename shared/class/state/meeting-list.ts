@@ -27,7 +27,6 @@ export function meetingSummaries(state: ClassState): readonly MeetingSummary[] {
 
 export type ListedMeeting = MeetingSummary & MeetingAgenda<StoredStep>;
 
-/** Every meeting with its latest plan, as it is stored. */
 export function meetingsIn(state: ClassState): readonly ListedMeeting[] {
   return meetingSummaries(state).map((one) => ({ ...one, steps: stepsOf(state, one) ?? [] }));
 }
@@ -46,7 +45,6 @@ export function positionIn(meetings: readonly MeetingSummary[], wanted: MeetingK
   return meetings.findIndex(({ key, number }) => key === wanted || (number !== null && number === wanted)) + 1;
 }
 
-/** A command that names no meeting is about the current one. */
 export function isCurrentMeeting(state: ClassState, key: MeetingKey | undefined): boolean {
   const { meeting } = sittingOf(state);
   return key === undefined || key === meeting || key === state.labels?.get(meeting)?.id;

@@ -10,7 +10,6 @@ import type { ClassState } from '../model/class.ts';
 
 export interface SeatingRules {
   readonly seats: readonly Seat[];
-  /** How to handle the extra students when their number is not a multiple of a room's seats. */
   readonly leftovers: LeftoverPolicy;
 }
 
@@ -61,7 +60,6 @@ export function spreadOverRooms(
   return places;
 }
 
-/** One room's students. */
 export type RoomPlaces = ReadonlyMap<Student, SeatPlace>;
 
 export function studentsOnSeat(
@@ -96,7 +94,6 @@ export const GROUP_SIZE = { usual: 4, most: 6 };
 /** Fewer latecomers than this join the existing rooms, instead of getting a new room that would be mostly bots. */
 export const FEWEST_IN_NEW_ROOM = 3;
 
-/** Anything that has a place or waits for one. */
 type Placed = Iterable<{ readonly place: SeatPlace | null }>;
 
 /** The settings of one of a class's rooms. `students` are those of the whole class. */
@@ -175,12 +172,11 @@ export function placesIn(state: ClassState, room: string): Map<Student, SeatPlac
   return new Map((placesOf(state).byRoom.get(room) ?? []).map(({ student, place }) => [student, place]));
 }
 
-/** Whether this is a place from which a student can only look on. */
 export function isOnlooker(place: SeatPlace | null): boolean {
   return place?.role === 'partner' || place?.role === 'watcher';
 }
 
-/** The seats that bots have in a room's game. A company's onlookers add no seat until its next game. */
+/** The seats that bots have. In a room sized to its group, onlookers add no seat until the next game. */
 export function botSeatsIn(outline: Outline, state: ClassState, room: string): readonly Seat[] {
   const playing = (placesOf(state).byRoom.get(room) ?? []).filter(({ place }) => !isOnlooker(place));
   const seats = seatsIn(outline, state.settings.room, playing, room);

@@ -29,7 +29,7 @@ export function shownSteps(steps: readonly StoredStep[]): AgendaView['steps'] {
       const [id, { minutes }] = [stepId({ steps, at }), step];
       if (isHiddenStep(step, at)) return [];
       if (isRetiredStep(step)) return [{ kind: step.kind === 'look-back' ? 'discuss' : 'arrive', minutes, id }];
-      // Any stored step may name a lesson, but only a game plays it.
+      // Any stored step may name a lesson, but only a step with a single game plays it.
       const entries = Object.entries(step).filter(([field]) => field !== 'lesson' || traitsOf(step).games === 'single');
       return [{ ...(Object.fromEntries(entries) as MeetingStep), id }];
     }),

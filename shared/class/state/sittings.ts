@@ -19,7 +19,6 @@ export function sittingsIn(state: Held): readonly Sitting[] {
   return state.sittings ?? Array.from({ length: state.meeting }, (_, i) => sittingOf(state, i + 1));
 }
 
-/** The numbers of a meeting's sittings, in order. */
 export function sittingsOf(state: Held, meeting: number): readonly number[] {
   return sittingsIn(state).flatMap((one, i) => (one.meeting === meeting ? [i + 1] : []));
 }

@@ -1,20 +1,16 @@
-/** Who is in a class, and whom a token belongs to. */
 import type { Student } from '../model/people.ts';
 import type { ClassState } from '../model/class.ts';
 import { OWNER, type Teacher } from '../model/team.ts';
 
-/** The students who have asked to be deleted. */
 export function deletionRequests({ left }: ClassState): ReadonlySet<Student> {
   return new Set([...left].filter(([, { asks }]) => asks).map(([student]) => student));
 }
 
-/** The member of the teaching team whose token has this hash. */
 export function teacherByToken({ link, addedLinks = [], team = [] }: ClassState, tokenHash: string): Teacher | null {
   if (tokenHash === link || addedLinks.includes(tokenHash)) return OWNER;
   return team.find((one) => !one.revoked && (one.link === tokenHash || one.addedLinks?.includes(tokenHash))) ?? null;
 }
 
-/** The student, present or absent, whose token has this hash. */
 export function studentByToken({ students, absent }: ClassState, tokenHash: string): Student | null {
   for (const [student, { token }] of students) if (token === tokenHash) return student;
   for (const [student, token] of absent) if (token === tokenHash) return student;

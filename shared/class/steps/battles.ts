@@ -20,7 +20,6 @@ import type { ClassPart } from '../model/class-part.ts';
 
 interface Battles {
   state: {
-    /** Each room's current battle in this sitting, by the room's code. */
     readonly battles?: ReadonlyMap<string, NextBattleEvent> | undefined;
     /** The class's score in each step of this sitting. It outlasts the rooms. */
     readonly scores?: ReadonlyMap<Activity, BattleScore> | undefined;
@@ -111,7 +110,7 @@ function followsSet({ story }: Outline, { plan }: ClassState, earlier: number): 
 
 const PARTS = memo<readonly Seat[]>();
 
-/** The seats that have a part in a room's game, if it has played this many in the step. */
+/** The seats in play in a room's battle, after `earlier` battles in this step. A story omits some. */
 function partsOf(outline: Outline, state: ClassState, earlier: number): readonly Seat[] {
   return PARTS([state.plan, outline, earlier], () => {
     const { story, armies } = settingsOfBattle(outline, state, earlier);
@@ -274,7 +273,7 @@ export function decideNextBattle(
     ([student, { seat }]) => [student, seat && swaps ? otherRole(outline, seat, ring) : seat] as const,
   );
   const seats = new Map(wanted.flatMap(([student, seat]) => (seat && parts.includes(seat) ? [[student, seat]] : [])));
-  // The story has no part for one of the seats.
+  // Reseat the students whose seat has no part in this battle, as happens in the story.
   for (const [student] of wanted.filter(([one]) => !seats.has(one))) {
     const taken = [...seats.values()];
     const seat = bestSeat(

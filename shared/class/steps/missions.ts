@@ -33,7 +33,6 @@ import { done } from '../model/decision.ts';
 
 interface Missions {
   state: {
-    /** Each room's current mission, by the room's code. */
     readonly missions: ReadonlyMap<string, NextMissionEvent>;
   };
   /** A room is ready for its next mission. `present`: the students who have the class open. */
@@ -52,7 +51,6 @@ export interface NextMissionEvent {
   readonly room: string;
   readonly number: number;
   readonly after: string | null;
-  /** The mission is a night of a campaign. */
   readonly campaign?: true;
   /** These become the room's settings, if its campaign has them. `road` is there whenever the plan has `roads`. */
   readonly road?: string;
@@ -288,7 +286,6 @@ function freeSeats(outline: Outline, { settings: { room } }: ClassState, places:
   return outline.seats(room.armies).filter((seat) => studentsOnSeat(places, seat, 'player').length === 0);
 }
 
-/** A place beside the player who has the fewest partners. Null in a room without players. */
 function leastShared(places: RoomPlaces): SeatPlace | null {
   const partners = ({ seat }: SeatPlace): number => studentsOnSeat(places, seat, 'partner').length;
   const [place] = [...places.values()]

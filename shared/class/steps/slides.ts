@@ -1,4 +1,3 @@
-/** A step that shows the instructor's own slides. */
 import * as v from 'valibot';
 import { SLIDE_LIMITS, type SlidesStep } from '../model/agenda.ts';
 import { stepSchema, type StepRules } from './step-rules.ts';

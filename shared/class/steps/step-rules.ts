@@ -17,19 +17,19 @@ import type { ClassGameEntry } from '../state/games.ts';
 /** How something that students answer gets into their marks. Games are marked from their records instead. */
 export interface ActivityRules {
   readonly kind: StepActivity;
-  /** Counting: what the students can take part in at the moment. `marks/counting.ts` says when that counts. */
+  /** What the students can take part in at the moment. `marks/counting.ts` says when that counts. */
   open(state: ClassState): OpenActivity | null;
   /** The students who have missed it so far, if the instructor says now that it counts. */
   expected(state: ClassState): readonly Student[];
   /** Whether a student has begun the activity in this meeting, even if their stored work doesn't show that yet. */
   isBegun?(outline: Outline, state: ClassState): boolean;
-  /** Marking: the events that end it when the class leaves the step, in either direction. */
+  /** The events that end the activity when the class leaves the step, in either direction. */
   close(outline: Outline, state: ClassState, now: number): readonly ClassEvent[];
   /** The portfolio, with the answers that the step keeps in its own state during a sitting. */
   file?(state: ClassState): Portfolio;
   /** The possible names of the activity that this command answers. They are used to explain a miss by a late answer. */
   answeredBy(command: StudentCommand): readonly Activity[];
-  /** Describing: the activity's entry in a student's list of activities. */
+  /** The activity's entry in a student's list of activities. */
   describe(
     protocols: Outlined,
     state: ClassState,
@@ -43,7 +43,6 @@ export interface StepRules<Step> {
   readonly schema: (protocols: SettingsSources) => v.GenericSchema<unknown, Step>;
   /** Null if the students answer nothing at this step. */
   readonly activity: ActivityRules | null;
-  /** How many slides the step has. */
   slides?(step: Step): number;
   /** What students are sent of the current slide. */
   shown?(step: Step, place: SlidePlace): Pick<StepView, 'slide' | 'rich' | 'briefing'>;
@@ -72,7 +71,6 @@ export interface StepRules<Step> {
 
 export const stepNotesSchema = v.pipe(v.string(), v.maxLength(AGENDA_LIMITS.notes));
 
-/** The schema of a kind of step that has these fields of its own. */
 export function stepSchema<const Kind extends string, const Fields extends v.ObjectEntries>(
   kind: Kind,
   fields: Fields,

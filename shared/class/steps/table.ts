@@ -38,7 +38,6 @@ const STEP_RULES: { readonly [Kind in StepKind]: StepRules<StepOf<Kind>> } = {
   end: endStepRules,
 };
 
-/** The parts of a class that belong to kinds of step. */
 export const STEP_PARTS = { warmUpPart, battlesPart, missionsPart, discussionPart, ticketPart };
 
 export const STEP_KINDS = Object.keys(STEP_RULES) as readonly StepKind[];
@@ -49,10 +48,8 @@ export function rulesOf(step: StoredStep | undefined): Partial<StepRules<StoredS
   return kind === undefined ? {} : STEP_RULES[kind];
 }
 
-/** Every kind of activity that a step can have. */
 export const ACTIVITY_RULES: readonly ActivityRules[] = STEP_KINDS.flatMap((kind) => STEP_RULES[kind].activity ?? []);
 
-/** What the students can take part in at the current step. */
 export function openActivity(state: ClassState): OpenActivity | null {
   return rulesOf(state.plan.steps[state.plan.at]).activity?.open(state) ?? null;
 }
@@ -64,7 +61,6 @@ export const fullPortfolio = (state: ClassState): Portfolio =>
 export const countingAt = (state: ClassState, now: number): CountingStatus | null =>
   countingStatusOf(state, openActivity(state), now);
 
-/** Why a meeting on this protocol can't have this step, if it can't. */
 export function stepRefusal(
   outline: Outline,
   step: StoredStep,

@@ -89,7 +89,7 @@ export const ticketStepRules: StepRules<TicketStep> = {
 
 export const endStepRules: StepRules<StepBase<'end'>> = {
   schema: () => stepSchema('end', {}),
-  // Its first slide lets students finish the ticket, and its second shows the key points regardless.
+  // The wrap-up's first slide lets students finish the ticket. The second shows the key points.
   slides: () => 2,
   // The ticket was closed when the class left it, but the instructor can still say whether it counts.
   activity: {

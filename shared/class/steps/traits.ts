@@ -11,7 +11,6 @@ export interface StepTraits {
   readonly callsLastOrders: boolean;
   /** The step presents the protocol to a class that is new to it. */
   readonly introduces: boolean;
-  /** Each student works on a puzzle. */
   readonly hasPuzzle: boolean;
   /** The class votes: on moments that are picked from a `shortlist`, or on the step's `own` question. */
   readonly votes: 'shortlist' | 'own' | null;
@@ -21,7 +20,7 @@ export interface StepTraits {
   readonly isWrapUp: boolean;
 }
 
-/** The students only listen. */
+/** The traits of a step at which the students only listen. */
 const TALK: StepTraits = {
   games: null,
   callsLastOrders: false,
@@ -53,5 +52,4 @@ export function traitsOf(step: Pick<StoredStep, 'kind'> | undefined): StepTraits
 
 export const currentTraits = ({ steps, at }: Pick<Agenda, 'steps' | 'at'>): StepTraits => traitsOf(steps[at]);
 
-/** The kind of the games that are running or paused. */
 export const gameKindIn = (plan: Agenda): StepTraits['games'] => traitsOf(agendaStepAt(plan, gamesAt(plan))).games;

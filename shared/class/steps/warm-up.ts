@@ -104,7 +104,7 @@ export const warmUpStepRules: StepRules<WarmUpStep> = {
     expected: ({ students }) => [...students.keys()],
     close: (_outline, state, now) => closeWarmUp(state, now),
     file: withSolutions,
-    // A warm-up's name includes its puzzle only if the plan names that.
+    // A warm-up's activity name includes the puzzle only if the plan names one, so try both.
     answeredBy: (command) => ('puzzle' in command ? [`warm-up ${command.puzzle}`, 'warm-up'] : []),
     describe(protocols, state, { sitting, activity, work }) {
       const puzzle = activityPuzzleOf(protocols, state, sitting, activity);
@@ -252,13 +252,11 @@ export function warmUpView(
   };
 }
 
-/** Null outside the warm-up step. */
 export function ownWarmUp(outline: Outline, state: ClassState, student: Student): OwnWarmUp | null {
   const puzzle = openPuzzle(outline, state);
   return puzzle === null ? null : { puzzle, moves: currentWarmUp(state).solutions.get(student) ?? null };
 }
 
-/** Null outside the warm-up step. */
 export function openPuzzle(outline: Outline, state: ClassState): PuzzleId | null {
   return currentTraits(state.plan).hasPuzzle ? stepPuzzleOf(outline, state) : null;
 }

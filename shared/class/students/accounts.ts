@@ -6,9 +6,7 @@ import type { Account, RecordId } from '../model/people.ts';
 import { recordOf, recordsIn, withRecords, type Register, type StoredRecord, type StudentRecord } from './records.ts';
 import { IDENTIFIERS, type RosterEntry } from './roster.ts';
 
-/** An account that awaits the instructor's decision, as the instructor sees it. */
 export interface WaitingAccountView extends Omit<Account, 'identifiers'> {
-  /** Whether `label` is vouched for. */
   readonly verified: boolean;
   /** The students on the roster who have one of its identifiers. */
   readonly fits: readonly RecordId[];
@@ -30,7 +28,6 @@ function fitting(register: Register, account: Account): readonly StudentRecord[]
   return recordsIn(register).filter(({ listed }) => identifies(account, listed?.entry));
 }
 
-/** The secret of the personal link that this person is tied to. */
 export function linkOfPerson({ stored }: Register, person: string): string | null {
   return [...stored.values()].find(({ account }) => account?.person === person)?.link ?? null;
 }

@@ -69,7 +69,6 @@ function joined(first: Adjustment, second: Adjustment): Adjustment {
   };
 }
 
-/** The adjustments that count for a student with these merged records. */
 export function combineAdjustments(holders: readonly AdjustmentHolder[]): Adjustments {
   const all: Record<ColumnId, Adjustment> = {};
   const replaced = new Set<string>();

@@ -21,11 +21,9 @@ import {
 } from './records.ts';
 import { identifierKey, identifiersOf, recognise, rosterChange, type RosterEntry, type UploadMode } from './roster.ts';
 
-/** Finds roster entries from what a student has typed. */
 export interface RosterIndex {
   /** The entries with this name, or else those that differ from it only in accents, punctuation or word order. */
   readonly called: (name: string) => readonly RosterEntry[];
-  /** The entries with this id, e-mail address or username. */
   readonly identifiedBy: (identifier: string) => readonly RosterEntry[];
   /** The entry whose name this is, or else whose identifier. Null unless exactly one fits. */
   readonly only: (typed: string) => RosterEntry | null;
@@ -73,7 +71,6 @@ export function looseKeys(name: string): readonly string[] {
   return [words.join(''), words.toSorted().join(' ')];
 }
 
-/** What somebody says about themselves when they join a class or begin homework. */
 export interface SelfIdentification {
   readonly name: string;
   /** Their id, e-mail address or username. Null: they were asked for it, and have none to give. */
@@ -91,7 +88,6 @@ export type IdentityMatch =
       readonly is: 'settled';
       /** The students who may be this person, the likeliest first. */
       readonly fits: readonly StudentRecord[];
-      /** The name is on the roster. */
       readonly isListed: boolean;
       /** An identifier has distinguished this person from their namesakes. */
       readonly isProven: boolean;

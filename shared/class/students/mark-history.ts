@@ -3,7 +3,6 @@ import type { ColumnId } from '../model/marks.ts';
 import type { Authorship } from '../model/team.ts';
 import { ADJUSTMENT_FIELDS, type Adjustment, type AdjustmentChanges } from './adjustments.ts';
 
-/** How many of the latest changes are kept for each cell. */
 const MOST_CHANGES = 20;
 
 /** Has the fields that were changed. A note's text is left out, so that deleting the note deletes it. */
@@ -21,7 +20,6 @@ export const EVERY_COLUMN = 'all';
 /** Oldest first. */
 export type MarkHistory = Readonly<Record<ColumnId, readonly MarkChange[]>>;
 
-/** Null if nothing differs. */
 export function changeBetween(before: Adjustment, after: Adjustment, author: Authorship): MarkChange | null {
   const fields = ADJUSTMENT_FIELDS.filter((field) => before[field] !== after[field]);
   const shown = { ...after, note: after.note === undefined ? null : true };

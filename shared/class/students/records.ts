@@ -40,7 +40,7 @@ export interface StoredRecord extends AdjustmentHolder {
   readonly link?: string | undefined;
   /** The campus account for which signing in yields that link. */
   readonly account?: Pick<Account, 'person' | 'label'> | undefined;
-  /** An account was tied to an earlier link, so only the instructor can tie the next. */
+  /** An earlier link had a campus account, so only the instructor can attach another. */
   readonly untied?: true | undefined;
   readonly uploaded?: UploadedPercents | undefined;
   readonly points?: UploadedPoints | undefined;
@@ -53,7 +53,6 @@ export interface Register {
   readonly stored: ReadonlyMap<RecordId, StoredRecord>;
   /** How many numbered ids have been used. An id is never reused, because a dashboard may still show its old owner. */
   readonly numbered: number;
-  /** The campus accounts that wait for the instructor to say who they are. */
   readonly waiting?: readonly Account[];
 }
 
@@ -73,7 +72,6 @@ export interface StudentRecord {
 /** The name that was typed for a pseudonym. Null if it was deleted. */
 export type NameOf = (who: string) => string | null;
 
-/** A record as the instructor sees it. */
 export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly record: RecordId;
   /** Null after the name is deleted. */
@@ -82,7 +80,6 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly key?: StudentKey;
   /** A pseudonym. Set only if there is a roster and the student is not on it. */
   readonly unlisted?: string;
-  /** They were on the roster, and have been taken off it. */
   readonly dropped?: true;
   /** What the roster says, if `section` differs from it. */
   readonly rosterSection?: string;
@@ -221,7 +218,6 @@ export function rosterOf(register: Register): readonly RosterEntry[] {
   return indexOf(register).roster;
 }
 
-/** The student who has this pseudonym or record id. */
 export function recordOf(register: Register, handle: string): StudentRecord | null {
   return indexOf(register).owners.get(handle) ?? null;
 }
@@ -273,7 +269,6 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
   });
 }
 
-/** Stores these records and removes those ids. */
 export function withRecords(
   register: Register,
   parts: readonly StoredRecord[],
@@ -356,7 +351,6 @@ export function adjustCells(
   return withRecords(register, cells.reduce(edit, parts));
 }
 
-/** Adds a change to the history of a student's cell. `handle`: a pseudonym or a record's id. */
 export function recordMarkChange(register: Register, handle: string, column: ColumnId, change: MarkChange): Register {
   return withRecords(register, withHistory(recordOf(register, handle)?.parts ?? [], column, change));
 }

@@ -16,7 +16,7 @@ export interface RosterEntry {
   readonly canvasId?: string;
   /** As the school's list writes it, so it may name several groups. */
   readonly section?: string;
-  /** The student's section, where that isn't plain from `section`. Null: none of their groups meets. */
+  /** The student's section, if `section` doesn't make it clear. Null: none of their groups is a section. */
   readonly meetsWith?: string | null;
 }
 
@@ -50,7 +50,6 @@ export function identifierKey(text: string): string {
 /** Each entry of a roster is compared with all others, so its identifiers are normalised only once. */
 const normalised = new WeakMap<RosterEntry, readonly (string | null)[]>();
 
-/** The identifiers, strongest first. */
 function comparable(entry: RosterEntry): readonly (string | null)[] {
   const { id, canvasId = null, email, username } = entry;
   const keys = normalised.get(entry) ?? [id, canvasId, email, username].map((one) => one && identifierKey(one));
@@ -130,7 +129,6 @@ export type UploadMode = 'add' | 'replace' | 'correct';
 
 interface RosterChange {
   readonly added: readonly RosterEntry[];
-  /** The roster afterwards. */
   readonly roster: readonly RosterEntry[];
   /** For each of its entries that isn't new, the earlier entry of the same student. */
   readonly earlier: ReadonlyMap<RosterEntry, RosterEntry>;

@@ -14,7 +14,6 @@ export function sectionOf(state: Edited, register: Register, handle: string): Se
   return moved === undefined ? listedSection(state, register, handle) : moved;
 }
 
-/** The section in which the roster puts a student, under its current name. */
 export function listedSection({ sections }: Edited, register: Register, handle: string): Section | null {
   const entry = recordOf(register, handle)?.parts[0].entry;
   const name = entry === undefined ? null : sectionIn(entry);

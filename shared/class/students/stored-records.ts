@@ -55,7 +55,7 @@ export function registerFromRows(rows: Rows, pseudonyms: Iterable<string>, nameO
   const owned = new Set(known.flatMap((part) => part.pseudonyms));
   const strays = [...pseudonyms].filter((who) => !owned.has(who)).sort(byArrival);
   const matched = strays.length === 0 ? new Map<string, RecordId>() : matchesOf(strays, known, rows, nameOf);
-  // Off the roster, the same name meant the same student.
+  // In earlier releases, pseudonyms off the roster were one student if they had the same name.
   const byName = new Map<string, RecordId>();
   for (const who of strays) {
     const name = nameOf(who);
@@ -96,7 +96,7 @@ function matchesOf(strays: readonly string[], known: readonly StoredRecord[], ro
     const entry = key === undefined ? index.only(name) : (byKey.get(key) ?? null);
     if (entry === null && key === undefined) return { who, entry: spelledAs(name), rank: null };
     const rank = key === undefined ? Number(sameName(entry?.name ?? '', name)) : 2;
-    // An entry collected the homework of several people, but had only one student in meetings.
+    // In earlier releases, an entry could match several homework pseudonyms, but only one from meetings.
     return { who, entry, rank: who.startsWith('s') ? rank : null };
   });
   const matched = new Map<string, RecordId>();

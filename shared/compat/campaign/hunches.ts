@@ -15,7 +15,6 @@ import type { RoomView } from '../../wire/room-view.ts';
 export const hunchCommand = v.strictObject({ type: v.literal('hunch'), yes: v.boolean() });
 export type AnyRoomCommand = RoomCommand | v.InferOutput<typeof hunchCommand>;
 
-/** The limit for each player and night. */
 export const MOST_HUNCHES = 3;
 
 /** The true answer to a seat's question, in each protocol that was released with hunches. */

@@ -1,4 +1,3 @@
-/** A night of Paxos's campaign in a class. */
 import { isProposer } from '../../engine/game/seats.ts';
 import type { teaching as paxosTeaching } from '../../protocols/paxos/class/teaching.ts';
 import { patienceOf } from '../../protocols/paxos/play/patience.ts';
@@ -6,7 +5,7 @@ import { newSendTimes, nextBallotAt } from './back-off.ts';
 import { dueInCampaign } from './due-move.ts';
 import type { NightPlayerView } from './protocol.ts';
 
-/** An officer had no task in a night that ended before their turn, and a simulated student waits for that turn. */
+/** Adds officers' turns: one whose turn never came had no task, and simulated students wait for theirs. */
 export function withOfficerTurns(teaching: typeof paxosTeaching): typeof paxosTeaching {
   const { marking, playing } = teaching;
   return {

@@ -27,7 +27,6 @@ const oldStep: v.GenericSchema<unknown, OldStep> = v.strictObject({
 });
 export const oldSteps = v.pipe(v.array(oldStep), v.minLength(1), v.maxLength(AGENDA_LIMITS.steps));
 
-/** `code` validates the code of a room. */
 export function oldClassCommands(protocols: BaseProtocols, code: v.GenericSchema<unknown, string>) {
   const campaign = v.exactOptional(v.literal(true));
   return [

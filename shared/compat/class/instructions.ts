@@ -40,7 +40,6 @@ import { withKeptMastery } from '../wire/mastery.ts';
 import { fitStepsToProtocol, stepAsStartedBy, withHiddenFields } from '../wire/steps.ts';
 import type { Deciding } from '../../class/model/class-part.ts';
 
-/** The policy of the release that has this wire version. */
 function policyOf(version: number): Policy {
   return {
     ...POLICY,
@@ -53,7 +52,7 @@ function policyOf(version: number): Policy {
       skipsSetPuzzles: false,
       nextPlan: (outline, last) => (outline.keyPuzzles ? POLICY.nextPlan(outline, last) : repeatedAgenda(last)),
     }),
-    // Such a client expects the suggested plan and may well overwrite it, so it leaves the prepared meetings waiting.
+    // An older client expects the suggested plan and may overwrite it, so don't use up a prepared meeting.
     ...(version < MEETING_LIST_SINCE && { takesPreparedMeeting: false, nextPlan: (_, last) => repeatedAgenda(last) }),
     ...(version < MARCH_SINCE && { marches: false }),
     ...(version < ONE_ROTATION_SINCE && { rotation: oldRotation }),

@@ -6,7 +6,6 @@ import type { StudentActivity } from '../../class/marks/activity-by-person.ts';
 import { POLL_QUESTIONS } from '../poll/guess-grades.ts';
 import type { GuessGrades } from '../poll/model.ts';
 
-/** What each part of a class's grade is worth. */
 export const GRADE_WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;
 /** With this many broken rules, the `rules` part earns no points. */
 const MOST_BROKEN = 4;
@@ -23,7 +22,6 @@ export interface GradedPoll {
   readonly guesses: readonly { readonly student: Student; readonly grades: GuessGrades }[];
 }
 
-/** `student`: null for somebody who never came. */
 export function classGrade(student: Student | null, games: readonly GradedGame[], asks: readonly GradedPoll[]): Grade {
   const own = games.flatMap(({ round, activity }) =>
     activity.filter((one) => one.student === student).map((one) => ({ round, ...one })),

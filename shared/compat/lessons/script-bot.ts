@@ -15,7 +15,6 @@ import { correctAnswerTo, orderForToldTime, unansweredRequests } from '../../pro
 import { claimOf, officerBot, type OfficerBotOptions } from '../../protocols/paxos/play/bots/officer-bot.ts';
 import { twoGeneralsBot, honestBot } from '../../protocols/paxos/play/bots/honest-bot.ts';
 
-/** The next act, or null while there is nothing to do. `now` is game time. */
 export function scriptBotMove(
   view: PlayerView,
   part: Part,

@@ -11,7 +11,6 @@ import type { ScriptCue, CueAction, SeatScript, LessonScript } from './script.ts
 import { matchesUntil, lettersMoved } from '../../engine/game/state.ts';
 import { matchesLetter } from '../../engine/game/network.ts';
 
-/** One seat's script and its progress. */
 export interface Part {
   readonly plan: SeatScript;
   readonly cues: readonly ScriptCue[];
@@ -94,7 +93,6 @@ export function dueCue(part: Part): ScriptCue | null {
   return hasCome(part, part.done) ? (part.cues[part.done] ?? null) : null;
 }
 
-/** Whether this scripted act is due. */
 function hasCome({ cues, met }: Part, i: number): boolean {
   const when = cues[i]?.when;
   if (when === undefined) return false;
@@ -111,7 +109,6 @@ export interface AnswerCue {
   readonly due: boolean;
 }
 
-/** The scripted answer to this letter. Null if the script has none. */
 export function answerCue(part: Part, letter: Letter): AnswerCue | null {
   for (let i = part.done; i < part.cues.length; i += 1) {
     const action = part.cues[i]?.do;
@@ -120,10 +117,7 @@ export function answerCue(part: Part, letter: Letter): AnswerCue | null {
   return null;
 }
 
-/**
- * True: the event completes the scripted act. False: it is one of several letters of it. Null: it does not belong to
- * it.
- */
+/** True if the event completes the scripted act, false if it is only part of it, and null if unrelated. */
 function doneBy(action: CueAction, event: GameEvent, seat: Seat, reached: Set<Seat>, find: Find): boolean | null {
   switch (action.type) {
     case 'prepare':

@@ -53,7 +53,6 @@ export const LEAST_PATIENCE = 1000;
 export interface SeatScript extends SeatInstructions {
   /** The scripted acts, in order. Between them a general answers correctly, and an officer does nothing. */
   readonly cues?: readonly ScriptCue[];
-  /** The kind of mistake that a bot in this seat makes. */
   readonly temper?: BotFlaw;
   /** Milliseconds of game time that a bot waits for answers before it tries a higher number. */
   readonly patience?: number;
@@ -65,7 +64,6 @@ export type LessonScript = Readonly<Record<Seat, SeatScript>>;
 export interface ScriptView extends LessonPartView {
   readonly cues: readonly ScriptCue[];
   readonly done: number;
-  /** The next scripted act is due. */
   readonly due: boolean;
   /** After the last scripted act, the seat does nothing more. */
   readonly rests: boolean;

@@ -47,7 +47,6 @@ type Sighting = At & {
 };
 
 interface Treason {
-  /** When the next ambush can be laid. */
   readyAt: number;
   readonly ambushes: number[];
   readonly sightings: Sighting[];

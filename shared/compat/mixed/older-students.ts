@@ -86,7 +86,7 @@ export class OlderStudents {
     const place = log.decided.students.get(student)?.place;
     if (place === undefined || (version >= MARCH_SINCE && !hasNewerNights)) return;
     if (place !== null) {
-      // Between nights, the room changes its missions instead.
+      // Move the student only during a night. Between nights, the room switches to missions that they can play.
       const room = await rooms.find(place.room);
       if (room?.playing !== true || canPlayIn(log.decided, place.room, version, versions)) return;
     }

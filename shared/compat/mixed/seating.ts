@@ -14,11 +14,9 @@ import { decideNextMission, latecomerPlace } from '../../class/steps/missions.ts
 import { CAMPAIGNS_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE, OLDEST_WIRE_VERSION } from '../../wire/wire.ts';
 import { acceptStored, evolveStored, refuse, type StoredDecision, type StoredEvent } from '../class/log.ts';
 
-/** The wire versions of a class's clients. */
 export interface Versions {
   /** Undefined if the student hasn't connected since the class was loaded. */
   readonly versionOf: (student: Student) => number | undefined;
-  /** The oldest wire version among the connected teachers. */
   readonly teachersVersion: () => number;
   /** Whether this room is in the middle of a night of the march's second edition. */
   readonly playsSecondEdition: (room: string) => boolean;
@@ -28,7 +26,7 @@ export function isMarching(protocols: ClassProtocols, state: ClassState): boolea
   return outlineInPlay(protocols, state).campaignOf !== undefined;
 }
 
-/** The first version that knows the room's latest mission. Undefined before its first. */
+/** The oldest wire version that can play the room's latest mission. Undefined if it has had none. */
 function neededIn({ missions }: ClassState, room: string): number | undefined {
   const last = missions.get(room);
   if (last === undefined) return undefined;

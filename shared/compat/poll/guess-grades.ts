@@ -4,7 +4,6 @@ import type { GuessGrade, GuessGrades } from './model.ts';
 export const POLL_QUESTIONS = ['chosen', 'value', 'open', 'known'] as const;
 export type PollQuestion = (typeof POLL_QUESTIONS)[number];
 
-/** Counts per question: answers given, right answers, and lucky guesses. */
 export interface GradeCounts {
   readonly given: Readonly<Record<PollQuestion, number>>;
   readonly right: Readonly<Record<PollQuestion, number>>;

@@ -29,7 +29,6 @@ export interface PollGuess {
 export type GuessGrade = 'right' | 'lucky' | 'missed' | 'wrong' | null;
 export type GuessGrades = Readonly<Record<'chosen' | 'value' | 'open' | 'known', GuessGrade>>;
 
-/** A guess with the grades that it received when it was given. */
 export interface GradedGuess {
   readonly guess: PollGuess;
   readonly grades: GuessGrades;
@@ -37,11 +36,10 @@ export interface GradedGuess {
 
 /** The true state of a paused room: the correct answers to the questions of a `PollGuess`. */
 export interface GroundTruth {
-  /** The times that are chosen, in that order; two only where agreement is broken. */
+  /** The times that are chosen, in the order chosen. There are two only if agreement is broken. */
   readonly chosen: readonly string[];
   /** More than one time is still possible, and one of them is not chosen yet. In older logs, only the latter. */
   readonly open: boolean;
-  /** The seats whose players know a chosen time. */
   readonly known: readonly Seat[];
   /** The seats whose players can know that no time is chosen. Older logs do not say. */
   readonly ruledOut?: readonly Seat[];
@@ -75,12 +73,11 @@ export interface Poll {
   /** No more answers are accepted. The games resume for the last orders. */
   readonly closed: boolean;
   readonly shown: boolean;
-  /** The question is active. */
   readonly on: boolean;
 }
 
 export type PollEvent =
-  /** These rooms are paused, and everyone in them is asked. Asks are counted from 1. */
+  /** These rooms are paused, and everyone in them is asked. `ask` numbers the polls from 1. */
   | {
       readonly type: 'frozen';
       readonly ask: number;

@@ -1,4 +1,3 @@
-/** Compares a class's answers to the questions in one game with the ground truth. The results are anonymous. */
 import { countGrades, type GradeCounts } from './guess-grades.ts';
 import { tallyPoll, type PollTally } from '../wire/views.ts';
 import type { ClassWithPolls, GroundTruth } from './model.ts';

@@ -50,7 +50,6 @@ export type RoundsCommand =
   | OldGo
   /** With a `protocol`, the meeting also changes to that protocol. */
   | { readonly type: 'plan'; readonly steps: readonly OldStep[]; readonly protocol?: string }
-  /** With `rotate`, everyone changes seats within their room. */
   | { readonly type: 'next-round'; readonly rotate: boolean }
   /** Pauses the games of these rooms, and asks everyone in them. */
   | { readonly type: 'freeze'; readonly rooms: readonly string[] }

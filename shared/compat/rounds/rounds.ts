@@ -24,7 +24,7 @@ export function oldStepChangeFor(
   const { plan } = state;
   const planned = plan.steps[to];
   if (from !== plan.at || planned === undefined) return null;
-  // Battles that today's pages have started go on as battles.
+  // Battles that current clients have started continue as battles.
   const step = playing.size > 0 && gameKindIn(plan) === 'battles' ? planned : policy.shown(planned);
   const startedAs = step !== planned && traitsOf(step).games !== null && { startedAs: step };
   const events = playing.size > 0 ? [] : prepare(state, step, to, context);
@@ -35,7 +35,7 @@ export function oldStepChangeFor(
   };
 }
 
-/** Every step ends the poll that is on, and an `ask` step begins a new one. */
+/** Every step ends the active poll, and an `ask` step begins a new one. */
 export function takeOldStep(state: ClassWithPolls, command: OldGo, context: Deciding & PolledGames): StoredDecision {
   const { steps, at } = state.plan;
   const { from, to } = command;
@@ -70,7 +70,7 @@ function prepare(state: ClassState, step: StoredStep, at: number, context: Decid
 /** Whether this step goes back to playing, or enters or leaves missions. Running games then end without last orders. */
 export function oldStepEndsGames(plan: Agenda, { from, to }: OldGo): boolean {
   const { steps, at } = plan;
-  // Games that today's pages have paused resume.
+  // Games that current clients have paused resume.
   if (areGamesPaused(plan) && gamesAt(plan) === to) return false;
   const [before, after] = [at, to].map((index) => steps[index] && oldKind(steps[index]));
   if (at !== from || after === undefined) return false;

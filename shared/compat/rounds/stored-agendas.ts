@@ -11,7 +11,7 @@ import type { StoredEvent } from '../class/log.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
 import { oldStep, type OldStep } from './model.ts';
 
-/** Whether the command refers to the plan as today's pages see it, and finds the class in the middle of rounds. */
+/** Whether the command refers to the plan as current clients see it, while the class is running in rounds. */
 export function needsAgendaUpgrade(state: ClassState, command: ClassCommand, version: number): boolean {
   const { type } = command;
   if (version < RECORDS_SINCE && type !== 'go') return false;
@@ -28,7 +28,7 @@ export function needsAgendaUpgrade(state: ClassState, command: ClassCommand, ver
   );
 }
 
-/** Stores the upgrade, and ends any poll, because today's pages can't. */
+/** Stores the upgrade, and ends any poll, because current clients can't end one. */
 export function upgradeAgenda({ plan, asks = [] }: ClassWithPolls): readonly StoredEvent[] {
   const { steps, at } = shownAgenda(plan);
   return [

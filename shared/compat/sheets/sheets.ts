@@ -33,7 +33,6 @@ export interface Sheets {
 }
 
 export interface ClassWithSheets extends ClassState {
-  /** Missing if the class has never collected any. */
   readonly sheets?: Sheets;
 }
 
@@ -53,7 +52,6 @@ export type SheetEvent =
   | { readonly type: 'handed-in'; readonly key: string; readonly student: string | null; readonly sheet: Sheet | null }
   | { readonly type: 'sheets-dropped' };
 
-/** A sheet as the instructor sees it. */
 export interface SheetView {
   readonly key: string;
   /** Null if the sheet is anonymous or the name was deleted. */

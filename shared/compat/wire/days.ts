@@ -25,7 +25,7 @@ export function withoutDays(view: ClassView, version: number): ClassView {
 export function withPackedDays(meeting: Material['meetings'][number], version: number): Material['meetings'][number] {
   if (version >= DAYS_SINCE || meeting.dates === undefined) return meeting;
   const ids = [...new Set(meeting.dates.flatMap(({ at, day }) => (day === undefined ? [] : `v10-${at}-${day}`)))];
-  // Keep the digits that `packed` may already have put at the end of the step's id.
+  // Keep the digits that `packSteps` may already have put at the end of the step's id.
   const steps = meeting.steps.map((step, i) =>
     ids[i] === undefined ? step : { ...step, id: `${ids[i]}${step.id?.split('-')[2] ?? ''}` },
   );

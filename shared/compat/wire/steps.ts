@@ -124,7 +124,7 @@ export function withHiddenFields(
   return { ...checked, steps: fitStepsToProtocol(protocols, { ...meeting, ...checked }, steps, version) };
 }
 
-/** The sent steps' source: the first plan with the most matching steps, if over half match. Ids alone repeat between plans. */
+/** Finds the first plan with the most matching steps, if over half match. Ids can't identify it, as plans share them. */
 function sourceOf(sent: readonly MeetingStep[], plans: readonly (readonly MeetingStep[])[], version: number) {
   const texts = sent.map(canonicalJson);
   const counts = plans.map(

@@ -29,7 +29,6 @@ export interface OldDashboardView {
 
 export interface OldStudentView {
   readonly round: number;
-  /** The kind of the plan's current step. */
   readonly step: OldStepKind;
   /** The last question that this student was asked, as long as it is active or its answers are shown. */
   readonly ask: StudentPollView | null;
@@ -42,7 +41,6 @@ export interface PollView {
   /** Counted from 1. */
   readonly ask: number;
   readonly rooms: readonly string[];
-  /** The question is active. */
   readonly on: boolean;
   /** No more answers are accepted. The last orders are given, and then the class sees the answers. */
   readonly closed: boolean;
@@ -55,10 +53,8 @@ export interface PollView {
   readonly truths: Readonly<Record<string, GroundTruth>>;
 }
 
-/** Where the class is in its plan. */
 export interface OldAgendaView {
   readonly steps: readonly OldStep[];
-  /** The index of the current step in `steps`. */
   readonly at: number;
   /** The briefing's current slide, counted from 0. */
   readonly slide: number;
@@ -66,13 +62,11 @@ export interface OldAgendaView {
   readonly elapsed: number | null;
   /** The round that is played at this step. */
   readonly round: number;
-  /** What the projector shows. */
   readonly scene: WallScene;
   /** The instructor holds this scene until the next step. */
   readonly held: boolean;
 }
 
-/** Counts of the answers to a question. */
 export interface PollTally {
   readonly asked: number;
   readonly answered: number;
@@ -96,9 +90,7 @@ export interface StudentPollView {
   readonly guess: PollGuess | null;
   /** Null until the instructor shows the answers. */
   readonly outcome: {
-    /** The ground truth of this student's room. */
     readonly truth: GroundTruth;
-    /** The class's answers. */
     readonly tally: PollTally;
     /** The grades of `guess`. Null if the student did not answer. */
     readonly grades: GuessGrades | null;
@@ -166,7 +158,6 @@ export function wallSceneOf({ steps, at, held }: Agenda, ask: Pick<Poll, 'on' | 
   return scene === 'result' && ask?.shown !== true ? 'game' : scene;
 }
 
-/** The last question, if this student was asked. */
 function askOf({ asks = [], students, settings }: StoredClass, student: Student): StudentPollView | null {
   const ask = asks.at(-1);
   const place = ask?.asked.get(student) ?? students.get(student)?.place ?? null;

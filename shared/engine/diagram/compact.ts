@@ -1,7 +1,4 @@
-/**
- * Letters and marks drawn small, without words: one path for each army and kind of line. It is for a picture with
- * too many letters.
- */
+/** Draws a crowded diagram's letters and marks without labels, as one path for each army and kind of line. */
 import {
   boxPath,
   bracketPath,
@@ -91,7 +88,7 @@ function drawMark(view: View, [from, to]: Across, mark: Mark, add: Add): void {
       return add('diamond', lozengePath({ x: point.x + 2, y: point.y }, 5.5, 6.5));
     }
     default:
-      // Other marks would be too small to tell apart. A double line shows that a seat knows something.
+      // Other marks would be too small to tell apart. A doubled lane still shows that a seat knows something.
       return undefined;
   }
 }

@@ -18,7 +18,6 @@ export function markPassesFilter({ n, seat }: Filter, mark: Mark): boolean {
   return (n === null || ballotNumberOf(mark) === n) && (seat === null || mark.seat === seat);
 }
 
-/** All ballot numbers in the letters, in ascending order. */
 export function ballotNumbersIn({ posted }: Pick<SpaceTime, 'posted'>): readonly number[] {
   const numbers = new Set([...posted.values()].flatMap(({ letter }) => ballotNumberOf(letter) ?? []));
   return [...numbers].sort((a, b) => a - b);

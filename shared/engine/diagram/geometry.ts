@@ -85,7 +85,6 @@ export const linePath = ({ start, end }: Line): string => `M${placed(start)}L${p
 export const polylinePath = (points: readonly Point[]): string => `M${points.map(placed).join('L')}`;
 export const polygonPath = (points: readonly Point[]): string => `${polylinePath(points)}Z`;
 
-/** Paths of a cross, a disc, a lozenge and similar shapes, given a point and a size. */
 export function crossPath({ x, y }: Point, r: number): string {
   return `M${placed({ x: x - r, y: y - r })}l${2 * r} ${2 * r}M${placed({ x: x + r, y: y - r })}l${-2 * r} ${2 * r}`;
 }

@@ -84,7 +84,6 @@ function boxOf(lines: readonly string[], least: number, { at, anchor }: LabelPos
 }
 
 export interface Obstacles {
-  /** Labels must fit inside this box. */
   readonly within: Box;
   readonly lines: readonly Line[];
   readonly boxes: readonly Box[];
@@ -197,7 +196,6 @@ function boxesAround({ x, y }: Point, { width, height }: Box, gap: number, withi
 
 const lengthOf = ({ start, end }: Line): number => Math.sqrt((end.x - start.x) ** 2 + (end.y - start.y) ** 2);
 
-/** The shortest line from the box to any of the targets. */
 function leaderTo({ x, y, width, height }: Box, targets: readonly Point[]): Line {
   return targets
     .map((end) => ({

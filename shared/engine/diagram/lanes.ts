@@ -1,6 +1,4 @@
-/**
- * The order and position of the lanes. The first officer to write is on top, then the generals, then other officers.
- */
+/** Lays out the lanes: the first officer to write is on top, then the generals, then other officers. */
 import { isProposer, type Seat } from '../game/seats.ts';
 import { campOf, type SpaceTime } from './space-time.ts';
 

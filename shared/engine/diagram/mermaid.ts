@@ -7,7 +7,6 @@ import type { Seat } from '../game/seats.ts';
 import { lanesOf } from './lanes.ts';
 import type { Flight, Mark, SpaceTime } from './space-time.ts';
 
-/** In the reader's language. */
 export interface MermaidWords {
   readonly who: (seat: Seat) => string;
   readonly letter: (letter: Letter) => string;

@@ -26,7 +26,6 @@ export interface PictureLabel extends Label {
   readonly seq: number;
 }
 
-/** The texts for letters and marks, in the reader's language. */
 export interface Words {
   readonly letter: (letter: Letter) => readonly string[];
   readonly captured: string;
@@ -57,7 +56,6 @@ export interface PlacedMark {
 
 /** An officer's equal letters share one label if they leave within this time of each other. */
 const FAN_MS = 4000;
-/** A rule's name is wrapped at this width. */
 const RULE_WIDTH = 210;
 
 const TURNED_SCALE = 12 / 14;
@@ -301,10 +299,7 @@ function endBox({ flight, line: { end } }: DrawnFlight): readonly Box[] {
   return flight.fate !== 'arrived' ? [{ x: end.x - 10, y: end.y - 7.5, width: 20, height: 15 }] : [];
 }
 
-/**
- * One label for an officer's letters, where they leave. It stands outside the outer lane, or above the letters if time runs
- * down.
- */
+/** Positions for a shared label at the letters' start: outside the outer lane, or above if time runs down. */
 function fanPlaces({ frame, lanes }: View, seat: Seat, line: Line): readonly LabelPosition[] {
   const { x, y } = line.start;
   if (frame.turned) {
@@ -333,7 +328,6 @@ function besidePlaces(view: View, line: Line): readonly LabelPosition[] {
   });
 }
 
-/** To the right of a point, and to its left. */
 function sidePlaces({ x, y }: Point, gap: number): readonly LabelPosition[] {
   return [
     { at: { x: x + gap, y }, anchor: 'start' },
@@ -341,7 +335,7 @@ function sidePlaces({ x, y }: Point, gap: number): readonly LabelPosition[] {
   ];
 }
 
-/** Positions at which a corner of the label all but touches a descending line: first above it, then below it. */
+/** Positions at which a corner of the label almost touches a descending line: first above it, then below it. */
 function cornerPlaces({ start, end }: Line, lines: number): readonly LabelPosition[] {
   const way = end.x < start.x ? -1 : 1;
   const [ahead, behind] = way > 0 ? (['start', 'end'] as const) : (['end', 'start'] as const);

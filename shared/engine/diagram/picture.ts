@@ -60,7 +60,6 @@ export interface Picture {
   /** Where time starts. */
   readonly edge: number;
   readonly lanes: readonly Lane[];
-  /** From the first to the last lane of a seat that is not silent. */
   readonly across: readonly [number, number];
   readonly bound: readonly Since[];
   readonly knows: readonly Since[];
@@ -109,11 +108,9 @@ export function unitsForPrint({ length }: Viewport): number {
   return MARGIN + Math.ceil((Math.max(VIEWPORT_MS / 2, length) * UNITS * 1.25) / VIEWPORT_MS);
 }
 
-/** The default length of the time axis, in units. */
 const UNITS = 938;
 const EDGE = 106;
 const TURNED_EDGE = 64;
-/** The space after the last moment. */
 const AFTER = 16;
 /** Between the edge and the first moment: room for its marks. */
 export const MARGIN = 56;
@@ -163,7 +160,7 @@ interface Sheet extends Pick<Picture, 'lanes' | 'edge' | 'width' | 'height' | 'f
   readonly units: number;
 }
 
-/** The size of a picture, and where time runs on it. This costs little: nothing is drawn yet. */
+/** The picture's size and time axis. It is cheap to compute, because nothing is drawn yet. */
 export function pictureLayoutOf(
   state: SpaceTime,
   { turned, units = UNITS, breadth = 0, viewport }: PictureOptions,

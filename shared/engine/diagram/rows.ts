@@ -15,7 +15,7 @@ import { markBox } from './view.ts';
 /** Drawn milliseconds in a unit of the picture. */
 export const MS_PER_UNIT = 50;
 
-/** In units. */
+/** Vertical spacing, in units of the picture. */
 const ROOM = {
   /** From one visible event to the next, and between two things on a lane. */
   step: 10,
@@ -69,7 +69,7 @@ export function layOutInRows(drawing: SpaceTime, setting: Setting, seen: readonl
     for (const { seat, below } of needs) free.set(seat, Math.max(free.get(seat) ?? 0, row + below));
     if (marks.some(({ shape }) => shape === 'diamond')) floor = row + ROOM.decision;
     if (marks.some(({ shape }) => shape === 'triangle')) floor = row + ROOM.breach;
-    // Game time takes no room.
+    // Waiting adds no height, because rows are spaced by their events and not by game time.
     state.longest = 0;
     passTime(state, event.seq, event.at, row * MS_PER_UNIT);
     drawNow(state, judged);

@@ -64,7 +64,6 @@ export interface AnswerWait {
 export interface Period {
   readonly seat: Seat;
   readonly kind: 'down' | 'doubt';
-  /** The event that began it. */
   readonly seq: number;
   readonly start: number;
   end: number | null;
@@ -143,9 +142,8 @@ export interface SpaceTime extends TimeScale {
   first: Proposer | null;
   /** The seq of the last event that happened before the players sat down. */
   prelude?: number;
-  /** The seats that are the sender or addressee of a letter. */
   readonly active: Set<Seat>;
-  /** The drawn time at which each general first bound itself. Its lane is dotted until then. */
+  /** The drawn time of each general's first commitment, such as a promise. Its lane is dotted until then. */
   readonly bound: Map<Seat, number>;
   /** The drawn time of each seat's first eye. Its lane is doubled from then on. */
   readonly knowing: Map<Seat, number>;
@@ -199,7 +197,6 @@ function isLull({ flights }: SpaceTime): boolean {
   return true;
 }
 
-/** The earliest drawn time of an event, given the events that caused it. */
 function earliest(state: SpaceTime, event: GameEvent): number {
   if (event.type === 'delivered' || event.type === 'captured') {
     const posted = state.posted.get(event.letter);
@@ -271,7 +268,6 @@ function updateSpans(state: SpaceTime, event: GameEvent): void {
     case 'recovered':
       return setPeriod(state, event.seq, event.seat, 'down', false);
     default:
-      // Other events are not drawn.
       return;
   }
 }
@@ -397,7 +393,7 @@ export function ballotNumberOf(any: object | null): number | null {
   return any !== null && 'n' in any && typeof any.n === 'number' ? any.n : null;
 }
 
-/** The number that a move was about. A move without a letter may have one of its own. */
+/** The ballot number that a move was about. A move without a letter may have one of its own. */
 function numberOf(event: GameEvent): number | null {
   return ballotNumberOf(event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : event);
 }

@@ -14,12 +14,10 @@ const CLOSEST = 4000;
 /** The minimum viewport length for the whole of a finished game. */
 const SHORTEST = 20_000;
 
-/** The viewport for the whole of a finished game. */
 export function wholeViewport(total: number): Viewport {
   return { start: 0, length: Math.max(SHORTEST, total) };
 }
 
-/** Clamps the wanted viewport to the whole game and to the shortest length. */
 export function clampViewport({ start, length }: Viewport, whole: Viewport): Viewport {
   const fitting = Math.min(whole.length, Math.max(CLOSEST, length));
   return { start: Math.min(whole.length - fitting, Math.max(0, start)), length: fitting };

@@ -8,7 +8,6 @@ export interface Move {
   readonly type: string;
 }
 
-/** A player's answer to the question that a scene asks at this step. */
 export interface ChooseCommand {
   readonly type: 'choose';
   readonly step: number;
@@ -16,7 +15,6 @@ export interface ChooseCommand {
   readonly option: string | null;
 }
 
-/** The commands with which the director runs a scene. */
 export type SceneCommand =
   | { readonly type: 'step'; readonly step: number }
   | { readonly type: 'cue'; readonly seat: Seat; readonly cue: Cue };
@@ -59,7 +57,6 @@ export type HostCommand =
   /** Last orders: the game ends `within` milliseconds of game time. */
   | { readonly type: 'dawn'; readonly within: number };
 
-/** The game's room sends this command to say who plays a seat. */
 export interface SeatingCommand extends Pick<Seated, 'seat' | 'player' | 'bot' | 'program'> {
   readonly type: 'seat';
 }
@@ -88,7 +85,6 @@ export type Actor =
   | { readonly role: 'world' }
   | { readonly role: 'clock' };
 
-/** Who may send each of the engine's commands. A host may also play the red army. */
 const SENDERS: Readonly<Record<EngineCommand['type'], readonly Actor['role'][]>> = {
   choose: ['player'],
   ...{ pause: ['host'], resume: ['host'], dawn: ['host'], end: ['host', 'world'] },

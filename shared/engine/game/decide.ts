@@ -202,10 +202,7 @@ function refuse(code: Refusal['code'], params: Refusal['params']): Refusal {
   return { code, params };
 }
 
-/**
- * Adds the sequence number and time to an event. Each field is copied by name, so nothing else gets into the log.
- * Spreading would also cost several times as much.
- */
+/** Copies each field by name, so nothing else gets into the log. A spread would be several times slower. */
 export function stampEvent(event: UnstampedEvent, seq: number, at: number): GameEvent {
   switch (event.type) {
     case 'sent':

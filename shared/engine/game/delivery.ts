@@ -87,7 +87,6 @@ function fateOf(
 /** Letters between two bots travel this many times as fast, so that nobody sits waiting for what they can't see. */
 const OFFSTAGE_SPEED = 5;
 
-/** Gives an ordinary messenger the fate and the speed that it has in this step. */
 function inScene(
   { people }: SceneState,
   step: SceneStep,
@@ -187,7 +186,6 @@ function lettersSealed(happened: readonly UnstampedEvent[]): readonly Letter[] {
   return letters;
 }
 
-/** Turns the red army's manual command for one messenger under way into events. */
 export function divert(state: GameState, command: RedCommand, at: number): readonly UnstampedEvent[] | Refusal {
   const { letter, copy } = command;
   const messenger = state.messengers.get(messengerKey(command));
@@ -209,7 +207,7 @@ export function divert(state: GameState, command: RedCommand, at: number): reado
   }
 }
 
-/** A copy arrives one shortest walk after its original, unless it is captured itself. */
+/** The copy arrives after its original by the shortest walking time, unless it is captured itself. */
 function secondOf({ copies, header }: GameState, messenger: Messenger, at: number): Messenger {
   const copy = (copies.get(messenger.letter) ?? 1) + 1;
   return { ...messenger, copy, due: (messenger.due ?? at) + header.valley.walk[0], fate: 'arrive', until: null };

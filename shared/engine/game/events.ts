@@ -14,7 +14,6 @@ export interface Stamp {
   readonly at: number;
 }
 
-/** An event before the log has given it a sequence number and a time. */
 export type Unstamped<Event> = Event extends Stamp ? Omit<Event, keyof Stamp> : never;
 
 /** A letter leaves without answering one. Replies leave inside `answered`. */
@@ -49,7 +48,7 @@ export interface Wrote extends Stamp {
   readonly type: 'wrote';
   readonly by: Seat;
   readonly notebook: object;
-  /** The world did it, and not the player: rain has erased the notebook. */
+  /** Set if rain erased the notebook, so the edit is not the player's move. */
   readonly world?: true;
 }
 
@@ -68,7 +67,6 @@ export interface Diverted extends Stamp, Messenger {
   readonly type: 'diverted';
 }
 
-/** Game time stops or resumes. */
 export interface Paused extends Stamp {
   readonly type: 'paused';
 }
@@ -112,7 +110,6 @@ export interface Recovered extends Stamp {
   readonly seat: Seat;
 }
 
-/** The scene begins the step with this index. */
 export interface Stepped extends Stamp {
   readonly type: 'stepped';
   readonly step: number;
@@ -134,9 +131,7 @@ export interface Chose extends Stamp {
   readonly option: string | null;
 }
 
-/**
- * Identifies the messenger. The judge ignores it. A letter within a camp has no messenger and always arrives as copy 0.
- */
+/** Identifies the messenger, which the judge ignores. A letter within a camp has none and is always copy 0. */
 interface ByMessenger {
   readonly copy: number;
 }

@@ -1,4 +1,3 @@
-/** The fold of a game's log. */
 import { sha256, type Sha256 } from './chance.ts';
 import { RED_MOVES, redMoveIn } from './commands.ts';
 import { letterSentBy, type GameEvent } from './events.ts';
@@ -68,7 +67,6 @@ export function showEvent(protocol: Protocol, referee: Referee, views: Iterable<
   }
 }
 
-/** Applies an event from `decide` or from a log. */
 export function evolve(protocol: Protocol, state: GameState, event: GameEvent): GameState {
   state.seq = event.seq;
   state.at = event.at;

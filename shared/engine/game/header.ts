@@ -75,7 +75,6 @@ export interface GameHeader extends BaseHeader {
   readonly redLimits?: RedLimits;
   /** The scene of the story that a battle follows. */
   readonly story?: string;
-  /** Set if this game was forked from another one. */
   readonly parent?: ForkOrigin;
 }
 
@@ -88,7 +87,6 @@ export interface PlayerHeader extends Setting, Pick<GameHeader, 'battle' | 'stor
   readonly learnt?: readonly string[];
   /** The number of the room's mission, if this game is one. */
   readonly mission?: number;
-  /** Set if the mission is a night of a campaign. */
   readonly campaign?: NightRules;
 }
 

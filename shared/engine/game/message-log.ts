@@ -17,13 +17,12 @@ export interface Reply extends Letter {
 export interface MessageLog<L extends Letter = Letter> {
   readonly armies: number;
   readonly letters: Map<string, L>;
-  /** Ids of those that never arrived. */
+  /** The ids of the letters that have not arrived. */
   readonly undelivered: Set<string>;
-  /** Ids of those that arrived, and were then lost in a raid on their recipient. */
+  /** The ids of the letters that arrived, and were then lost in a raid on their recipient. */
   readonly burnt: Set<string>;
   /** For each seat that has been raided: the ids delivered to it since. A later raid then needs no search. */
   readonly sinceRaid: Map<Seat, string[]>;
-  /** The seats that have been raided and have not recovered. */
   readonly down: Set<Seat>;
   ended: boolean;
 }

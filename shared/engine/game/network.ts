@@ -30,9 +30,7 @@ export const CALM_VALLEY: NetworkSettings = {
   script: [],
 };
 
-/**
- * Selects the letters for a script line. An omitted field matches all. `nth` counts the letters that match the rest.
- */
+/** Selects letters for a script line. An omitted field matches all. `nth` counts those that match the rest. */
 export interface LetterMatch {
   readonly from?: Seat;
   readonly to?: Seat;
@@ -54,7 +52,6 @@ export type ScriptAction =
 
 export type ScriptLine = { readonly match: LetterMatch } & ScriptAction;
 
-/** One messenger, carrying one copy of a letter. */
 export interface Messenger {
   readonly letter: string;
   /** The copy number: 1, 2, … */

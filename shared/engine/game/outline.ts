@@ -18,7 +18,6 @@ export interface Outline {
   readonly canRetry?: true;
   /** The server can play the red army in its battles. */
   readonly hasCunning?: true;
-  /** The protocol's own room settings. */
   readonly settings?: SettingTable;
   /** Turns a room's settings into the header's secrets, where a plain copy of them won't do. */
   readonly deal?: (settings: never) => object;
@@ -36,7 +35,6 @@ export interface Outline {
   readonly instanceField?: string;
   /** Nobody can take the red army's seat. */
   readonly noRedSeat?: true;
-  /** For a protocol with questions. */
   readonly syllabus?: Syllabus;
   /** The ids of its puzzles, in the order of the course. No two protocols share one. */
   readonly puzzles?: readonly string[];
@@ -45,7 +43,7 @@ export interface Outline {
    * an older page can't show a puzzle that it doesn't know.
    */
   readonly classPuzzles?: readonly string[];
-  /** The ids in the course of its workshop's tasks, and of its exam. Homework can include them. */
+  /** The course's ids for the protocol's workshop tasks and exam. Homework can include them. */
   readonly workshops?: readonly string[];
   readonly exam?: string;
   /** For a protocol without seats: the puzzles of its prepared class, one for each core concept. The last is the hardest. */
@@ -82,11 +80,10 @@ export interface Syllabus {
 /** Protocols, for code that reads only their outlines. */
 export type Outlined = readonly { readonly outline: Outline }[];
 
-/** The protocols that a user chooses between. */
 export const selectableProtocols = <P extends Outlined[number]>(protocols: readonly P[]): readonly P[] =>
   protocols.filter(({ outline }) => outline.campaignOf === undefined);
 
-/** The protocol that these settings name or, if that is only a campaign, the one whose campaign it is. */
+/** The protocol that these settings name. If that is only a campaign, returns the protocol it belongs to. */
 export function subjectOf<P extends Outlined[number]>(protocols: readonly P[], named: Named): P {
   const { id, campaignOf = id } = protocolIn(protocols, named).outline;
   return protocolIn(protocols, { protocol: campaignOf });

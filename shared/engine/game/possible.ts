@@ -14,17 +14,12 @@ export type ImpossibleCode =
   | 'unknown-seat'
   /** A letter of a kind that can't be sent in that direction. */
   | 'wrong-way'
-  /** A letter id that is taken. */
   | 'id-reused'
-  /** A letter that was never sent. */
   | 'letter-unknown'
-  /** An answer by someone other than the addressee. */
   | 'not-addressee'
-  /** An order for an army by a player of another army. */
   | 'not-own-army'
   /** A move by, a delivery to, or a raid on a seat that is down. */
   | 'seat-down'
-  /** The recovery of a seat that is up. */
   | 'seat-up'
   /** An answer to a letter that never arrived, or was burnt. */
   | 'not-delivered'
@@ -51,7 +46,6 @@ export interface Routing {
 
 export type PhysicalEvent = Unstamped<Sent | Delivered | Captured | Answered | Wrote | Crashed | Recovered | Ended>;
 
-/** Why an event cannot happen in this game, or null if it can. */
 export function impossibilityOf(routing: Routing, messages: MessageLog, event: PhysicalEvent): Impossible | null {
   if (messages.ended) return refuse('after-end', {});
   switch (event.type) {

@@ -55,7 +55,6 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
 
   /** Whether this type of move belongs to this seat. */
   readonly mayMove?: (header: T['header'], seat: Seat, type: string) => boolean;
-  /** Whether the game ends with this move. */
   readonly endsWith?: (state: T['state'], acts: readonly T['act'][]) => boolean;
   /** If this move calls dawn: the milliseconds from now until the game ends. */
   readonly dawnAfter?: (state: T['state'], acts: readonly T['act'][]) => number | null;
@@ -95,7 +94,6 @@ export interface ProtocolDefinition<T extends Types = ErasedTypes> {
   readonly instances?: (record: SessionRecord<T['recordHeader']>) => readonly SessionRecord[];
   /** The state after each event, for `judge --timeline`. */
   readonly timeline?: (record: SessionRecord<T['recordHeader']>) => Iterable<object>;
-  /** For a protocol with lessons. */
   readonly scenes?: SceneRules<T>;
 }
 
@@ -159,7 +157,6 @@ export type DirectorAction = readonly [command: Command, actor: Actor] | 'wait' 
 
 export type LetterFate = 'pass' | LetterRule['do'];
 
-/** A protocol's part in directing a scene. */
 export interface SceneRules<T extends Types = ErasedTypes> {
   /** The next action that needn't wait for letters in transit, such as a bot's answer or a `play` step. Null if none. */
   readonly atOnce: (state: T['state'], scene: T['scene'], step: T['step']) => DirectorAction | null;

@@ -12,7 +12,6 @@ export interface FieldFault {
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
-/** The armies and seats of the game whose record is being validated. */
 export interface RecordSeats {
   readonly armies: number;
   readonly seats: readonly Seat[];

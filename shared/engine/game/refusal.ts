@@ -10,21 +10,16 @@ export type RefusalCode =
   /** The act belongs to another role: an officer cannot answer, a player cannot pause. */
   | 'not-your-act'
   | 'paused'
-  /** The command resumes a game that is not paused. */
   | 'not-paused'
-  /** Dawn can be called only once. */
   | 'dawn-called'
   /** At the guided level a wrong act is blocked; `rule` is the id that it would break. */
   | 'blocked'
   /** The proposal number is so far above the player's highest known one that others might never outbid it. `most` is the limit. */
   | 'number-too-high'
-  /** The list of addressees is empty or has a duplicate. */
   | 'bad-addressees'
   /** A letter named as evidence that this officer does not hold. */
   | 'evidence-not-held'
-  /** No such messenger is under way. */
   | 'no-messenger'
-  /** In a campaign, the red army has used all its catches. */
   | 'no-catches'
   /** In a campaign, an officer has to wait `seconds` before sending this. */
   | 'too-soon'

@@ -39,7 +39,6 @@ export const some = <Schema extends v.GenericSchema>(one: Schema) => v.pipe(v.ar
 
 export const letterId = v.pipe(v.string(), v.minLength(1), v.maxLength(40));
 
-/** The schemas of the network settings and letter filters, for a protocol with these kinds of letter. */
 export function networkSchemas(kinds: readonly string[]) {
   const match = {
     from: v.exactOptional(seat),

@@ -62,7 +62,6 @@ export type SettingsOf<T extends SettingTable> = {
   readonly [Name in keyof T as T[Name] extends { default: unknown } ? never : Name]?: ValueOf<T[Name]['is']>;
 };
 
-/** The value that `read` finds for each row, without the rows for which it finds none. */
 export function eachSetting<Value>(
   table: SettingTable,
   read: (row: SettingRow, name: string) => Value | undefined,
@@ -71,7 +70,6 @@ export function eachSetting<Value>(
   return Object.fromEntries(values.filter(([, value]) => value !== undefined)) as Record<string, Value>;
 }
 
-/** Those of the settings whose rows pass the test. */
 export function pickSettings(
   table: SettingTable,
   settings: object,

@@ -11,7 +11,6 @@ import type { Scene, SceneStep } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 import type { PlayerView } from './view.ts';
 
-/** What the engine reads of a protocol's referee. */
 export interface Referee {
   readonly messages: MessageLog;
 }
@@ -19,7 +18,6 @@ export interface Referee {
 /** A protocol narrows `header`, `referee` and `scene`, and may add fields. */
 export interface GameState {
   readonly header: GameHeader;
-  /** The hash function that random numbers come from. */
   readonly digest: Sha256;
   /** The sequence number of the last event. 0 before the first. */
   seq: number;
@@ -40,7 +38,6 @@ export interface GameState {
   readonly recoveries: Map<Seat, number>;
   /** How much of its allowance the red army has used: its catches in a campaign, or its moves against friends. */
   catches: number;
-  /** Null in a game without a scene. */
   readonly scene: SceneState | null;
 }
 
@@ -57,9 +54,7 @@ export interface SceneState {
   sent: number;
   /** How many messengers bots have sent to other bots in this scene, counted separately for free play and directed steps. */
   readonly offstage: { free: number; directed: number };
-  /** Whether anyone has been cued in this step. */
   cued: boolean;
-  /** Whether this step's question has been answered. */
   answered: boolean;
 }
 
@@ -119,12 +114,10 @@ export function lettersMoved(
   }
 }
 
-/** Whether this letter event is the one that a held messenger waits for. */
 export function matchesUntil(until: ReleaseTrigger, { type, letter }: LetterMovement): boolean {
   return until.type === type && matchesLetter(until, letter);
 }
 
-/** Whether this letter event ends the hold of this script line. */
 export function endsHold(line: ScriptLine, happened: LetterMovement): boolean {
   return line.do === 'hold' && line.until !== null && matchesUntil(line.until, happened);
 }

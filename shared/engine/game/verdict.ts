@@ -13,7 +13,6 @@ export type Severity = 'unsafe' | 'belief' | 'slow' | 'odd';
 /** The id of a rule in a protocol's outline, such as `G1`. */
 export type RuleId = string;
 
-/** One rule that a move broke. */
 export interface Finding<Rule extends string = string> {
   readonly rule: Rule;
   readonly severity: Severity;
@@ -46,7 +45,6 @@ export function quadrantOf(result: 'decided' | 'undecided' | 'broken', violation
 
 export interface Verdict<Rule extends string = string> {
   readonly record: string;
-  /** Left out for Paxos. */
   readonly protocol?: string;
   /** `broken`, `undecided`, or one of the protocol's own outcomes. */
   readonly outcome: string;

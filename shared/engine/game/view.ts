@@ -41,7 +41,6 @@ export interface PlayerView<L = Letter, H = PlayerHeader, N = object, C = Cue> {
   down: boolean;
   /** The fault that has hit this seat since its last move, if any. */
   mishap: 'rain' | 'raid' | null;
-  /** What the scene asks of this player now. */
   cue: C | null;
   /** What the scene has told this player since their last move. */
   narration: Text | null;

@@ -65,7 +65,6 @@ function hasTooManyObjects(text: string): boolean {
   return count > MOST_OBJECTS;
 }
 
-/** Judges a parsed record, or passes on the reader's error. */
 export function judge(protocols: readonly Protocol[], read: ReadResult): JudgeResult {
   if (!read.ok) return read;
   const { header, events } = read.record;

@@ -81,7 +81,6 @@ function coreOutside(part: Part, count: number, test: Test): Part {
   return core.sort((a, b) => a - b);
 }
 
-/** The search through the cores gives up after this many steps. */
 const MOST_STEPS = 200_000;
 
 /** The smallest subset with an item of every core, and the earliest of these. Null if the search takes too long. */

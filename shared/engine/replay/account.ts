@@ -1,7 +1,4 @@
-/**
- * An account explains a finished game as data, which every page that describes the game only puts into words. This file
- * has the part that all protocols share.
- */
+/** The shared part of an account: data that explains a finished game, which pages then put into words. */
 import type { GameHeader } from '../game/header.ts';
 import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
@@ -54,7 +51,6 @@ export interface Account<Rule extends string = string> extends SortedViolations<
   readonly seatings: readonly SeatChange[];
   /** The events up to this one happened before the players sat down. */
   readonly prelude?: number;
-  /** The letters that the red army's commander caught. */
   readonly catches: readonly Letter[];
   /** The record says which letters a player caught, so any other loss was caused by the network. */
   readonly isCommanded: boolean;
@@ -117,7 +113,6 @@ export function seatingAt({ seatings }: Pick<Account, 'seatings'>, { seat, seq }
   return seatings.findLast((one) => one.seat === seat && one.seq <= seq);
 }
 
-/** The account of a protocol that gives none of its own. */
 export function defaultAccount({ outcome, violations }: Verdict, stars: Stars, index: SessionIndex | null): Account {
   return {
     outcome,
@@ -130,7 +125,7 @@ export function defaultAccount({ outcome, violations }: Verdict, stars: Stars, i
   };
 }
 
-/** A game has this many turning points, and up to `MOST_TURNING_POINTS` if that many decided the game. */
+/** The usual number of turning points. A game gets up to `MOST_TURNING_POINTS` if more were decisive. */
 const USUAL_POINTS = 4;
 export const MOST_TURNING_POINTS = 6;
 

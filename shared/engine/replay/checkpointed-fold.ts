@@ -9,7 +9,6 @@ export interface FoldDefinition<State, Event> {
   readonly copy: (state: State) => State;
 }
 
-/** The number of events between two checkpoints. */
 const EVERY = 128;
 
 export class CheckpointedFold<State, Event> {

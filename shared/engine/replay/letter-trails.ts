@@ -65,7 +65,6 @@ export interface Hitch<L extends Letter = Letter> {
   readonly seq: number;
   readonly letter: L;
   readonly sent: number;
-  /** The red army's commander caught it. */
   readonly caught?: true;
 }
 

@@ -28,7 +28,6 @@ export interface SessionIndex {
   readonly drawing: SpaceTime;
   /** Messengers under way, oldest first. Holds only the newest `WALKERS`. */
   readonly walkers: ValueTimeline<readonly MessengerProgress[]>;
-  /** The seats that a raid has taken down. */
   readonly down: ValueTimeline<readonly Seat[]>;
 }
 

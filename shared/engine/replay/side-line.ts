@@ -18,7 +18,6 @@ export interface SideLine {
   readonly more?: true;
 }
 
-/** How many events two games share at their start. */
 export function sharedBy(one: readonly RecordEvent[], other: readonly RecordEvent[]): number {
   const differs = one.findIndex((event, i) => event !== other[i] && JSON.stringify(event) !== JSON.stringify(other[i]));
   return differs === -1 ? one.length : differs;

@@ -6,7 +6,7 @@ import type { SessionIndex } from './session-index.ts';
 import { countUpTo } from './value-timeline.ts';
 
 export interface ReplayStops {
-  /** The last event of each act, ascending: letters that one officer sends at one time are one act. So are rain and raids. */
+  /** The last event of each act, ascending. An officer's simultaneous letters are one act. Rain and raids are acts too. */
   readonly acts: readonly number[];
   /** Every event in which a letter leaves, arrives or is captured. */
   readonly letters: readonly number[];
@@ -82,7 +82,6 @@ export function isSameAct(first: { readonly type: string }, second: { readonly t
   return same && contentOf(one) === contentOf(other);
 }
 
-/** A letter's content as JSON, without its id and addressee. */
 function contentOf(letter: Letter): string {
   return JSON.stringify({ ...letter, id: undefined, to: undefined });
 }

@@ -33,7 +33,6 @@ export function valueAt<T>({ first, seqs, values }: ValueTimeline<T>, seq: numbe
   return count === 0 ? first : (values[count - 1] as T);
 }
 
-/** Counts the numbers in an ascending list that are at most `limit`. */
 export function countUpTo(ascending: readonly number[], limit: number): number {
   return binarySearch(ascending, (each) => each > limit);
 }

@@ -9,7 +9,6 @@ import { nextInRing, rotationRing } from './rotation.ts';
 import type { RoomSettings } from './settings.ts';
 import { programSeats, seatOf, seatOrRedOf, type RoomState } from './state.ts';
 
-/** Those of these seats that have a part in the room's next game. */
 function withParts({ story }: Outline, { settings }: RoomState, seats: readonly Seat[]): readonly Seat[] {
   return settings.story === undefined ? seats : seats.filter((seat) => story?.seats.includes(seat));
 }

@@ -103,7 +103,7 @@ export interface GameLabel {
   readonly scene?: string | undefined;
 }
 
-/** Reads the subject from the header of a record or of a seat's log. The header may come from a file, so it isn't trusted. */
+/** Reads the label from the header of a record or of a seat's log. The header may come from a file, so it isn't trusted. */
 export function gameLabelIn(header: object): GameLabel {
   const {
     protocol,

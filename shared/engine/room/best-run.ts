@@ -8,9 +8,8 @@ export interface BestRun {
   readonly length: number;
   /** Null if the host changed the seed along the way. */
   readonly road: string | null;
-  /** The session id of the run's last night. */
   readonly session: string;
-  /** It beat an earlier run. A room's first has nothing to beat. */
+  /** Set if this run beat an earlier one, so never on a room's first run. */
   readonly improved?: true;
 }
 
@@ -20,7 +19,7 @@ interface Night {
   readonly score: Score | null;
 }
 
-/** `count` is the number of nights in the campaign. A tie leaves the record where it is. */
+/** `count` is the number of nights in the campaign. In a tie, the earlier run stays the best. */
 export function bestRun(best: BestRun | undefined, nights: readonly Night[], count: number): BestRun | undefined {
   const runs = nights.flatMap((_, i) => wholeRun(nights.slice(i, i + count), count) ?? []);
   const first = [...(best ? [best] : []), ...runs].sort((a, b) => b.taken - a.taken || a.length - b.length)[0];

@@ -97,7 +97,6 @@ function draft({ nights }: RoomState, places: Lineup['places'], ring: readonly S
   return first ?? null;
 }
 
-/** Seats the room for its next night. */
 export function seatForNight(outline: Outline, room: RoomState): readonly RoomEvent[] {
   const { mission, armies, places } = nextLineup(outline, room);
   const moves = [...places].map(([member, seat]): RoomEvent => {

@@ -8,10 +8,9 @@ import type { Dice } from '../game/dice.ts';
 export const READY_WAIT_MS = 45_000;
 /** Nobody can hold the room for longer than this after the first player is ready. */
 export const MAX_READY_WAIT_MS = 120_000;
-/** How long a night's picture is shown where no lobby or Ready comes first. */
+/** How long a night's preview is shown when no lobby or wait for Ready precedes it, in milliseconds. */
 export const PREVIEW_MS = 10_000;
 
-/** The paces of a campaign. A room's host or a class's plan chooses one. */
 export const CAMPAIGN_PACES = ['brisk', 'relaxed', 'none'] as const;
 
 /** With fewer players, nobody is drafted to command the red army on its night, and the catches are scripted. */

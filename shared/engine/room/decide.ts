@@ -1,4 +1,3 @@
-/** Turns a command into events of the room's log, or into a refusal. */
 import { isAcceptor, type Seat } from '../game/seats.ts';
 import { seatForBattle, seatsForNewcomer, settingsInEffect } from './battle-seating.ts';
 import { addArmy, neededSeat, seatForNight } from './campaign-seating.ts';
@@ -143,7 +142,7 @@ function settle(outline: Outline, room: RoomState, settings: RoomSettings): Room
   return done({ type: 'settled', settings, ...(continues && { continues }) });
 }
 
-/** The most aid reports for each player and game. It is limited because a room is held in memory. */
+/** The limit on help reports for each player and game, because a room is held in memory. */
 const MOST_AIDS = 200;
 
 /** A report that comes too late is dropped rather than refused, because the player did not ask to send it. */

@@ -54,9 +54,7 @@ export interface Score {
 }
 
 export type RoomEvent =
-  /**
-   * `class`: the code of the class that owns the room. `attempt`: the number of the assignment that is played in it.
-   */
+  /** `class`: the code of the room's class. `attempt`: the number of the assignment played in the room. */
   | {
       readonly type: 'opened';
       readonly code: string;
@@ -87,7 +85,7 @@ export type RoomEvent =
   /** Commands the red army from now on. */
   | { readonly type: 'commanded'; readonly member: Member }
   | { readonly type: 'stood'; readonly member: Member }
-  /** A bot starts or stops acting for a seat. The seat's player keeps the seat. `idle`: they are connected. */
+  /** A bot starts or stops acting for a seat, which its player keeps. `idle`: the player is connected. */
   | { readonly type: 'manned'; readonly seat: Seat; readonly bot: boolean; readonly idle?: true }
   /** `continues`: the campaign goes on with these settings, so the night that is over is not played again. */
   | { readonly type: 'settled'; readonly settings: RoomSettings; readonly continues?: true }
@@ -96,7 +94,6 @@ export type RoomEvent =
   /** The game is paused for a question of the class until `thawed`. `still`: it was already paused. */
   | { readonly type: 'frozen'; readonly still: boolean }
   | { readonly type: 'thawed' }
-  /** The speed of game time relative to real time. */
   | { readonly type: 'paced'; readonly speed: number }
   /** `again`: this game replaces the last night. */
   | { readonly type: 'begun'; readonly session: string; readonly again?: true }

@@ -4,7 +4,7 @@ import { nightOf } from './campaign.ts';
 import type { Member } from './events.ts';
 import type { FinishedNight, RoomState, SeatOrRed } from './state.ts';
 
-/** The finished nights of the campaign that is on, or that has just ended, including any that were replaced. */
+/** The finished nights of the current or just ended campaign, including any that were replaced. */
 export function nightsSoFar(outline: Outline, { settings, nights, intermission }: RoomState): readonly FinishedNight[] {
   const { mission = 1 } = settings;
   const first = mission - nightOf(outline, mission).number + 1;

@@ -14,7 +14,6 @@ import type { RoomSettings } from './settings.ts';
 type Types = Readonly<Partial<Record<'move' | 'event' | 'view' | 'state', unknown>>>;
 
 export interface HostingDefinition<T extends Types = ErasedTypes> {
-  /** Validates a move that a client sends. */
   readonly move: GenericSchema<unknown, Narrowed<T>['move']>;
   /** Creates the hooks for one game. It gets the game's initial state, which the engine then updates in place. */
   readonly forGame: (state: Narrowed<T>['state']) => HostedGame<T>;
@@ -30,7 +29,6 @@ export interface HostingDefinition<T extends Types = ErasedTypes> {
 
 export type Hosting = HostingDefinition & Required<Pick<HostingDefinition, 'dealNight'>>;
 
-/** The input to `dealNight`: who is about to play which night. */
 export interface NightSetup {
   readonly id: string;
   readonly armies: number;
@@ -38,7 +36,6 @@ export interface NightSetup {
   readonly settings: RoomSettings;
   /** The wire versions of the host and the players. Undefined for one who hasn't connected since the room was loaded. */
   readonly versions: readonly (number | undefined)[];
-  /** The header of the room's last game. */
   readonly previous: BaseHeader | null;
   /** A person commands the red army. */
   readonly red: boolean;
@@ -51,7 +48,7 @@ export interface PlayHistory {
   readonly isVaried: boolean;
   /** The seats whose players no longer get the coach's warnings. */
   readonly uncoached: readonly Seat[];
-  /** If this is given, they still get the warnings about every rule that isn't listed for their seat. */
+  /** If this is given, uncoached players are still warned about every rule that isn't listed for their seat. */
   readonly learnt?: Readonly<Partial<Record<Seat, readonly string[]>>>;
   /** With the setting `standingOrders`: the seats whose players have obeyed an announcement before. */
   readonly obeying: readonly Seat[];

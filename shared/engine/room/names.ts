@@ -2,7 +2,6 @@
 
 /** In characters. A roster lists a person's full name, with all its parts. */
 export const LONGEST_NAME = 60;
-/** The maximum number of names on a roster. */
 export const MOST_NAMES = 400;
 
 /** The name as it is stored. Null if nothing readable is left, or if it is too long, not counting a suffix such as "(2)". */
@@ -23,10 +22,7 @@ export function tidyText(raw: string, longest: number): string | null {
   return [...name].length > longest ? null : name;
 }
 
-/**
- * Matches control characters, text direction controls and all other invisible characters. These include some letters
- * and the empty Braille pattern.
- */
+/** Matches control and other invisible characters, including some letters and the empty Braille pattern. */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800]/u;
 
 /** Invisible characters that change how the preceding character is drawn. */

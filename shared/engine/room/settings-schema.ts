@@ -1,4 +1,3 @@
-/** Turns a protocol's table of settings into schemas. */
 import * as v from 'valibot';
 import type { Outline, Outlined } from '../game/outline.ts';
 import { findProtocol } from '../game/protocol-id.ts';

@@ -25,7 +25,7 @@ export const COMMON_SETTINGS = {
   battle: { is: [true], plot: true },
 } as const satisfies SettingTable;
 
-/** For a protocol that `hasCunning`. They have no effect outside a battle. */
+/** The settings of a protocol that `hasCunning`. They have no effect outside a battle. */
 const CUNNING_SETTINGS = {
   /** The server plays the red army, and the room's battles grow harder. */
   cunning: { is: [true], plot: true },
@@ -67,7 +67,6 @@ export function settingTableOf(outline: Outline): SettingTable {
   };
 }
 
-/** The allowed speeds of game time relative to real time. */
 export const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
 const defaultsOf = (table: SettingTable): object => eachSetting(table, (row) => row.default);

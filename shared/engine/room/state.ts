@@ -1,4 +1,3 @@
-/** The state of a room, computed by folding its event log. */
 import type { Seat } from '../game/seats.ts';
 import { NO_SET_STANDINGS, withResult, withVersusResult, type Sets, type VersusResult } from './battle-set.ts';
 import { bestRun, type BestRun } from './best-run.ts';
@@ -52,7 +51,7 @@ export interface RoomState {
   readonly code: string;
   /** The class that assigns this room's seats. Null if members choose their own seats. */
   readonly class: string | null;
-  /** The number of the assignment of its class that somebody plays alone here; null in other rooms. */
+  /** The number of the class assignment that somebody plays alone here. Null in other rooms. */
   readonly attempt: number | null;
   readonly settings: RoomSettings;
   readonly phase: RoomGamePhase;
@@ -71,14 +70,13 @@ export interface RoomState {
   readonly red: Member | null;
   /** With `versus`: the seat that the red army's commander gave up. */
   readonly redsSeat?: Seat | undefined;
-  /** The result of the last game in which a friend commanded the red army. */
   readonly versus?: VersusResult;
   readonly speed: number;
   /** The class has paused the game for a question. `still`: it was paused before. Null while nothing is asked. */
   readonly frozen: { readonly still: boolean } | null;
   /** Set between a mission or a battle of a series and the next, which starts after a countdown or when the host says so. */
   readonly intermission: 'counting' | 'held' | null;
-  /** In a class's series of battles, the number of the one that is on, was last, or is about to start. */
+  /** In a class's series of battles, the number of the current, last or upcoming battle. */
   readonly series?: number | undefined;
   /** In this series, a bot that covers for a player follows them to their next seat. */
   readonly keepsBots?: true | undefined;
@@ -95,8 +93,8 @@ export interface RoomState {
   /** The moves that the referee stopped and the requests for help, in the current or last game, in order. */
   readonly aids: readonly HelpReceived[];
   /**
-   * The sight that each member has had in the running game. A member who knows one seat may not take another. The key
-   * is the token's hash, so the entry survives leaving and rejoining with that token.
+   * The seat, or red army, whose log each member has seen in the running game. A member who knows one seat may not take
+   * another. The key is the token's hash, so the entry survives leaving and rejoining.
    */
   readonly held: ReadonlyMap<string, SeatOrRed>;
   /** The last nights of the room's campaigns, oldest first. */
@@ -123,7 +121,6 @@ export interface RoomState {
   readonly hunches: readonly SpectatorGuess[];
   /** The predictions in the current or last battle. Absent until somebody makes one. */
   readonly predictions?: readonly (Prediction & { readonly member: Member; readonly seat: Seat | null })[];
-  /** Who is ready for the next battle or night. */
   readonly ready: readonly Member[];
   /** Each member's latest reaction to the last night. */
   readonly reactions: ReadonlyMap<Member, Reaction>;
@@ -172,7 +169,6 @@ export function seatOf({ chairs }: RoomState, member: Member): Seat | null {
   return null;
 }
 
-/** Whether a bot plays this member's seat for them. */
 export function isCoveredByBot({ chairs }: RoomState, member: Member | null): boolean {
   return member !== null && [...chairs.values()].some((chair) => chair.member === member && chair.bot);
 }
@@ -191,7 +187,6 @@ export function seenSeatOrRed({ held, members }: RoomState, member: Member): Sea
   return held.get(members.get(member) ?? '') ?? null;
 }
 
-/** `seenSeatOrRed` for every member of the room. */
 export function sightsIn(room: RoomState): ReadonlyMap<Member, SeatOrRed> {
   return new Map(
     [...room.members.keys()].flatMap((member) => {
@@ -424,7 +419,6 @@ function chairsFor(
   return new Map(seats.map((seat) => [seat, before.get(seat) ?? FREE]));
 }
 
-/** The room with this member removed from any seat, as player or partner. */
 function withoutSeat(room: RoomState, member: Member): RoomState {
   // During a game, a bot takes over a vacated seat, so that the game does not stall.
   const left: SeatOccupant = room.phase === 'playing' ? { member: null, bot: true } : FREE;

@@ -26,7 +26,6 @@ export interface WaitingRequest<Whose> extends Pick<Claim, 'claim' | 'isConteste
 /** `Whose` identifies the requested membership. */
 export class AdmissionRequests<Whose extends string> {
   readonly #clock: Clock;
-  /** Called when the view of the waiting requests needs an update. */
   readonly #changed: () => void;
   readonly #claims = new Map<Whose, Claim>();
   #last = 0;
@@ -49,10 +48,7 @@ export class AdmissionRequests<Whose extends string> {
     );
   }
 
-  /**
-   * Requests this membership. The newest request replaces an older one. A retry (`again`) never replaces another
-   * request.
-   */
+  /** Requests this membership, replacing any older request. A retry (`again`) never replaces another request. */
   ask(whose: Whose, token: string, again: boolean): 'waits' | 'over' {
     const before = this.#claims.get(whose);
     if (before?.token === token) {
@@ -96,12 +92,14 @@ export class AdmissionRequests<Whose extends string> {
     for (const [whose, claim] of this.#claims) if (claim.token === token) this.drop(whose);
   }
 
-  /** Drops the request for this membership, for example after the member has returned or left. */
   drop(whose: Whose): void {
     if (this.#claims.delete(whose)) this.#changed();
   }
 
-  /** Counts a server standstill, which the clock omits, towards expiry, so that a request can't reappear in next week's meeting. */
+  /**
+   * Counts server downtime, which the clock omits, towards expiry, so that a request can't reappear in next week's
+   * meeting.
+   */
   afterStandstill({ from, to }: HostDowntime): void {
     for (const claim of this.#claims.values()) claim.retriedAt -= to - from;
     this.#expire();

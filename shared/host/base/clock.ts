@@ -6,9 +6,9 @@ export interface Clock {
   readonly after: (milliseconds: number, callback: () => void) => () => void;
   /** Calls `run` in the next turn of the event loop, after the input of the current turn. */
   readonly soon: (run: () => void) => void;
-  /** Milliseconds that the event loop has spent working rather than waiting. Without it, work takes no time. */
+  /** Milliseconds that the event loop has spent working rather than waiting. If omitted, it is taken to be 0. */
   readonly busy?: () => number;
-  /** Calls `listener` after each standstill. A clock that has this leaves standstills out of `now` and `after`. */
+  /** Calls `listener` after each downtime. A clock that has this leaves downtime out of `now` and `after`. */
   readonly onWaking?: (listener: (standstill: HostDowntime) => void) => void;
 }
 

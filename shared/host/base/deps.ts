@@ -1,7 +1,4 @@
-/**
- * The dependencies that a host needs from its environment. Nothing else in this folder knows about machines, browsers
- * or networks.
- */
+/** What a host needs from its environment. Nothing else in this folder knows about machines or networks. */
 import type { JudgeGame } from './judge-game.ts';
 import type { Sha256 } from '../../engine/game/chance.ts';
 import type { Clock } from './clock.ts';

@@ -1,7 +1,4 @@
-/**
- * The writer's in-memory state of one log. A decision changes `pending` at once. Viewers see `durable`, which catches
- * up after each commit.
- */
+/** One log in memory. A decision changes `pending` at once. Viewers see `durable`, updated at each commit. */
 import type { Append } from './store.ts';
 
 export interface StreamLength {

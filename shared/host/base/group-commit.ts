@@ -6,7 +6,6 @@ import type { Clock } from './clock.ts';
 import type { HostMetrics } from './deps.ts';
 import type { Append, AppendResult, Store } from './store.ts';
 
-/** A writer with appends to commit. */
 export interface CommitWriter {
   /** Returns the pending appends. It is called once for each commit that the writer was added to. */
   readonly take: () => readonly Append[];

@@ -2,7 +2,6 @@
 import type { Refused } from '../../wire/refusal.ts';
 import type { Clock } from './clock.ts';
 
-/** How long a response is cached for retries. */
 const CACHE_MS = 600_000;
 
 export class IdempotentRequests<Answer extends object> {

@@ -18,7 +18,6 @@ export interface BudgetPayer {
 export interface LogBudgetOptions {
   /** In characters of JSON: the greatest size of all these logs together. */
   readonly most: number;
-  /** The current size of these logs. */
   readonly size: number;
   /** Keyed by exactly the people present. It is a new map whenever somebody joins or leaves. */
   readonly people: () => ReadonlyMap<string, unknown>;
@@ -64,7 +63,6 @@ export class LogBudget {
     return this.#size + gathered >= this.#shares.most;
   }
 
-  /** Records growth of the logs, regardless of the payer. */
   grow(size: number): void {
     this.#size += size;
   }

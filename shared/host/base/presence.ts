@@ -13,7 +13,6 @@ export interface Subscriber extends DebriefSubscriber {
 const REST = { factor: 30, mostMs: 400 };
 
 export abstract class Presence<Each extends Subscriber, Sent> {
-  /** The debrief presenter of this room or class. */
   readonly presenter: DebriefPresenter;
   protected readonly clock: Clock;
   protected readonly sent = new Map<Each, Sent>();
@@ -32,7 +31,6 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     this.presenter = new DebriefPresenter(clock, () => this.sent.keys());
   }
 
-  /** The initial `Sent` state of a new subscriber. */
   protected abstract nothingSent(): Sent;
 
   /** Sends a subscriber its update. Returns false if the subscriber is no longer a member. */
@@ -57,12 +55,11 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     return this.sent.size;
   }
 
-  /** For how long nobody has been here, in milliseconds. */
+  /** How long there have been no subscribers, in milliseconds. */
   emptyFor(): number {
     return this.sent.size > 0 ? 0 : this.clock.now() - this.#emptySince;
   }
 
-  /** Schedules an update of all subscribers. */
   changed(): void {
     if (this.#stopShowing !== null || this.#closed) return;
     if (this.#gapMs > 0)
@@ -77,7 +74,6 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     return this.#closed;
   }
 
-  /** An update of all subscribers is scheduled. */
   protected get showing(): boolean {
     return this.#stopShowing !== null;
   }

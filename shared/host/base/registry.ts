@@ -3,7 +3,6 @@ import type { StreamLength } from './event-stream.ts';
 
 export interface RegistryItem {
   readonly code: string;
-  /** The item's streams and their lengths. */
   readonly held: () => readonly StreamLength[];
   /** How long the item has had no subscribers, in milliseconds. */
   readonly idleFor: () => number;
@@ -80,7 +79,6 @@ export class Registry<Item extends RegistryItem> implements Iterable<Item> {
     this.drop(item, 'moved');
   }
 
-  /** Evicts the items that have had no subscribers for `idleMinutes`. */
   sweep(idleMinutes: number): void {
     for (const item of this) if (item.idleFor() > idleMinutes * 60_000) this.drop(item, 'moved');
   }

@@ -44,13 +44,13 @@ export interface DiskUse {
 
 export interface Store {
   /**
-   * In one transaction, in order, durable when it resolves. A stale append fails with those that are tied to it.
-   * The others are kept. Rejects when nothing could be written; then nothing of it is kept.
+   * Writes the appends in order, in one transaction, and resolves once they are durable. A stale append fails with those
+   * tied to it, and the others are kept. If it rejects, nothing was written.
    */
   commit: (appends: readonly Append[]) => Promise<readonly AppendResult[]>;
   /**
-   * Reads the lines after the first `after`, or only the last line if that is −1. The first stretch may begin earlier,
-   * and several appends may be merged into one.
+   * Reads the lines after the first `after`, or only the last line if that is −1. The first chunk may begin earlier, and
+   * several appends may be merged into one.
    */
   read: (stream: string, after?: number) => Promise<readonly StoredChunk[]>;
   /** The streams that were last used (appended to) before `moment`, in milliseconds since 1970. */
@@ -68,7 +68,7 @@ export interface Store {
   /** Leaves out the rows that are damaged beyond repair. */
   names: (stream: string) => Promise<ReadonlyMap<string, string>>;
   forgetName: (stream: string, member: string) => Promise<void>;
-  /** What is legible of the rows that `names` leaves out. Only stores with checksums have this, and `scrub`. */
+  /** The readable parts of the rows that `names` leaves out. Only stores with checksums have this and `scrub`. */
   damagedNames?: (stream: string) => Promise<ReadonlyMap<string, string>>;
   /** Looks for damage in the names of all streams, and corrects what it can. */
   scrub?: () => Promise<void>;

@@ -55,7 +55,6 @@ export class StreamWriter implements CommitWriter {
     this.#done = new Set(done);
   }
 
-  /** No commands are accepted at the moment. */
   get stalled(): boolean {
     return this.#closed || this.#deps.commit.stalled;
   }
@@ -69,12 +68,10 @@ export class StreamWriter implements CommitWriter {
     return this.#budget.size;
   }
 
-  /** The streams have reached their size limit. */
   get full(): boolean {
     return this.#budget.isFull(this.#owner.gathered);
   }
 
-  /** Why no commands are accepted at the moment. */
   get refusal(): Refused {
     return refused(this.#closed ? 'moved' : 'store-down');
   }
@@ -98,10 +95,7 @@ export class StreamWriter implements CommitWriter {
     this.wait(answer);
   }
 
-  /**
-   * Answers without deciding if the command is a duplicate, the writer is stalled, or the payer has no budget. Returns
-   * true in these cases.
-   */
+  /** Answers at once and returns true for a duplicate command, a stalled writer, or a payer without budget. */
   answerAtOnce(id: string | null, payer: BudgetPayer | null, answer: Answer): boolean {
     if (this.stalled) answer(this.refusal);
     else if (id !== null && this.#done.has(id)) this.wait(answer);
@@ -142,7 +136,6 @@ export class StreamWriter implements CommitWriter {
     });
   }
 
-  /** Schedules a commit. */
   changed(): void {
     if (!this.#outdated) this.#deps.commit.add(this);
   }

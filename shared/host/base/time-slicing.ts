@@ -62,5 +62,4 @@ export async function finishInSteps<Result>(reading: Generator<string, Result>, 
   }
 }
 
-/** Characters of all logs that are being read in steps. */
 export const charsBeingRead = (clock: Turns): number => turns.get(clock)?.held ?? 0;

@@ -1,4 +1,4 @@
-/** A token bucket for rate limiting: how many requests one socket may still make. */
+/** A token bucket for rate limiting. */
 export interface TokenBucket {
   tokens: number;
   /** When it was filled last, in milliseconds. */

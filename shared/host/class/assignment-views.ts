@@ -1,4 +1,3 @@
-/** Views of assignments, for the instructor and for anybody with the link. */
 import { homeworkOf } from '../../class/parts/homework.ts';
 import type { ClassProtocols } from '../../class/protocol.ts';
 import {

@@ -51,7 +51,6 @@ interface ArchivedLog {
 export class ClassArchive {
   readonly #log: ArchivedLog;
   readonly #deps: Pick<ClassDeps, 'protocols' | 'reader' | 'store' | 'clock' | 'limits' | 'log'>;
-  /** The end of the durable log. */
   #end: Omit<Snapshot, 'state' | 'commands'>;
   #commands: string[];
   #covered: StoredLog['covered'];
@@ -77,7 +76,6 @@ export class ClassArchive {
     return Math.max(this.#covered.bulk + size - this.#covered.size, Math.round(size / WHOLE_LOG));
   }
 
-  /** Notes an append that has become durable. */
   add(append: Append): void {
     const { length, size, last } = this.#end;
     this.#end = {

@@ -24,7 +24,6 @@ import { currentTraits } from '../../class/steps/traits.ts';
 
 interface Listeners {
   readonly history: () => ConnectionHistory;
-  /** Decides a command that the class issues itself. */
   readonly decide: (command: InternalClassCommand) => HostClassDecision;
   /** Called after a change has become durable. */
   readonly changed: (before: ClassState) => void;

@@ -30,9 +30,7 @@ import type { Section } from '../../class/model/sections.ts';
 import { sectionOf, sectionsIn } from '../../class/students/sections.ts';
 
 export interface StoredNames {
-  /** By pseudonym. */
   readonly names: ReadonlyMap<string, string>;
-  /** The rows of the register. */
   readonly roster: ReadonlyMap<string, string>;
 }
 
@@ -168,7 +166,6 @@ export class ClassNames {
     return part ?? (record && recordPartNamed(record, name, this.of));
   }
 
-  /** Undoes `reserve`. */
   release(who: string): void {
     this.#given.delete(who);
     this.#register = withoutPseudonyms(this.#register, [who]);

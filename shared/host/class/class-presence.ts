@@ -48,9 +48,7 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   readonly #versions = new Map<ClassViewerId, number>();
   /** This is in no log. A student who reconnects reports it again. */
   readonly #reports = new Map<Student, Report>();
-  /**
-   * Timers that fire when an absent person counts as gone. Each has one. The key null covers all who never connected.
-   */
+  /** For each absent person, a timer that fires once they count as gone. Null covers all who never connected. */
   readonly #goneTimers = new Map<ClassViewerId | null, () => void>();
   readonly #since: number;
 
@@ -108,7 +106,6 @@ export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   readonly teachersVersion = (): number =>
     (this.#isHere(INSTRUCTOR) ? this.#versions.get(INSTRUCTOR) : undefined) ?? WIRE_VERSION;
 
-  /** The students who have the class open in a client from before this wire version. */
   connectedBefore(version: number): readonly Student[] {
     return [...this.#tabs.keys()].filter((who) => who !== INSTRUCTOR && (this.versionOf(who) ?? version) < version);
   }

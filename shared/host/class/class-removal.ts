@@ -1,4 +1,3 @@
-/** Takes a class out of the store, when its retention period ends or its owner deletes it. */
 import type { ClassEvent } from '../../class/model/class.ts';
 import type { Scope } from '../../class/model/evidence.ts';
 import type { Store } from '../base/store.ts';

@@ -49,7 +49,6 @@ export class ClassRooms {
     this.#battles = new ClassBattles(log, presence, deps, () => this.open());
   }
 
-  /** All readable rooms. */
   async all(): Promise<readonly Room[]> {
     const found = await Promise.all(this.#log.decided.rooms.map((code) => this.find(code)));
     return found.filter((room) => room !== null);
@@ -233,9 +232,7 @@ export class ClassRooms {
     if (decideNextMission(this.#deps.protocols, decided, command).length > 0) this.#log.runInternal(command);
   }
 
-  /**
-   * A round's game starts with its plan step and ends with a later step. A game started manually meanwhile continues.
-   */
+  /** A round's game starts with its plan step and ends at a later one. A manually started game continues. */
   async #followPlan(room: Room, state: ClassState): Promise<void> {
     const { plan, played, round } = state;
     const { since } = plan;

@@ -30,7 +30,6 @@ import { hasEarlierTicket, isGuest, isInRecess, sittingOf, timeSince } from '../
 import { meetingSummaries } from '../../class/state/meeting-list.ts';
 import { currentTraits } from '../../class/steps/traits.ts';
 
-/** What the views are built from. */
 interface ViewedClass extends Pick<DashboardView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly protocols: ClassProtocols;
   readonly state: ClassState;

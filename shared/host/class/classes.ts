@@ -137,7 +137,6 @@ export class Classes extends Registry<Classroom> {
     this.drop(classroom, 'moved');
   }
 
-  /** The streams of the classes in memory. */
   streams(): readonly string[] {
     return [...this].map(({ code }) => classStream(code));
   }

@@ -54,7 +54,6 @@ import { prepareCommand, type PreparedCommand } from '../../class/instruction.ts
 import { shownAgenda, shownSteps } from '../../class/state/shown-agenda.ts';
 import { WIRE_VERSION } from '../../wire/wire.ts';
 
-/** A class as loaded from the store. */
 export type LoadedClass = StoredLog & StoredNames;
 
 export class Classroom implements RegistryItem {
@@ -123,12 +122,10 @@ export class Classroom implements RegistryItem {
     this.claims = new RejoinRequests({ log, names, presence, enrolment: this.enrolment }, deps.clock);
   }
 
-  /** The durable state. */
   get state(): ClassState {
     return this.log.state;
   }
 
-  /** The decided state, which may not be durable yet. */
   get decided(): ClassState {
     return this.log.decided;
   }
@@ -142,7 +139,6 @@ export class Classroom implements RegistryItem {
     return this.log.writer.closed;
   }
 
-  /** The rooms whose last load failed. */
   get unreadable(): ReadonlySet<string> {
     return this.rooms.unreadable;
   }
@@ -164,7 +160,6 @@ export class Classroom implements RegistryItem {
     return this.deps.lan();
   }
 
-  /** The class accepts no commands at the moment. */
   get stalled(): boolean {
     return this.log.writer.stalled;
   }
@@ -201,12 +196,10 @@ export class Classroom implements RegistryItem {
     return studentByToken(this.decided, tokenHash) !== null;
   }
 
-  /** A student has connected. */
   async noteEntry(student: Student): Promise<void> {
     await this.rooms.welcome(student);
   }
 
-  /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
   runInternal(command: InternalClassCommand, answer: Answer): void {
     this.log.runInternal(command, answer);
   }
@@ -279,7 +272,6 @@ export class Classroom implements RegistryItem {
     this.runInternal({ type: 'erase', session, due: false }, answer);
   }
 
-  /** What each student did in these games. */
   activity(sessions: readonly string[]): ReturnType<typeof activityByGame> {
     return activityByGame(this.deps, this.state, sessions);
   }
@@ -317,7 +309,7 @@ export class Classroom implements RegistryItem {
     this.team.renewPasses();
   }
 
-  // The server's subclass in `compat` wraps these three, as it does `teach` and `viewFor`.
+  // The server's subclass in `compat` wraps the next three methods, as it does `teach` and `viewFor`.
   protected instructionFor(command: ClassCommand, _version: number): PreparedCommand {
     return prepareCommand(this.protocols, command);
   }

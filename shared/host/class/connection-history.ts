@@ -3,7 +3,6 @@ import type { ActivityMiss } from '../../class/model/evidence.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { Clock } from '../base/clock.ts';
 
-/** The connections that are remembered for each student. */
 const MOST_VISITS = 100;
 
 /** All times are readings of the host's monotonic clock. */

@@ -1,4 +1,3 @@
-/** Dependencies shared by all classes of a host. */
 import type { ClassProtocols } from '../../class/protocol.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Rooms } from '../room/rooms.ts';
@@ -13,7 +12,6 @@ export type ActivityDeps = Pick<ClassDeps, 'store' | 'clock' | 'verdicts'> & { r
 
 /** How a host reads what a class has stored. Whatever an earlier release wrote is translated here. */
 export interface ClassReader {
-  /** Folds one event of the log. */
   readonly evolve: (protocols: Outlined, state: ClassState, event: ClassEvent) => ClassState;
   /** The students' records, given those that are stored. */
   readonly register: (state: ClassState, stored: Register) => Register;

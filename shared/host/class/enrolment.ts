@@ -171,7 +171,6 @@ export class Enrolment {
     return !this.#log.state.linksOnly || this.cameByLink(student);
   }
 
-  /** Whether this student's token is their personal link. */
   cameByLink(student: Student): boolean {
     const links = this.#names.recordOf(student)?.parts.flatMap(({ link }) => link ?? []) ?? [];
     return links.some((link) => studentByToken(this.#log.state, this.#deps.ids.tokenHash(link)) === student);
@@ -346,7 +345,7 @@ export class Enrolment {
     return (await this.edit(edit)) ?? refusal;
   }
 
-  /** Nothing says which device opened a worksheet or an attempt, so all of the student's are signed out. */
+  /** No record says which device opened a worksheet or attempt, so all the student's devices are signed out. */
   async #split({ id }: StudentRecord, who: string): Promise<Refused | null> {
     const signOut = () =>
       ({ type: 'signed-out', people: [...new Set([who, ...(this.#names.recordOf(id)?.pseudonyms ?? [])])] }) as const;

@@ -7,7 +7,7 @@ import { assignmentViews } from './assignment-views.ts';
 import type { ClassDeps } from './deps.ts';
 
 const NEAR = 0.8;
-/** The warning about the number of students comes later, because a class fills at the start of term and then hardly grows. */
+/** The student limit warns at a higher share, because a class fills at the start of term and then hardly grows. */
 const NEAR_FOR_STUDENTS = 0.9;
 
 /** `size`: the characters that count against `classLog`. */

@@ -28,7 +28,6 @@ export interface StoredClassSummary {
   } | null;
 }
 
-/** Null if there is no such class. Rejects if it can't be read. */
 export async function summariseClass(deps: ReadingDeps, code: string): Promise<StoredClassSummary | null> {
   const { store } = deps;
   const { state } = (await readClass(deps, code)) ?? {};
@@ -62,7 +61,6 @@ export async function listClasses(deps: ReadingDeps): Promise<readonly StoredCla
   return classes.sort((a, b) => (b.lastUsed ?? 0) - (a.lastUsed ?? 0));
 }
 
-/** Null if there is no such room. */
 export async function readRoom(
   { store, protocols }: ReadingDeps,
   code: string,

@@ -41,7 +41,6 @@ export class RejoinRequests extends AdmissionRequests<Student> {
     return (record !== null && hasAccount(record)) || this.#class.enrolment.cameByLink(student);
   }
 
-  /** Admits the person as the claimed student, or declines their request. */
   async answer(number: number, admit: boolean): Promise<Refused | null> {
     const claim = this.find(number);
     if (claim === null) return refused('claim-over');
@@ -50,10 +49,7 @@ export class RejoinRequests extends AdmissionRequests<Student> {
     return null;
   }
 
-  /**
-   * Admits the listed requests that are still pending and unsuspicious, and returns how many. Each must name its student
-   * too, because claims are renumbered after a restart.
-   */
+  /** Returns how many were admitted. Each entry names its student too, because a restart renumbers claims. */
   async admitAll(listed: readonly Pick<RejoinRequestView, 'claim' | 'student'>[]): Promise<number | Refused> {
     const students = new Map(listed.map(({ claim, student }) => [claim, student]));
     const clear = this.views.filter(({ claim, student, doubt }) => students.get(claim) === student && !doubt);

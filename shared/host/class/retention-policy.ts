@@ -37,7 +37,6 @@ export function daysForSchedule(lastDate: number, usedAt: number, { classDays, s
   return lastDate > usedAt ? Math.min((lastDate - usedAt) / DAY_MS + classDays, scheduledDays) : 0;
 }
 
-/** The periods of a class that is in use now. */
 export function retentionAt(state: ClassState, now: number, limits: DayLimits): RetentionDays {
   const keeping = retentionOf(state, limits);
   const days = Math.max(keeping.whole, Math.floor(daysForSchedule(lastDateOf(state), now, limits)));

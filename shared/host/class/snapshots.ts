@@ -55,7 +55,6 @@ interface Digest {
   readonly people: ReadonlySet<Person>;
 }
 
-/** A class at the end of its log. */
 export interface StoredLog extends Snapshot {
   /** The part of the log that the stored snapshot covers, and the snapshot's own size in characters (`bulk`). */
   readonly covered: { readonly length: number; readonly size: number; readonly bulk: number };
@@ -66,7 +65,6 @@ export const NO_LOG: StoredLog = {
   covered: { length: 0, size: 0, bulk: 0 },
 };
 
-/** Applies the remaining lines of a class's log to `state`. */
 export async function foldClassLog(
   { reader, protocols, clock }: Omit<ReadingDeps, 'store'>,
   lines: readonly string[],
@@ -79,7 +77,6 @@ export async function foldClassLog(
   return now;
 }
 
-/** Null if there is no such class. */
 export async function readClass(deps: ReadingDeps, code: string): Promise<StoredLog | null> {
   const { protocols, store } = deps;
   const cached = await readCache<Snapshot & Digest>(store, snapshotStream(code));
@@ -139,7 +136,7 @@ export async function removeCaches(store: Store, code: string, scopes: readonly 
   for (const scope of scopes) await store.remove(shelfStream(code, scopeKey(scope)));
 }
 
-/** A cache is stored as the names of a stream without lines, because every store can replace those atomically. */
+/** A cache is stored in the name rows of an empty stream, because every store can replace those atomically. */
 async function writeCache(store: Store, stream: string, value: { readonly length: number }): Promise<number> {
   // A row must not end in the middle of a character.
   const lines = packToLines(value).map((line) =>

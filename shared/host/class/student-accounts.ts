@@ -57,7 +57,6 @@ export class StudentAccounts {
     return refused(again ? 'account-declined' : 'class-full');
   }
 
-  /** Carries out the instructor's decision on an account that awaits approval. */
   run(command: WaitingCommand, newLink: () => string): Promise<Refused | null> {
     return this.#inTurn(async () => {
       const account = findWaitingAccount(this.#names.register, command.person);

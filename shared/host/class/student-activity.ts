@@ -1,4 +1,3 @@
-/** Computes each student's activity in the games of a class, from the records and the room logs. */
 import { activityByStudent, type StudentActivity } from '../../class/marks/activity-by-person.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import type { ClassGameEntry } from '../../class/state/games.ts';

@@ -169,7 +169,7 @@ export class TeachingCommands {
   }
 
   async #subject(source: SubjectSource, rooms: readonly Room[]): Promise<SubjectToOpen> {
-    // Without a shortlist first, the question fills every phone at once and nobody could give last orders, so end the games.
+    // End the games: a question without a shortlist fills every phone, so nobody could give last orders.
     if (source === 'best' && !areGamesPaused(this.#log.decided.plan)) endGames(rooms);
     await this.#markGames(rooms);
     return (source === 'best' ? bestSubject : highlightedSubject)(this.#deps, this.#log.decided);

@@ -144,7 +144,6 @@ export class Team {
     });
   }
 
-  /** The colleague as the command leaves them. */
   #after(command: TeamCommand): Colleague | Refused {
     const { team = [] } = this.#log.decided;
     const { tokenHash } = this.#deps.ids;

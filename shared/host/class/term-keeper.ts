@@ -71,10 +71,7 @@ export class TermTracker {
     if (students.length > 0) void this.record({ type: 'went-home', students });
   }
 
-  /**
-   * Marks disconnected students absent until they reconnect. It skips those who have a seat, and those who have done the
-   * meeting's opening activity.
-   */
+  /** Marks disconnected students absent, unless they have a seat or have done the meeting's opening activity. */
   sendDisconnectedHome(): void {
     const { students: present, portfolio, meeting } = this.#log.decided;
     const work = workIn(portfolio, { meeting });
@@ -92,7 +89,6 @@ export class TermTracker {
     this.#log.append(null, () => [{ type: 'server-stopped', at: from }, ...resumed]);
   }
 
-  /** Ends the standstill that began when the server was stopped. */
   resume(): void {
     if (this.#log.decided.standstills?.at(-1)?.to !== null) return;
     this.#log.append(null, () => [{ type: 'server-resumed', at: this.#deps.wallTime() }]);

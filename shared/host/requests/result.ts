@@ -1,4 +1,3 @@
-/** Response types for requests, the same in the server and in the browser. */
 import type { Refused } from '../../wire/refusal.ts';
 import type { RequestName } from '../../wire/schemas.ts';
 import type { Answer } from '../../wire/wire.ts';

@@ -1,4 +1,3 @@
-/** Handlers for room requests: entering a room, sending commands, and fetching the record. */
 import type { Named } from '../../engine/game/protocol-id.ts';
 import { isAtClosingQuestions } from '../../learning/lessons/scene-questions.ts';
 import { mayOpenGame } from '../../engine/room/finished-nights.ts';

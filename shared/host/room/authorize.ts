@@ -8,10 +8,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import type { WireCommand } from '../../wire/schemas.ts';
 import type { Hosting } from '../../engine/room/hosting.ts';
 
-/**
- * Validates a move against the protocol's schema, and returns null if it passes. The wire's schema checks only that it
- * has a type.
- */
+/** Null if the move fits the protocol's schema. The wire's schema checks only that a move has a type. */
 export function faultInMove(hosting: Hosting, move: Move, request: 'act' | 'arrange'): Refused | null {
   const { issues } = v.safeParse(hosting.move, move, { abortEarly: true });
   if (issues === undefined) return null;

@@ -1,7 +1,4 @@
-/**
- * The bots of a room, one for each bot seat. A bot acts once it has read the seat's log. It stops as soon as a person
- * takes the seat.
- */
+/** The bots of a room, one for each bot seat. A bot acts only once it has read its seat's log. */
 import type { Move } from '../../engine/game/commands.ts';
 import type { PlayerEvent } from '../../engine/game/redact.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
@@ -51,7 +48,7 @@ export class Bots {
     const solo = people.length > 1 || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
     if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : game.newView(solo);
     for (const seat of series === undefined ? [] : people) if (!this.#watched.has(seat)) this.#watch(game, seat);
-    // A campaign's night deals its own timing. The oldest headers have no pace.
+    // A campaign's night has its own timing, so read it from the header. The oldest headers have no pace.
     const { valley, pace = settings.pace } = game.header as Pick<Timing, 'valley'> & Partial<Timing>;
     const timing = { valley, pace };
     for (const [seat, { bot }] of chairs) {
@@ -78,7 +75,6 @@ export class Bots {
       if (one !== null) for (const event of news) protocol.viewEvent(one, event as PlayerEvent);
   }
 
-  /** Lets each bot reconsider its next move after a possible change. */
   wake(): void {
     for (const { bot } of this.#ready.values()) bot.wake();
   }

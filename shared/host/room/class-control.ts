@@ -80,10 +80,7 @@ export class ClassControl {
     return (await Promise.all(asked)).find((refusal) => refusal !== null) ?? null;
   }
 
-  /**
-   * Starts a mission with bots on the empty seats. `oldest`: the oldest client's wire version, which the class knows
-   * before anyone has entered.
-   */
+  /** `oldest` is the oldest client's wire version, which the class knows before anyone has entered the room. */
   async beginMission(outline: Outline, set: NextMissionEvent, oldest: number): Promise<void> {
     const {
       state: { host },

@@ -1,4 +1,3 @@
-/** Dependencies shared by all rooms of a host. */
 import type { HostDeps } from '../base/deps.ts';
 import type { GroupCommit } from '../base/group-commit.ts';
 import type { VerdictCache } from './verdict-cache.ts';

@@ -26,7 +26,6 @@ export interface ForkOptions {
   /** The host's name, as it is stored. */
   readonly name: string;
   readonly seat: Seat | null;
-  /** The host's token. */
   readonly token: string;
   /** The game record up to the fork point. */
   readonly text: string;

@@ -199,7 +199,6 @@ export class RunningGame {
     return this.#stream.durable.parts;
   }
 
-  /** The sequence number of the last event. */
   get seq(): number {
     return this.#state.seq;
   }
@@ -261,7 +260,6 @@ export class RunningGame {
     return this.#stream.gathered;
   }
 
-  /** Takes the appends collected since the last commit. */
   take(): readonly Append[] {
     for (const viewer of this.viewers.values()) viewer.take();
     return this.#stream.take();

@@ -96,7 +96,6 @@ export class MissionTimers {
     return true;
   }
 
-  /** Cancels the countdown to a game that the host had started. */
   withdrawNotice(): void {
     if (this.#noticed === null) return;
     this.#noticed = null;
@@ -104,7 +103,6 @@ export class MissionTimers {
     this.#presence.changed();
   }
 
-  /** Starts and stops the timers to match the room's state. */
   update(): void {
     const { playing, game, state } = this.#pending;
     const isLive = !this.#room.isOnHold();
@@ -229,10 +227,7 @@ export class MissionTimers {
     }
   }
 
-  /**
-   * Gives overdue seats to bots. A battle can end without an idle general, who must not then hold up the next one as an
-   * officer.
-   */
+  /** Gives overdue seats to bots, so that an idle general doesn't hold up the next battle as an officer. */
   #coverOverdue(game: RunningGame): void {
     for (const [seat, since] of this.#dueSince)
       if (game.now() - since >= SHORTEST_ACTIVITY_MS) this.#setBot(seat, true);

@@ -7,8 +7,8 @@ import { roomStream } from '../base/stream-names.ts';
 import type { Outlined } from '../../engine/game/outline.ts';
 
 /**
- * The room's last state during this game. The next game resets the list of who played. Null if the room never had this
- * game. `withLeavers`: those who left after its end are still members.
+ * The room's last state during this game, before the next game resets the list of who played. Null if the room never had
+ * this game. With `withLeavers`, those who left after the game are still members.
  */
 export async function roomAsOfGame(
   {

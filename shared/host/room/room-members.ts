@@ -1,4 +1,3 @@
-/** The members of a running room: their names, how they join, and who is waiting to be admitted. */
 import { decideRoomInternal } from '../../engine/room/decide.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { sameName } from '../../engine/room/names.ts';
@@ -53,12 +52,10 @@ export class RoomMembers {
     return [...this.#names].filter(([member]) => members.has(member)).map(([, name]) => name);
   }
 
-  /** Whether a member has a name that looks the same. */
   isTaken(name: string): boolean {
     return this.namesInUse.some((other) => sameName(other, name));
   }
 
-  /** Whether people can join without the host's approval. */
   get isOpen(): boolean {
     return isOpenToJoin(this.#room.pending.state);
   }
@@ -141,7 +138,6 @@ export class RoomMembers {
       );
   }
 
-  /** Admits the person as the claimed member or as a new one, or rejects them. */
   answerRequest(by: Member, claim: number, admit: boolean, answer: Answer): void {
     const { pending, writer } = this.#room;
     const shown = this.requestsFor(by).find((one) => one.claim === claim);

@@ -26,7 +26,6 @@ import type { DurableRoom } from './uncommitted-room.ts';
 
 type ViewDeps = Pick<HostDeps, 'protocols' | 'lan'>;
 
-/** The parts of a room that its views show. */
 interface ViewedRoom extends DurableRoom {
   readonly names: ReadonlyMap<Member, string>;
   readonly stalled: boolean;

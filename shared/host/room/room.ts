@@ -113,7 +113,6 @@ export class Room implements RegistryItem {
     this.#closeIfOver();
   }
 
-  /** The durable state. */
   get state(): RoomState {
     return this.#pending.durable.state;
   }
@@ -149,7 +148,6 @@ export class Room implements RegistryItem {
     if (ofClass !== null) this.#pending.runInternal({ type: 'join', token: ofClass.link });
   }
 
-  /** Handles a member's room command. */
   arrange(member: Member, id: string, command: RoomCommand, answer: Answer, seen?: LastSeen): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {

@@ -1,4 +1,3 @@
-/** The registry of a host's rooms. It creates rooms and loads them from the store. */
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { RoomEvent } from '../../engine/room/events.ts';
 import { defaultSettings, type RoomSettings } from '../../engine/room/settings.ts';
@@ -46,7 +45,6 @@ export class Rooms extends Registry<Room> {
     return room;
   }
 
-  /** The rooms of this class that are in memory. */
   ofClass(code: string): readonly Room[] {
     return [...this].filter(({ state }) => state.class === code);
   }

@@ -1,7 +1,4 @@
-/**
- * Tracks the programs that were refused because they can't play the room's protocol, so that its host can be told. It
- * isn't logged.
- */
+/** Tracks, in memory only, the programs that can't play the room's protocol, so that the host can be told. */
 import { protocolIdOf } from '../../engine/game/protocol-id.ts';
 import type { Member } from '../../engine/room/events.ts';
 import type { RoomState } from '../../engine/room/state.ts';
@@ -29,14 +26,12 @@ export class RefusedPrograms {
     if (this.#count === 1) this.#changed();
   }
 
-  /** Forgets a client that has since been admitted. */
   delete(client: object): void {
     if (!this.#clients.delete(client)) return;
     this.#count -= 1;
     if (this.#count === 0) this.#changed();
   }
 
-  /** Clears the list when the host changes the protocol. */
   follow(before: RoomState, after: RoomState): void {
     if (protocolIdOf(before.settings) !== protocolIdOf(after.settings))
       [this.#clients, this.#count] = [new WeakSet(), 0];

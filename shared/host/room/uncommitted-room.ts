@@ -27,7 +27,6 @@ import { RunningGame } from './game.ts';
 import type { FullProtocol } from '../../full-protocol.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
 
-/** A room as loaded from the store. */
 export interface LoadedRoom {
   readonly state: RoomState;
   /** Lines of its log. */
@@ -49,7 +48,6 @@ export const EMPTY_LOADED_ROOM: LoadedRoom = {
   game: null,
 };
 
-/** The durable state of a room and its game. */
 export interface DurableRoom {
   readonly state: RoomState;
   readonly game: RunningGame | null;
@@ -233,7 +231,6 @@ export class UncommittedRoom {
     return this.#stream.gathered + (this.#game?.gathered ?? 0);
   }
 
-  /** Takes the appends collected since the last commit. */
   take(): readonly Append[] {
     return [...(this.#game?.take() ?? []), ...this.#stream.take()];
   }

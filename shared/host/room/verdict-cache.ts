@@ -35,7 +35,6 @@ export class VerdictCache {
     return game.over ? this.on(game.session) : null;
   }
 
-  /** The verdict of a finished session. */
   async on(session: string): Promise<VerdictFrame | null> {
     let found = this.#known.get(session);
     if (!found) {
@@ -90,7 +89,6 @@ export class VerdictCache {
     return kept.text;
   }
 
-  /** Evicts a deleted game from the cache. */
   forget(session: string): void {
     for (const id of this.#records.keys()) if (splitInstanceId(id).game === session) this.#records.delete(id);
   }

@@ -16,7 +16,6 @@ const NOTHING: readonly ViewerLogEntry[] = [];
 
 const listed = (events: readonly unknown[]): string => JSON.stringify(events).slice(1, -1);
 
-/** Parses the events in the texts that `after` returned. */
 export const eventsIn = (texts: readonly string[]): readonly ViewEvent[] =>
   JSON.parse(`[${texts.join(',')}]`) as ViewEvent[];
 

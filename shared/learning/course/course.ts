@@ -82,7 +82,6 @@ function defineTrack(id: Track['id'], chapters: readonly Chapter[]): Track {
   return { id, chapters, items: chapters.flatMap(({ items }) => items) };
 }
 
-/** The track with which the course starts. */
 export const FIRST_TRACK = defineTrack('paxos', [
   {
     id: 'choosing',
@@ -219,7 +218,6 @@ export function trackOf(item: Item): Track {
   return TRACKS.find(({ items }) => items.includes(item)) ?? FIRST_TRACK;
 }
 
-/** Whether this is the final workshop of a core path. */
 export const isFinale = (item: Item): boolean => item.core && item.kind === 'workshop';
 
 /** Links and stored progress may know an item by an older id. */
@@ -276,7 +274,6 @@ export function isStillRequired(item: Item, isDone: (id: string) => boolean): bo
 export interface TrackProgress {
   /** The first required item that isn't done, or else an unfinished optional one after the core path. Null when nothing is left. */
   readonly next: Item | null;
-  /** True once any item is done. */
   readonly started: boolean;
   /** How many core items are done, out of `count`. */
   readonly done: number;
@@ -284,7 +281,6 @@ export interface TrackProgress {
   readonly minutesLeft: number;
 }
 
-/** How far a student is along a track's core path. */
 export function trackProgressOf({ items }: Track, isDone: (id: string) => boolean): TrackProgress {
   const unfinished = items.filter(({ id }) => !isDone(id));
   const left = items.filter((item) => isStillRequired(item, isDone));

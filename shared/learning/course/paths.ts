@@ -103,7 +103,6 @@ export function nextInCourse(id: string | null, isDone: (id: string) => boolean)
   };
 }
 
-/** The stretch of the core path that lies in this item's chapter. */
 function coreChapterOf(item: Item, track: Track): Path | null {
   const chapter = chapterOf(item, track);
   return chapter === undefined ? null : { kind: 'chapter', track, chapter, items: coreOf(chapter) };

@@ -10,10 +10,7 @@ export interface CheckOptions {
   /** Overrides the role's number of random games. */
   readonly randomGames?: number;
   readonly subject: TestedProgram;
-  /**
-   * The same program, checked for surplus output lines after every answer. That is slow, so it is used only to shrink
-   * breakdowns.
-   */
+  /** The same program, checked for surplus output after every answer. It is slow, so only shrinking uses it. */
   readonly watched?: TestedProgram;
   /** Called after each game, except while shrinking. `earned` has the scores that would stand if the check were interrupted. */
   readonly onGame?: (played: number, total: number, earned: AreaScores) => void;

@@ -1,7 +1,4 @@
-/**
- * A program may add its own fields to an answer, so a misspelt field is not an error. Such fields are listed when the
- * program fails.
- */
+/** Lists an answer's unknown fields when a program fails. They are allowed, so a misspelling is no error. */
 import { json, listed } from './phrases.ts';
 
 const MOST_NAMED = 5;

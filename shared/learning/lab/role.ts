@@ -55,7 +55,6 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
 
   /** The games that are the same for every seed, in the order of play. */
   scriptedGames(): readonly Game<T>[];
-  /** How many random games follow them. */
   readonly randomGames: number;
   /** Each gets a seed of its own. `index` counts the random games from 0. */
   randomGame(seed: string, index: number): Game<T>;
@@ -111,7 +110,6 @@ export interface Lab {
   readonly handout: string;
 }
 
-/** Sets `tests` on each of these games that doesn't have its own. */
 export const withTests = <T extends Trial>(tests: readonly string[], games: readonly Game<T>[]): readonly Game<T>[] =>
   games.map((game) => ({ tests, ...game }));
 

@@ -4,7 +4,6 @@ import { findProtocol } from '../../engine/game/protocol-id.ts';
 import type { Lesson } from './lesson.ts';
 import type { LessonFiles, WithLessons } from './part.ts';
 
-/** Null if none of these protocols has a built-in lesson with this id. */
 export function findBuiltInLesson(protocols: readonly WithLessons[], id: string): Lesson | null {
   return findProtocol(protocols, protocolOfLesson(id))?.lessons?.builtIn.find((lesson) => lesson.id === id) ?? null;
 }

@@ -1,4 +1,3 @@
-/** Plays a lesson's scene with bots in every seat, through the real director. */
 import type { Actor, Command } from '../../engine/game/commands.ts';
 import { decide } from '../../engine/game/decide.ts';
 import { nextArrival } from '../../engine/game/delivery.ts';

@@ -14,10 +14,7 @@ export function decisionAt(decisions: readonly Decision[], seat: Role, act: Deci
   return decisions.findIndex((one) => one.by === seat && one.act === act.act && (act.n ?? 1) >= (one.n ?? 1));
 }
 
-/**
- * Whether the seat made at least one decision, and got them right. A version-1 lesson marks only the first of
- * each kind.
- */
+/** Whether the seat made at least one decision and got all right. Version 1 marks only the first of a kind. */
 export function hasDecidedRight(
   protocol: WithLessons,
   decisions: readonly Decision[],
@@ -35,7 +32,6 @@ export function hasDecidedRight(
   return made.size > 0 && [...made.values()].every(Boolean);
 }
 
-/** Whether the seat did anything at all, by the record. */
 export function hasActed(protocol: WithLessons, role: Role, record: SessionRecord): boolean {
   if (role !== 'red') return movesOf(protocol, role, record).length > 0;
   const start = startOfPlay(record);

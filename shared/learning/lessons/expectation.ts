@@ -24,7 +24,6 @@ export function isAsExpected(
   );
 }
 
-/** Compares as sets: order and duplicates are ignored. */
 function isSame(expected: readonly string[], found: readonly string[]): boolean {
   const names = new Set(found);
   return names.size === new Set(expected).size && expected.every((name) => names.has(name));

@@ -8,7 +8,6 @@ import type { Goal, Lesson } from './lesson.ts';
 import type { GameTimes, WithLessons } from './part.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 
-/** The player's role in a lesson: a seat, or the commander of the red army. */
 export type Role = Lesson['seats'][number];
 
 /** The player's own contribution. A player who did nothing reaches no goal. */

@@ -16,7 +16,6 @@ export interface Lesson extends Setting, Omit<CommonSettings, PlotSetting | 'nig
   /** Letters, digits and hyphens. Unique among the built-in lessons, or among one collection of custom lessons. */
   readonly id: string;
   readonly title: Text;
-  /** The lesson's main idea, in one sentence. */
   readonly idea: Text;
   readonly minutes: number;
   /** The paragraphs of the story before the game, and after it. */
@@ -77,7 +76,6 @@ type CommonGoal =
   | { readonly kind: 'unbroken' }
   /** No unsafe violation of one's own. */
   | { readonly kind: 'clean' }
-  /** The player got their decisions right at the first try. */
   | { readonly kind: 'decide' }
   /** The player answered every question correctly. In a version-1 lesson, only the last one counts. */
   | { readonly kind: 'answer' }
@@ -113,7 +111,6 @@ export const DEFINITIONS = [
   'blame',
   'choosable',
 ] as const;
-/** The terms of atomic commitment. */
 export const COMMIT_DEFINITIONS = ['coordinator', 'participant', 'in-doubt', 'blocking'] as const;
 export type Definition = (typeof DEFINITIONS)[number] | (typeof COMMIT_DEFINITIONS)[number];
 export type Citation = (RuleId & {}) | Definition;
@@ -122,9 +119,9 @@ export type Citation = (RuleId & {}) | Definition;
 export interface Expectation {
   /** Any one of these. */
   readonly outcome: readonly string[];
-  /** The values that are chosen, in any order; left out: any. */
+  /** The chosen values, in any order. If omitted, any values will do. */
   readonly chosen?: readonly string[];
-  /** The rules that are broken, all of them and no others; left out: none. */
+  /** Exactly the rules that are broken. If omitted, no rule may be broken. */
   readonly breaks?: readonly RuleId[];
 }
 

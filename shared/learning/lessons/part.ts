@@ -39,10 +39,7 @@ export interface Lessons {
   isSound(move: Move, view: PlayerView): boolean;
   /** Whether a player did anything at all, by its own view. */
   hasPlayed(view: PlayerView): boolean;
-  /**
-   * Whether only the first decision of each kind is marked, so that a later mistake doesn't count, as in a game without a
-   * scene.
-   */
+  /** Whether only the first decision of each kind is marked, as in a game without a scene. */
   marksOnlyFirst?(view: PlayerView): boolean;
   /** Null if the check needs the clock, and there is none. */
   reaches?(goal: ProtocolGoal, role: Seat | 'red', verdict: Verdict, clock: GameTimes | null): boolean | null;
@@ -52,7 +49,6 @@ export interface Lessons {
   impliedSettings?(lesson: Lesson): object;
 }
 
-/** The parts of a protocol that its lessons need. */
 export interface WithLessons {
   readonly outline: Outline;
   readonly lessons?: Lessons;

@@ -21,7 +21,7 @@ export interface Result {
   readonly broken: readonly { readonly rule: RuleId; readonly root: boolean }[];
   /** One mark for each question of the lesson. */
   readonly answers: readonly AnswerMark[];
-  /** The player did anything at all; older results do not say. */
+  /** Whether the player did anything at all. Missing in older results. */
   readonly acted?: boolean;
 }
 

@@ -1,4 +1,3 @@
-/** The generated questions of a scene, and their marks. */
 import type { GameEvent } from '../../engine/game/events.ts';
 import { evolve, newGame } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
@@ -29,7 +28,6 @@ export function cuedQuestionSeed({ header, cue }: PlayerView): string {
   return `${header.id} ${cue?.step ?? 0}`;
 }
 
-/** The indexes of the steps that ask a question. */
 export function questionStepIndexes({ prologue = [], steps }: Scene): readonly number[] {
   return steps.flatMap((step, i) => (step.do === 'ask' ? [prologue.length + i] : []));
 }

@@ -3,7 +3,7 @@ import { forPlayers } from './for-players.ts';
 import type { Lesson } from './lesson.ts';
 import type { WithLessons } from './part.ts';
 
-/** Every field that is not listed here is a setting. So a new setting cannot get lost. */
+/** The lesson fields that aren't room settings. All others are copied, so a new setting can't get lost. */
 const NO_SETTINGS: ReadonlySet<string> = new Set([
   'format',
   'id',

@@ -17,7 +17,7 @@ export function shapeFault(issue: Issue, formats: LessonFault['params']): Lesson
   const keys = (issue.path ?? []).map(({ key }) => String(key));
   const path = keys.join('.');
   const { type, kind, expected, requirement } = issue;
-  // The schema stops at the first of these; unknownFields finds them all.
+  // The schema reports only the first unknown key, so leave them all to `unknownFields`.
   if (expected === 'never') return null;
   if (path === 'format' && issue.input !== undefined) {
     return { path, code: 'unknown-format', params: { got: shown(issue.input), ...formats } };

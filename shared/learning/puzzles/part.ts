@@ -101,7 +101,6 @@ export interface Model<T extends Types = Types> extends Game<T['challenge'], T['
   readonly recordOf?: (challenge: T['challenge'], positions: readonly T['position'][], id: string) => SessionRecord;
 }
 
-/** The position in which the student makes the first move. */
 export function startIn<T extends Types>(model: Model<T>, challenge: T['challenge']): T['position'] {
   return model.positionsOf(challenge, model.prologue?.(challenge) ?? []).at(-1) ?? model.opening(challenge);
 }

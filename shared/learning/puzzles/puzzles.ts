@@ -44,7 +44,6 @@ export function solvesPuzzle(protocols: PuzzleSources, id: PuzzleId, ids: readon
   return moves.length === ids.length && model.isWon(puzzle, model.positionsOf(puzzle, moves, start).at(-1) ?? start);
 }
 
-/** The ids of the moves of a shortest solution. */
 export function shortestSolution(protocols: PuzzleSources, id: PuzzleId): readonly string[] {
   const model = puzzleModelOf(protocols, id);
   const found = runSearch(searchForWin(model, model.puzzle(id)));

@@ -26,7 +26,6 @@ export function judged<const Choice, const Misconception>(
   return choices.map(([choice, misconception]) => ({ choice, misconception, right: isRight(choice) }));
 }
 
-/** The candidates yes, no and "I can't tell". */
 export function verdicts<Misconception>(
   key: YesNoUnknown,
   misconceptions: Readonly<Record<YesNoUnknown, Misconception>>,

@@ -40,7 +40,6 @@ export const conceptOfRule = (protocols: Outlined, rule: RuleId): Concept => con
 export const conceptOfMisconception = (protocols: Outlined, misconception: Misconception): Concept =>
   conceptIn(protocols, 'misconceptions', misconception);
 
-/** The concept that a puzzle's repair tests. */
 export function conceptOfPuzzle(protocols: Outlined, id: string): Concept | undefined {
   const [misconception] = protocols.flatMap(({ outline }) => outline.refutes?.[id] ?? []);
   return misconception === undefined ? undefined : conceptOfMisconception(protocols, misconception);

@@ -18,7 +18,6 @@ export interface Solution<Misconception extends string, Reason = { readonly code
   /** The id of the one right option. */
   readonly key: string;
   readonly explanation: {
-    /** Why the key is right. */
     readonly reason: Reason;
     /** The misconception behind each wrong option, by the option's id. */
     readonly misconceptions: Readonly<Record<string, Misconception>>;

@@ -79,16 +79,12 @@ export function nearestRightAnswer(
   return { notebook: votes ? dutiful.notebook : { promised, accepted }, reply: null };
 }
 
-/**
- * Whether this kind of reply answers the letter. A prepare gets a promise, an accept gets accepted; both may be
- * refused.
- */
+/** Whether the reply fits the letter: `promise` fits a prepare, `accepted` an accept, and `reject` either. */
 export function replyFits({ kind }: ReplyDraft, letter: Letter): letter is Request {
   if (letter.kind === 'prepare') return kind !== 'accepted';
   return letter.kind === 'accept' && kind !== 'promise';
 }
 
-/** Completes a draft reply, taking its addresses and numbers from the request that it answers. */
 export function toReply(draft: ReplyDraft, request: Request, id: string): Reply {
   const { n, id: re, from: to, to: from } = request;
   // One literal for each kind, because a game keeps all letters. Spreading would take five times the memory.

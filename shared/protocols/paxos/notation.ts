@@ -58,7 +58,6 @@ const LINES: Readonly<Record<LetterKind, Diagram.LineStyle>> = {
   announce: 'dotted',
 };
 
-/** Whether the letter is a promise that reports a vote, which constrains the officer's proposal. */
 const isReport = (letter: Letter): boolean => letter.kind === 'promise' && letter.accepted !== null;
 
 export const notation = {

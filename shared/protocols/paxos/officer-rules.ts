@@ -72,10 +72,7 @@ const NOTHING: readonly Finding[] = [];
 const NO_REPORTS: Reports = new Map();
 const NOTHING_ALLOWED: Allowed = { values: new Set(), open: false };
 
-/**
- * All violations of a proposal, in table order. A pair (n, value) is judged when it is first sent. Later promises
- * change nothing.
- */
+/** All violations of a proposal, in table order. A pair (n, value) is judged only when it is first sent. */
 export function judgeProposal(proposer: ProposerState, quorum: number, proposal: OutgoingProposal): readonly Finding[] {
   const { n, value, foreign } = proposal;
   if (value !== null && proposer.accepts.get(n)?.has(value)) return NOTHING;

@@ -24,7 +24,6 @@ export function firstOwnNumbers(officer: Seat, among: OfficerLineup): readonly n
   return [0, 1, 2].map((round) => first + round * step);
 }
 
-/** The lowest of the officer's own numbers that is higher than `above`. */
 export function numberAbove(officer: Seat, among: OfficerLineup, above: number): number {
   const { first, step } = ownNumbers(officer, among);
   return first + Math.max(0, Math.floor((above - first) / step) + 1) * step;

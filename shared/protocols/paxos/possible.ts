@@ -19,7 +19,6 @@ export const ROUTING: Routing = {
   replies: { prepare: ['promise', 'reject'], accept: ['accepted', 'reject'], announce: [] },
 };
 
-/** Why an event cannot happen in this game, or null if it can. */
 export function paxosImpossibility(messages: MessageLog<Letter>, event: ProtocolAct): Impossible | null {
   if (event.type === 'claimed' || event.type === 'ordered') {
     if (messages.ended) return { code: 'after-end', params: {} };

@@ -41,7 +41,6 @@ export function notePromise(proposer: ProposerState, { n, from, accepted }: Prom
   proposer.promisers |= 1 << (armyOf(from) - 1);
 }
 
-/** The first value that was sent in an accept numbered n. Null if there is none yet. */
 export function valueSent({ accepts }: ProposerState, n: number): string | null {
   for (const value of accepts.get(n) ?? []) return value;
   return null;

@@ -148,7 +148,6 @@ export function findingsOnAct(referee: Referee, event: ProtocolAct): readonly Fi
   }
 }
 
-/** The act of a general in the form that its rules read. */
 export function generalActOf(
   referee: Referee,
   event: Extract<ProtocolAct, { by: Acceptor; notebook: Notebook }>,
@@ -275,12 +274,10 @@ function order(referee: Referee, { army, value, seq }: Ordered): void {
 
 const NO_VALUES: ReadonlySet<string> = new Set();
 
-/** Every round, as choosable.ts asks for them. */
 export function allRounds(referee: Referee): readonly RoundFacts[] {
   return [...referee.rounds].map((n) => roundIn(referee, n));
 }
 
-/** What has happened under one number. */
 export function roundIn({ proposed, generals }: Referee, n: number): RoundFacts {
   const promises = new Map<number, Pair | null>();
   generals.forEach(({ reported }, i) => {

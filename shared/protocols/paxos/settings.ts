@@ -22,7 +22,6 @@ export const SETTINGS = {
 
 export type PaxosSettings = SettingsOf<typeof SETTINGS>;
 
-/** The parts of a game's settings that the rules depend on. */
 export interface RuleSettings extends Pick<PaxosSettings, 'acceptRule' | 'tent' | 'letters'> {
   /** Number of armies, and so of acceptors; MIN_ARMIES … MAX_ARMIES. */
   readonly armies: number;

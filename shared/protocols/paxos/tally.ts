@@ -24,7 +24,6 @@ export function bitCount(mask: number): number {
   return count;
 }
 
-/** Every choice of `size` items, such as the majorities among the generals. */
 export function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
   if (size === 0) return [[]];
   return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));

@@ -1,4 +1,3 @@
-/** The concepts that Raft's questions are about, and the misconceptions about each. */
 export const CONCEPTS = ['voting', 'terms', 'matching', 'leading', 'committing'] as const;
 export type Concept = (typeof CONCEPTS)[number];
 

@@ -1,4 +1,4 @@
-/** A design has one choice for each line of the protocol. */
+/** Raft designs for the workshop. A design has one choice for each line of the protocol. */
 
 /** The workshop's lines. The first choice of each is textbook Raft. */
 export const CHOICES = {

@@ -34,7 +34,7 @@ function describe({ plan }: Challenge, general: General, one: General, other: Ge
 const mayStand = ({ term, role }: General, inTerm: number): boolean =>
   term < inTerm || (term === inTerm && role === 'candidate');
 
-/** A vote that a general has from another, or an acknowledgement that could still help to commit something. */
+/** Encodes a vote received from `from`, or its acknowledgement if that could still help to commit an entry. */
 function heard({ plan }: Challenge, { role, term, votes, matchIndex, log, route }: General, from: Id): number {
   if (role === 'candidate') return Number(votes.includes(from));
   const step = matchIndex[from];

@@ -11,7 +11,6 @@ export interface Challenge {
   readonly plan: Plan;
   /** The moves before the student's first. The limits don't apply to them. */
   readonly start: readonly Move[];
-  /** The highest term allowed. */
   readonly terms: number;
   /** The most orders in the game, those of the start included. */
   readonly orders?: number;
@@ -62,7 +61,6 @@ export interface General {
   readonly log: Log;
   /** The entries that the army has marched to: in Raft's terms, those applied to the state machine. */
   readonly route: Log;
-  /** Who has voted for a candidate. */
   readonly votes: readonly Id[];
   /** The highest step that each general has acknowledged to a leader. */
   readonly matchIndex: Each<number>;
@@ -89,7 +87,6 @@ export interface Position {
   readonly orders: Log;
   readonly last: Move | null;
   readonly refusal: RefusalReason | null;
-  /** The last move changed nothing. */
   readonly isIdle: boolean;
   /** In a replay, the third general has just been given the last letter too, and has refused it. */
   readonly alsoRefused?: Id;

@@ -19,7 +19,7 @@ export interface Types {
   readonly move: Move;
 }
 
-/** Each changes the plan. Some only reword it, because in this network waiting proves nothing. */
+/** How each wrong repair changes the plan. Some only reword it, because waiting proves nothing here. */
 const WRONG_REPAIRS = {
   unanimous: { need: '3' },
   followers_vote: { votes: 'followers' },
@@ -29,7 +29,7 @@ const WRONG_REPAIRS = {
   stale_by_log: { stale: 'by-log' },
   exact_length: { check: 'exact' },
   not_later: { check: 'not-later' },
-  // With `write` as it is, the shortest break would use a later puzzle's flaw.
+  // Also repairs `write`, or the shortest attack would use a later puzzle's flaw.
   not_empty: { whom: 'not-empty', write: 'conflict' },
   covers_route: { whom: 'marched' },
   last_term: { whom: 'last-term' },
@@ -63,7 +63,7 @@ const WIDER: Readonly<Partial<Record<WrongRepair, Partial<Challenge>>>> = {
 };
 
 interface Draft extends Omit<Challenge, 'plan' | 'start'> {
-  /** One line of the plan. */
+  /** The faulty choice in one line of the plan. */
   readonly flaw: Partial<Plan>;
   readonly start: string;
   readonly wrong: readonly WrongRepair[];
@@ -128,7 +128,7 @@ const LADDER = {
   },
 } as const satisfies Record<string, Draft>;
 
-/** Each is Raft with one flaw. */
+/** Each of these puzzles is Raft with a single flaw. */
 const EXTRAS = {
   'forgotten-vote': {
     flaw: { store: 'lose-vote' },

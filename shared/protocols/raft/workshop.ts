@@ -6,7 +6,7 @@ import { playOutUndisturbed, puzzles, type Types } from './puzzles.ts';
 
 export const WORKSHOP_DEMANDS = { 'raft-workshop': { locked: {}, down: 1 } } as const;
 
-/** The choices that can block the armies, and those that can split them only together with a real flaw. */
+/** `BLOCKING` choices can stall the armies. `HARMLESS` ones split them only together with a real flaw. */
 const BLOCKING = { need: ['3'], quorum: ['3'] };
 const HARMLESS = { ...BLOCKING, votes: ['newer'], commit: ['or-all'] };
 

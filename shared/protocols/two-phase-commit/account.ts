@@ -55,7 +55,7 @@ export interface Account extends AnyAccount<RuleId>, Pick<Verdict, 'decided' | '
   readonly deeds: readonly Deed[];
 }
 
-/** After one of these, a notebook is wrong, and so are the moves that follow it. */
+/** Breaking one of these rules leaves a wrong notebook, so later moves that rely on it are wrong too. */
 const SPOIL_NOTEBOOK: readonly RuleId[] = ['T6', 'T7', 'T8'];
 
 /** `index` is null for a reader who may not have the record. The account then has only what the verdict shows. */

@@ -1,4 +1,3 @@
-/** The concepts that the chapter teaches, the misconceptions about each, and the concept behind each rule. */
 export const CONCEPTS = ['unanimity', 'doubt', 'asking', 'recovery', 'blocking'] as const;
 export type Concept = (typeof CONCEPTS)[number];
 

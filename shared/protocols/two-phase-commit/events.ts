@@ -1,4 +1,3 @@
-/** The moves that a player can make in two-phase commit, and the events that record them. */
 import type * as Engine from '../../engine/game/events.ts';
 import type { At, SeenWorld } from '../../engine/game/redact.ts';
 import type { Cue } from '../../engine/game/scene/scene.ts';
@@ -32,7 +31,6 @@ export interface Wrote extends Engine.Wrote {
 export type MoveEvent = Sent | Answered | Wrote;
 export type Act = Engine.Unstamped<MoveEvent>;
 
-/** The events that the referee reads. */
 export type ProtocolEvent =
   | MoveEvent
   | Engine.Delivered

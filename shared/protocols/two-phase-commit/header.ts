@@ -17,7 +17,6 @@ export interface PlayerHeader extends Engine.PlayerHeader {
 /** The share of dealt games in which every army is ready, whatever their number. */
 const ALL_READY = 2 / 3;
 
-/** Whether each army is ready, army 1 first. */
 export function readinessOf({ armies, seed, ready }: GameHeader): readonly boolean[] {
   return acceptorsOf(armies).map(
     (seat, i) => ready?.[i] ?? randomStreamOf(seed, `ready ${seat}`, sha256).draw() < ALL_READY ** (1 / armies),

@@ -75,7 +75,6 @@ function refusers({ received }: PlayerView): readonly Seat[] {
   return [...received.values()].flatMap(({ letter }) => (letter.kind === 'no' ? [letter.from] : []));
 }
 
-/** What the notebook should say. */
 function stateDue(view: PlayerView): NotebookState {
   const decision = decisionDue(view);
   if (decision !== null) return STATE_OF[decision];

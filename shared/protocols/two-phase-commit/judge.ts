@@ -60,7 +60,6 @@ export interface JudgedMove {
   readonly written: NotebookState | null;
   /** The seat's first decision, if this move made it. */
   readonly decided: Decision | null;
-  /** Whether the seat is in doubt afterwards. */
   readonly inDoubt: boolean;
 }
 

@@ -21,7 +21,6 @@ export interface Reply extends Engine.Reply {
 
 export type Letter = SentLetter | Reply;
 
-/** The kinds of letter that a seat can send without being asked. */
 export function kindsSentBy(seat: Seat): readonly SentKind[] {
   return isProposer(seat) ? ['prepare', 'commit', 'abort'] : ['ask'];
 }

@@ -75,7 +75,6 @@ export function dealNight({ id, armies, people, red }: NightSetup): DealtNight &
   };
 }
 
-/** What a room's timers ask of a game that is a mission. */
 export function missionHooks(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
   const { header, referee } = state;
   const { mission, campaign } = header;

@@ -24,7 +24,6 @@ export interface Duty {
   readonly decision: Decision | null;
 }
 
-/** What a set of letters shows. */
 export interface LetterEvidence {
   readonly yes: Set<Seat>;
   readonly decisions: Set<Decision>;
@@ -146,7 +145,7 @@ function brokenRules(player: SeatState, duty: Duty, effect: Effect, armies: numb
   return RULES.filter(({ id }) => holds[id]);
 }
 
-/** The one rule that a move is charged with: its first root, or else the first rule that it breaks. */
+/** The one rule charged: the first that is also broken going by the notebook (a root), or else the first. */
 export function findingOn(player: SeatState, effect: Effect, armies: number): Finding | null {
   const broken = brokenRules(player, player.duty, effect, armies);
   const [first] = broken;

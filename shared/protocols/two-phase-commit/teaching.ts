@@ -27,7 +27,7 @@ import type { PlayerView } from './view.ts';
 import { protocol } from './protocol.ts';
 import { questionBeforeMove } from './questions/from-game.ts';
 
-/** Marks also count a safe move that makes others wait. */
+/** Marking also penalises a safe move that makes others wait. Only `odd` moves go unpenalised. */
 const isMarkedWrong = (rule: AnyRuleId): boolean => RULES.some(({ id, severity }) => id === rule && severity !== 'odd');
 
 function commandOf(event: MoveEvent): PlayerCommand {

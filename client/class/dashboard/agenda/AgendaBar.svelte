@@ -50,7 +50,6 @@
   const isPresenting = $derived(model.debrief.cursor !== null);
   const isOverridden = $derived(isPresenting || view.agenda.held !== null);
 
-  /** The time that is left, or the time so far in a step that has no limit. */
   const time = $derived.by(() => {
     const left = stepTimeLeft(view.agenda, since);
     if (left === null) return elapsed === null || elapsed > 3_600_000 ? '' : formatMinutes(elapsed + since);

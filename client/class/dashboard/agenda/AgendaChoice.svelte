@@ -17,7 +17,6 @@
     preparedAgendas,
   } from '../../meetings/meeting-list.ts';
 
-  /** Chooses the meeting's protocol and a prepared plan, before the meeting begins. */
   let { model, view }: DashboardProps = $props();
 
   const protocols = classProtocols();
@@ -30,7 +29,6 @@
   const isSequel = $derived(hasSequelStep(steps, sequel, usual));
   const subject = $derived(isSequel ? `${protocol} sequel` : protocol);
   const plans = $derived(isSequel ? [sequel] : usual);
-  /** The choice that waits for confirmation. */
   let asked = $state.raw<(() => void) | null>(null);
 
   const isCurrent = (plan: readonly MeetingStep[]): boolean => isSameAgenda(plan, steps);

@@ -10,7 +10,6 @@
   import NoteList from './NoteList.svelte';
   import StepLine from './StepLine.svelte';
 
-  /** The whole plan with its notes, to read beforehand or to print. A repeated step's built-in notes appear once. */
   let { view, lecture, onclose }: { view: DashboardView; lecture: Lecture; onclose: () => void } = $props();
 
   const { steps } = $derived(view.agenda);

@@ -16,7 +16,6 @@
     pace: StepNavigator;
     /** Milliseconds since the view arrived. */
     since: number;
-    /** The current step's time. */
     timer: Snippet;
   }
   let { meeting, pace, since, timer }: Props = $props();

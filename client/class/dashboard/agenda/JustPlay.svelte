@@ -8,7 +8,6 @@
   import type { MeetingContext } from './next-action.ts';
   import { quickGamesOf, agendaWithGame, roomsNeededFor, type QuickGame } from './just-play.ts';
 
-  /** Starts a game for everyone in one press. */
   let { model, view, protocol, isFirstChoice }: MeetingContext & { isFirstChoice: boolean } = $props();
 
   const uid = $props.id();

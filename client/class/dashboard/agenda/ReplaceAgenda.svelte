@@ -2,7 +2,6 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Dialog from '../../../ui/parts/Dialog.svelte';
 
-  /** Warns that replacing a meeting's plan discards the instructor's own material. */
   let { meeting, onreplace, onkeep }: { meeting: number; onreplace: () => void; onkeep: () => void } = $props();
 </script>
 

@@ -10,7 +10,6 @@
   import { agendaStepName } from '../../../ui/words/by-id.ts';
   import NotesField from './NotesField.svelte';
 
-  /** The fields of one step: those that every step has, and its kind's own. */
   let props: EditorProps<StepKind> = $props();
 
   const { view, protocol, step, onchange } = $derived(props);

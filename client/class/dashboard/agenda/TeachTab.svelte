@@ -16,10 +16,8 @@
 
   /** The current step, which has the whole area between the top bar and the plan. */
   interface Props extends Omit<StepPanelProps<StepKind>, 'protocol' | 'step' | 'notes'> {
-    /** A reminder to secure the class, if it needs one. */
     access: Snippet;
     onedit: () => void;
-    /** Shows the whole plan with its notes. */
     onread: () => void;
   }
   let { model, view, onroom, access, onedit, onread }: Props = $props();

@@ -37,7 +37,7 @@ export function agendaDraftOf(protocols: BaseProtocols, stored: StoredDraft<Agen
   return {
     ...{ steps, conflicts, protocol, brought, lessons },
     isChanged: !isSame(steps, agenda.steps) || brought.length > 0 || protocol !== protocolIdOf(view.settings.room),
-    /** A conflict stays until the instructor has chosen. */
+    /** While there are conflicts, an edit keeps the old base, so they remain until `resolve` is called. */
     edit(edited: Steps): void {
       const isUndone = file === undefined && isSame(edited, agenda.steps);
       stored.value = isUndone ? null : { base: conflicts.length > 0 ? base : agenda.steps, steps: edited, file };

@@ -65,14 +65,10 @@ export function isAgendaUntouched({ view, protocol: { outline, lecture } }: Omit
   return isQuickAgenda(steps) || prepared.some((plan) => isSameAgenda(plan, steps));
 }
 
-/**
- * Whether to offer the choice between playing and teaching instead of the plan bar: only until the instructor has chosen,
- * or has edited the plan.
- */
+/** Whether to offer "play or teach" in place of the plan bar, until the instructor chooses or edits the plan. */
 export const offersPlayOrTeach = (meeting: MeetingContext): boolean =>
   isAwaitingStudents(meeting.view) && meeting.model.may('co-instructor') && isAgendaUntouched(meeting);
 
-/** The plan with this game directly after the arrival step. */
 export function agendaWithGame(
   game: QuickGame,
   meeting: Omit<MeetingContext, 'model'>,

@@ -9,7 +9,6 @@ import { agendaStepName } from '../../../ui/words/by-id.ts';
 import { sentences } from '../../../ui/words/text.ts';
 import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
-/** The context that a step's views receive, without the step itself. */
 export type MeetingContext = Omit<StepContext<StepKind>, 'step'>;
 
 /** What Next does. Null at the end of the plan. */

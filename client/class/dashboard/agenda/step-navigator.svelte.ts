@@ -118,13 +118,12 @@ export class StepNavigator {
     if (!event.repeat) this.take(this[way]);
   }
 
-  /** Starts the undo countdown. Any question about the sitting is asked first, because the user may have left by the end. */
+  /** Starts the undo countdown. It first asks which section is meeting, as the user may leave before it ends. */
   async #hold(press: StepAction): Promise<void> {
     const hasQuestion = typeof press.command !== 'function' && this.#model.needsSittingFor(press.command);
     if (!hasQuestion || (await this.#model.askSitting())) this.held = { press, seconds: HOLD_SECONDS };
   }
 
-  /** Sends the held press now. */
   #release(): void {
     if (this.held === null) return;
     const { press } = this.held;

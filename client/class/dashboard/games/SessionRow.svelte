@@ -20,7 +20,6 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** A finished game that is still stored. */
   interface Props {
     game: PlayedGame;
     view: DashboardView;

@@ -21,9 +21,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** The finished games of a class or of one meeting, newest first. */
   interface Props extends DashboardProps {
-    /** Starts a debrief of a game with the whole class. */
     onlead: (session: string, from?: DebriefPosition) => void;
     meeting?: number;
     /** The number of expired games that the view doesn't list. */

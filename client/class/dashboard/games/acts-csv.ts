@@ -6,7 +6,6 @@ import { identifierCells, identifierColumns, type StudentsByAlias } from '../gra
 import { letterSentBy, type GameEvent } from '../../../../shared/engine/game/events.ts';
 import { protocolIdOf, protocolIn, type Named } from '../../../../shared/engine/game/protocol-id.ts';
 
-/** The data that all acts of a game share: where it was played, and by whom. */
 export interface GameContext extends Named {
   readonly round: number;
   readonly room: string;

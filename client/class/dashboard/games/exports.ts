@@ -53,7 +53,6 @@ export function actsCsv(
   );
 }
 
-/** A zip file with one folder per game, plus a table of all acts. */
 export function gamesZip(
   protocols: Exported,
   games: readonly ExportedGame[],

@@ -2,7 +2,6 @@ import type { DashboardView, PlayedGame } from '../../../../shared/wire/class-vi
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { formatCode } from '../../../platform/net/credentials.ts';
 
-/** The meeting or the homework in which a game was played. */
 export function occasionWords({ meeting = 1, assignment }: PlayedGame): string {
   return assignment === undefined ? m.term_meeting({ meeting }) : m.term_homework({ number: assignment });
 }

@@ -31,7 +31,6 @@
   import { markKindWords } from '../../../ui/words/marks.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** One student's meeting or homework: the marks, the instructor's adjustments, and the evidence. */
   interface Props extends DashboardProps, Omit<ComponentProps<typeof AdjustmentForm>, 'model'> {
     /** If set, the evidence comes first and is limited to this concept. */
     concept?: Concept | undefined;

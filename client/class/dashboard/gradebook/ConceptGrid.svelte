@@ -24,12 +24,10 @@
   import { sentenceGap, sentences } from '../../../ui/words/text.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** One column of the gradebook: both marks, and the results by concept. */
   interface Props {
     model: Pick<ClassModel, 'request' | 'teach' | 'view' | 'may'>;
     book: Gradebook;
     column: WorkColumn;
-    /** The rows that pass the filter. */
     rows: readonly GradebookRow[];
     cohort: Cohort;
     oncell: (row: GradebookRow, column: WorkColumn, concept?: Concept) => void;

@@ -23,7 +23,6 @@
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** Chooses a format and columns, says who would be left out, and downloads the file. */
   interface Props {
     model: Pick<ClassModel, 'request' | 'teach' | 'rooms' | 'seenAt'>;
     view: DashboardView;
@@ -88,7 +87,7 @@
     title: hasEarlierTitle ? earlierTitle : undefined,
   });
   const namedMark = $derived(hasPlainNames ? null : book.gradeBy);
-  /** Who is in the file doesn't depend on its columns. */
+  /** The preview needs no columns, because they don't affect which students are in the file. */
   const preview = $derived(gradeFile(book, { format, code: view.code, columns: [], section }));
   const hasBonus = $derived(
     chosen.some((one) => book.rows.some(({ marks }) => (marks[book.columns.indexOf(one)]?.[gradeBy] ?? 0) > 100)),

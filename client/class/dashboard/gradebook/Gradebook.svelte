@@ -36,7 +36,6 @@
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** Every student's marks for the term. Opening a column shows its results by concept. */
   interface Props extends DashboardProps {
     /** The id of the column that is shown instead of the term. */
     openedId?: string | null;
@@ -69,7 +68,7 @@
   const book = $derived(stored && untrack(() => withoutEarlyZeros(stored, view)));
   const gradeBy = $derived(stored?.gradeBy ?? view.marking.gradeBy);
   const kind = $derived(lookedAt ?? gradeBy);
-  /** The average that counts stays in sight, and the other mark's mean appears beside it. */
+  /** The marks whose averages are shown: the one that counts, and the one being viewed if it differs. */
   const averaged = $derived([...new Set([gradeBy, kind])]);
   const running = $derived(stored?.columns[runningColumn(stored, view)]?.id);
   const opened = $derived(book?.columns.find(({ id }) => id === openedId));

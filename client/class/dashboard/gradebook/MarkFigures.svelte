@@ -1,5 +1,4 @@
 <script lang="ts">
-  /** The summary figures at the top of a student's or a mark's dialog. */
   let { figures }: { figures: readonly (readonly [label: string, value: string, remark?: string])[] } = $props();
 </script>
 

@@ -21,7 +21,7 @@
     if (until !== undefined)
       words.push(until === null ? m.history_no_until() : m.history_until({ time: deadlineWords(until) }));
     if (note !== undefined) words.push(note ? m.history_note() : m.history_no_note());
-    // An uploaded column's one mark is stored as both kinds.
+    // Remove duplicates, because an uploaded column's single mark is stored as both kinds of mark.
     return [...new Set(words)].join(' · ');
   }
 </script>
@@ -39,7 +39,6 @@
   import { teacherName } from '../team/team-words.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** Who has changed one cell of the gradebook, and when. The latest change is first. */
   let { model, view, record, column }: DashboardProps & { record: RecordId; column: GradebookColumn } = $props();
 
   const history = new LiveQuery(

@@ -1,4 +1,3 @@
-/** Who came to which meetings, according to the gradebook. */
 import type { Gradebook, GradebookRow } from '../../../../shared/class/marks/gradebook.ts';
 import type { Sitting } from '../../../../shared/class/model/sections.ts';
 import { isGuest } from '../../../../shared/class/state/sittings.ts';
@@ -23,7 +22,6 @@ export function attendedMeeting(
   };
 }
 
-/** The records of those who are in this meeting now. */
 export const recordsPresentAt = (view: DashboardView, meeting: number): readonly string[] =>
   meeting === view.meeting && !isUnstarted(view) ? view.students.map(({ record }) => record) : [];
 

@@ -16,7 +16,6 @@ import type { DetailColumns } from './grade-files.ts';
 type Request = Connection['request'];
 type Desk = Pick<DashboardView, 'meeting' | 'students' | 'played' | 'assignments' | 'roster'>;
 
-/** The marks by concept of the work that counts for this student. */
 export function countedMarksOf({ marks, counted }: MarksView, { record }: GradebookRow): Marks | undefined {
   return marks[counted[record] ?? ''];
 }

@@ -21,7 +21,6 @@ import { inSection } from '../../meetings/sections.ts';
 
 type Cells = Readonly<Record<string, string | number>>;
 
-/** The extra columns of the spreadsheet for one meeting or homework. */
 export interface DetailColumns {
   readonly columns: readonly string[];
   readonly cellsOf: (row: GradebookRow) => Cells;
@@ -30,7 +29,6 @@ export interface DetailColumns {
 export interface GradeFileOptions {
   readonly format: 'spreadsheet' | 'moodle' | 'canvas';
   readonly code: string;
-  /** The ids of the columns to export. */
   readonly columns: readonly string[];
   /** Adds the term's average as the last column for Moodle and Canvas. A spreadsheet always has it. */
   readonly withAverage?: boolean;
@@ -55,7 +53,6 @@ export interface Omission {
 
 export interface GradeFile {
   readonly text: string;
-  /** The number of students in the file. */
   readonly students: number;
   readonly omissions: readonly Omission[];
   /** The heading of the column by which Moodle identifies students. */
@@ -67,7 +64,6 @@ interface Item {
   readonly index: number;
 }
 
-/** A column of the file for Moodle or Canvas. */
 interface GradeItem {
   readonly title: string;
   readonly gradeOf: (row: GradebookRow) => number | 'excused' | null;
@@ -130,7 +126,7 @@ function sheetCells(book: Gradebook, row: GradebookRow, index: number) {
   return { grade: grade ?? '', understanding, participation, status: state, computed: computed ?? '', note };
 }
 
-/** What a spreadsheet says about each grade, after all the marks. */
+/** The spreadsheet's extra columns for each grade. They come after all the marks. */
 const REMARKS = ['status', 'computed', 'note'] as const;
 
 /** The section column. It comes last, so that the other columns are in the same place for every class. */

@@ -8,7 +8,7 @@ export function indexByAlias(records: readonly RecordView[]): StudentsByAlias {
   return new Map(records.flatMap((record) => record.aliases.map(({ who }) => [who, record] as const)));
 }
 
-/** The identifiers that any of these students has. They become the last columns of the attempts and the moves. */
+/** The identifier fields that any of these students has. They are the last columns of the exported files. */
 export function identifierColumns(students: readonly (Identifiers | undefined)[]): readonly string[] {
   return IDENTIFIERS.filter((field) => students.some((student) => (student?.[field] ?? null) !== null));
 }

@@ -63,7 +63,7 @@
     if (real !== null) copyRehearsalEdits(code, real, view.agenda.steps, protocol);
     // The server doesn't know that a class from an earlier release is a rehearsal, so that one is locked instead.
     const ended = model.teach(view.rehearsal === undefined ? { type: 'lock', on: true } : { type: 'end-rehearsal' });
-    // Leaving closes the connection. Without one, there is nothing to wait for.
+    // Wait for the reply, because leaving closes the connection. Offline, no reply would come.
     if (model.status.state === 'online') await ended;
   }
 

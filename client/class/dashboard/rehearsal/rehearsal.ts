@@ -24,7 +24,6 @@ const CRASH_MS = 90_000;
 /** A grace period that keeps the projector on the rehearsal while the dashboard reloads. */
 const RELOAD_MS = 3000;
 
-/** The code of the real class that this one rehearses. Null if the rehearsal wasn't started in this browser. */
 export function rehearsedIn(code: string): string | null {
   return recall(`rehearsal/${code}`);
 }

@@ -47,7 +47,6 @@
     matched: m.roster_change_matched,
     kept: m.roster_change_kept,
   };
-  /** How much of a skipped row is quoted. */
   const QUOTED = 80;
 
   interface Group {

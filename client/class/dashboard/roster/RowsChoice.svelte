@@ -2,7 +2,6 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** A tick box that applies to some rows of a table, with the names in them. */
   interface Props {
     label: string;
     names: readonly string[];

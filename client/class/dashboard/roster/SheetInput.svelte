@@ -16,7 +16,6 @@
   import Fault from '../../../ui/parts/Fault.svelte';
   import FileButton from '../../material/FileButton.svelte';
 
-  /** A table of students, pasted or read from a file. */
   interface Props {
     label: string;
     rows: number;

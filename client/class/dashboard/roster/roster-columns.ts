@@ -13,7 +13,7 @@ export const COLUMN_ROLES = [
   'none',
 ] as const;
 
-/** The likeliest first. Moodle calls sections groups. */
+/** Headings of a section column, the likeliest first. Moodle calls sections groups. */
 const SECTION_HEADINGS = [
   ...['lab', 'tutorial', 'discussion', 'recitation', 'seminar'].flatMap((kind) => [`${kind}section`, `${kind}group`]),
   ...'section sections classsection coursesection sectionname sectionnumber 分班 教学班 实验班'.split(' '),
@@ -94,7 +94,7 @@ const NOT_PERSONAL = [
   /\blast (?!name|(and|&) first)|score|total|points|grade|submission|assignment|\bnotes?\b|comment|feedback|成绩|备注|评语/i,
   OTHER_PEOPLE,
 ];
-/** Whether a heading may be about the student. Its last words take priority, so "Team member" is. */
+/** Whether a heading may be about the student. Its last words take priority, so "Team member" counts. */
 const isPersonal = (heading: string): boolean =>
   /\b(student|participant|member|roster|class list)s?( name| id)?$|^name (on|in|as)\b|(学生|学员)(姓名|名单)?$/i.test(
     spaced(heading),
@@ -162,10 +162,7 @@ function meaningOf(heading: string): Meaning | null {
   return { ...loose, rank: loose.rank + (loose.role === 'id' ? 0.5 : HEADINGS.length) };
 }
 
-/**
- * The meaning of each heading in a row. "Scholar Last" could be a name like James Last, so it counts only beside "Scholar
- * First".
- */
+/** The meaning of each heading. "Scholar Last" could be a person's name, so it needs "Scholar First" beside it. */
 function meaningsOf(cells: Cells): readonly (Meaning | null)[] {
   // "Name:" labels the cell after it, unless it stands in a row of a form's questions.
   const isAsked = (i: number): boolean => [cells[i - 1], cells[i + 1]].some((cell) => /[:：]$/.test(cell ?? ''));
@@ -189,7 +186,7 @@ export const isId = (cell: string): boolean =>
 
 /** How many cells of this row are known headings. A row with an id or an address has none. */
 export function countHeadings(cells: Cells): number {
-  // With more unknown words it may be a title, such as "Sorted by surname".
+  // A cell with two or more unknown words may be a title, such as "Sorted by surname".
   const count = meaningsOf(cells).filter((meaning) => meaning !== null && (meaning.unknown?.length ?? 0) < 2).length;
   return count === 1 && cells.some((cell) => isMail(cell) || /^\d{5,}$/.test(cell)) ? 0 : count;
 }
@@ -199,7 +196,6 @@ export const filledCellsIn = (rows: readonly Cells[], i: number): Cells => fille
 export const mostly = <One>(all: readonly One[], is: (one: One) => boolean): boolean =>
   all.filter(is).length > all.length / 2;
 
-/** How many rows may precede the headings. */
 const LONGEST_PREAMBLE = 30;
 
 /** The index of the heading row, or -1 if there is none. */
@@ -238,7 +234,6 @@ export const isCjk = (text: string): boolean => CJK.test(text);
 interface Column {
   readonly heading: string;
   readonly meaning: Meaning | null;
-  /** The cells that are not empty. */
   readonly cells: Cells;
   role: ColumnRole;
 }
@@ -254,7 +249,7 @@ function mayHoldNames({ role, heading, cells }: Omit<Column, 'meaning'>): boolea
   );
 }
 
-/** Whether the column of names seems to have only a part of each: they are single words, and a heading or a spare column suggests more. */
+/** Whether the name column seems to hold half names: single words, where a heading or spare column suggests more. */
 export function hasHalfNames(head: Cells | null, body: readonly Cells[], roles: readonly ColumnRole[]): boolean {
   const columns = roles.map((role, i) => ({ role, heading: head?.[i] ?? '', cells: filledCellsIn(body, i) }));
   const name = columns.find(({ role }) => role === 'name');

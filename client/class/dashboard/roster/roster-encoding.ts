@@ -78,7 +78,6 @@ const PROFILES: readonly Profile[] = [
   ['macintosh', LATIN, ...WESTERN],
 ];
 
-/** How many characters outside ASCII are inspected. */
 const SAMPLE = 1000;
 
 export function guessEncoding(bytes: Uint8Array): Encoding {

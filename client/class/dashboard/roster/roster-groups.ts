@@ -18,7 +18,6 @@ import type { Cells } from './roster-columns.ts';
 import { LONGEST_CELL } from './roster-table.ts';
 
 export interface GroupChoices {
-  /** The boxes that the instructor has ticked or cleared. */
   readonly ticks: ReadonlyMap<string, boolean>;
   /** The sections of students who are in several ticked groups, by the member's `key`. */
   readonly picks: ReadonlyMap<string, Section | null>;
@@ -122,7 +121,7 @@ function namesIn(readings: readonly Reading[], isName: (name: string) => boolean
 const inOrder = (names: readonly string[]): readonly string[] =>
   [...new Set(names)].sort((a, b) => byName({ name: a }, { name: b }));
 
-/** The class's sections begin ticked. So do new groups, if the file plainly has at most one for each student. */
+/** Existing sections are ticked by default. So are new groups, if no student is in more than one. */
 export function groupingOf(
   { students, groupCells }: { readonly students: readonly RosterEntry[]; readonly groupCells: readonly Cells[] },
   { roster, sections = [] }: Pick<DashboardView, 'roster' | 'sections'>,

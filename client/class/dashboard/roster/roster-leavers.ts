@@ -1,4 +1,3 @@
-/** Handles students who are already on the roster, but whose rows in an uploaded list are left out. */
 import { recognise, rosterChange, type RosterEntry } from '../../../../shared/class/students/roster.ts';
 
 /** The roster entries that appear in the uploaded list only in rows that are left out. */
@@ -11,7 +10,6 @@ export function leaversOn(
   return roster.filter((entry) => leaving.has(entry) && !staying.has(entry));
 }
 
-/** The whole roster after `students` are added and the `leavers` are taken off. */
 export function withoutLeavers(
   roster: readonly RosterEntry[],
   students: readonly RosterEntry[],

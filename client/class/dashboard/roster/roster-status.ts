@@ -3,7 +3,6 @@ import { headingKey, mostly, type Cells } from './roster-columns.ts';
 
 type Standing = 'enrolled' | 'left' | 'unknown';
 
-/** A reason to ask whether a row belongs on the roster. */
 export interface StatusFlag {
   /** The heading and the cell, as in "Status: Dropped". */
   readonly label: string;

@@ -1,4 +1,3 @@
-/** Splits the text of a roster into rows and cells, whatever separates them. */
 import Papa from 'papaparse';
 import { sizeFault } from '../../../../shared/files/text-file.ts';
 import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
@@ -46,7 +45,7 @@ const MOST_COLUMNS = 500;
 
 /** Leaves room for titles, repeated headings and duplicates. */
 export const MAX_SHEET_ROWS = 5 * MOST_NAMES;
-/** Has room for a list of a student's groups. The patterns that read a cell would be slow on a very long one. */
+/** Long enough for a list of a student's groups. The patterns that read a cell are slow on very long text. */
 export const LONGEST_CELL = 1000;
 
 /** Includes empty lines, and the line breaks within quoted cells. */
@@ -175,7 +174,6 @@ function tidyCell(cell: string): string {
 
 /** In order of preference. The comma comes late, because "Lee, Bo" contains one. */
 const SEPARATORS = ['\t', ';', '|', ',', '，', '；', '、'];
-/** How many lines are inspected to choose the separator. */
 const SAMPLE = 100;
 const LONGEST_SAMPLE = 50_000;
 
@@ -251,7 +249,6 @@ function splitAtSpaces(whole: string): Cells {
   const parts = words.some((word) => isId(word) || isMail(word)) || /^\d+\s/.test(line);
   if (words.length > 2 && words.every((word) => word.length > 1 && isCjk(word))) return words;
   if (!parts) return countHeadings(headings) > 1 ? headings : [line];
-  // Consecutive words form one cell.
   const cells: string[] = [];
   for (const word of words) {
     const last = cells.at(-1);

@@ -198,7 +198,7 @@ interface Listeners {
   readonly isDone?: () => boolean;
 }
 
-/** No workbook nests its elements nearly so deep. */
+/** The limit on the depth of XML elements. No real workbook comes near it. */
 const DEEPEST = 100;
 
 /** Goes through an XML part, ignoring the prefixes of names. A missing part counts as empty. */

@@ -30,7 +30,6 @@ import { IDENTIFIER_FIELDS, isIdentified, mergeStudentRows, rowsByStudent, witho
 import { statusFlaggerFor, isStatusColumn, mentionsLeaving, type StatusFlag } from './roster-status.ts';
 import { MAX_SHEET_ROWS, splitIntoRows, type SheetRow, type Sheet } from './roster-table.ts';
 
-/** Why a row was skipped. */
 type Skip = 'blank' | 'no-student' | 'test-student' | 'nameless' | 'unreadable' | 'too-long' | 'duplicate' | 'unclear';
 /** Why a student who is on the roster needs a second look. */
 type Doubt =
@@ -69,14 +68,12 @@ export interface RosterOptions {
   readonly chosen?: ReadonlyMap<number, ColumnRole>;
   /** See `rowsByStudent`. */
   readonly byName?: boolean;
-  /** The lines that the workbook hides. */
   readonly hidden?: readonly number[];
   /** Whether to leave out flagged rows. By default, only a status that plainly says so leaves a student out. */
   readonly leavesOut?: ReadonlyMap<FlaggedRows['status'], boolean>;
 }
 
 export interface Roster {
-  /** The entries, before their sections are chosen. */
   readonly students: readonly RosterEntry[];
   /** For each of them, the different cells that their rows have in the column of sections. */
   readonly groupCells: readonly Cells[];
@@ -85,12 +82,10 @@ export interface Roster {
   readonly leftOut: readonly RosterEntry[];
   readonly remarks: readonly RosterRemark<Skip>[];
   readonly doubts: readonly RosterRemark<Doubt>[];
-  /** True if there are more students than a roster can have. */
   readonly tooMany: boolean;
   readonly roles: readonly ColumnRole[];
   /** The column headings; null if there are none. */
   readonly head: Cells | null;
-  /** The rows of the first students. */
   readonly rows: readonly Cells[];
 }
 
@@ -161,7 +156,7 @@ export function likeliestSheet(sheets: readonly Sheet[]): number {
   return scores.indexOf(Math.max(...scores));
 }
 
-/** Statuses are found first, or they could be taken for names. Any spare column that mentions leaving is one too. */
+/** Finds status columns first, or they could be taken for names. A spare column that mentions leaving counts too. */
 function rolesWithStatuses(head: Cells | null, grid: readonly Cells[], isSheet: boolean): readonly ColumnRole[] {
   const width = Math.max(0, ...grid.map(({ length }) => length));
   const isStatus = Array.from({ length: width }, (_, i) => {
@@ -324,7 +319,6 @@ interface Kept extends Listed {
   readonly isDisputed: boolean;
 }
 
-/** Separates the rows of students from all others. */
 function screened(
   lines: readonly FlaggedLine[],
   head: Cells | null,

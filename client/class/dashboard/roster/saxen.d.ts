@@ -3,7 +3,7 @@ declare module 'saxen' {
   export class Parser {
     on(event: 'openTag', listener: (name: string, attributes: () => Readonly<Record<string, string>>) => void): this;
     on(event: 'closeTag' | 'text' | 'cdata', listener: (value: string) => void): this;
-    /** Throws if the text is not well-formed. */
+    /** Ends parsing early. `parse` throws if the text is not well-formed. */
     stop(): void;
     parse(xml: string): void;
   }

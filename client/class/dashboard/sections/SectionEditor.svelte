@@ -12,7 +12,6 @@
   import SectionSelect from '../../meetings/SectionSelect.svelte';
   import Choice from '../../../ui/parts/Choice.svelte';
 
-  /** Adds, renames, merges and removes sections, and moves students between them. */
   interface Props {
     model: Pick<ClassModel, 'teach'>;
     view: DashboardView;
@@ -36,7 +35,6 @@
   let name = $derived(section ?? '');
   const namesake = $derived(sections.find((one) => one !== section && sameName(one, name.trim())));
 
-  /** Falls back to the first option if the chosen one no longer exists. */
   function choiceAmong(options: readonly (Section | null)[], chosen: Section | null | undefined): Section | null {
     return chosen !== undefined && options.includes(chosen) ? chosen : (options[0] ?? null);
   }

@@ -9,7 +9,6 @@
   import { listed } from '../../../ui/words/text.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
 
-  /** Ties the class to the campus account of this member of the team. */
   let { model, place }: { model: ClassModel; place: Credential } = $props();
 
   const tied = new LiveQuery(

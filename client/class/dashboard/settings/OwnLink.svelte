@@ -20,10 +20,8 @@
   import CopyLink from '../CopyLink.svelte';
   import OpenAtPublicUrl from '../OpenAtPublicUrl.svelte';
 
-  /** The instructor's ways to open the class: their link, its QR code and a passphrase. */
   interface Props extends DashboardProps {
     place: Credential;
-    /** Called after the link is replaced. */
     onplace: (place: Credential) => void;
   }
   let { place, view, model, onplace }: Props = $props();

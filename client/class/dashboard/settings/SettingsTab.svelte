@@ -19,7 +19,6 @@
   /** What is set once for a whole class. Each colleague sees the parts that their role may change. */
   interface Props extends DashboardProps {
     place: Credential;
-    /** Called when the instructor's link is replaced. */
     onplace: (place: Credential) => void;
   }
   let { model, view, place, onplace }: Props = $props();

@@ -1,4 +1,3 @@
-<!-- Tells the instructor whose stored records are damaged, and how to restore them. -->
 <script lang="ts">
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import type { DamagedRecord } from '../../../../shared/wire/class-view.ts';

@@ -31,7 +31,7 @@
       {SENTENCES[warning.limit]({ assignment: 0, ...warning })}
     </Notice>
   {/each}
-  <!-- It names nobody, because students may see the screen. -->
+  <!-- The notice names nobody, because students may see the screen. -->
   {#if view.waitingAccounts !== undefined}
     <Notice icon="person">
       {m.waiting_notice({ count: view.waitingAccounts })}

@@ -3,7 +3,6 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { studentRecordLabel } from '../../../ui/words/identities.ts';
 
-  /** A button for each roster entry that a student may be. */
   interface Props {
     candidates: readonly RecordView[];
     /** The id of the text that says who the student is. */

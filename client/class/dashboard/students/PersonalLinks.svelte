@@ -14,7 +14,6 @@
   import { sectionFileSuffix, inSection } from '../../meetings/sections.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** Exports and prints the personal links of the whole roster. */
   let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();

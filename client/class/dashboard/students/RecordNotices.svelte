@@ -25,7 +25,6 @@
 
   /** A guest may stay off the roster all term, so the instructor can dismiss the notice until there are more. */
   let seen = $state(Number(recall(key)));
-  /** The last merge, which can be undone here. */
   let merged = $state.raw<{ readonly from: RecordView; readonly into: RecordView } | null>(null);
   let undoButton = $state<HTMLElement>();
   let isBusy = false;

@@ -16,7 +16,7 @@
   let { model, view }: DashboardProps = $props();
 
   const uid = $props.id();
-  /** In the order of the list. */
+  /** The list shows the groups of doubtful requests in this order. */
   const DOUBTS: Readonly<Record<RejoinDoubt, () => string>> = {
     contested: m.desk_claim_contested,
     connected: m.desk_claim_here,

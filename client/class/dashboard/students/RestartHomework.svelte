@@ -6,7 +6,6 @@
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
 
-  /** Deletes one student's work on one homework, after a confirmation. */
   interface Props {
     model: Pick<ClassModel, 'request'>;
     record: RecordId;

@@ -12,7 +12,6 @@
   import PickForm from './PickForm.svelte';
   import { movesFor, nameWords, placeWords, swapsFor } from '../../rooms/seat-options.ts';
 
-  /** What the instructor can do with a student who has come to this meeting. */
   interface Props extends DashboardProps {
     one: StudentOfClass;
     /** Their name in games and on the projector. */

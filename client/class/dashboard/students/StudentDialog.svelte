@@ -35,7 +35,6 @@
     onclose: () => void;
     /** The record needs the instructor's attention, so it starts unfolded. */
     isReview?: boolean;
-    /** Their marks, which the gradebook provides. */
     children?: Snippet;
   }
   let { model, record, who, onclose, isReview = false, children }: Props = $props();

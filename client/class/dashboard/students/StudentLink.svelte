@@ -8,7 +8,6 @@
   import CopyLink from '../CopyLink.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** Copies or replaces a personal link.  */
   let { model, view, record, replace }: DashboardProps & { record: RecordId; replace: () => Promise<boolean> } =
     $props();
 

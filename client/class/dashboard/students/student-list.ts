@@ -1,4 +1,3 @@
-/** Everyone in a class as one list, grouped by where they are. */
 import type { RecordId } from '../../../../shared/class/model/people.ts';
 import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { seatsIn } from '../../../../shared/class/state/seating.ts';

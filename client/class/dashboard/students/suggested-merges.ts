@@ -10,7 +10,6 @@ import { searchWordsIn } from './search.ts';
 /** A name with more candidates than this is too ambiguous, and gets no suggestions. */
 const MOST_CANDIDATES = 3;
 
-/** Whether one letter is missing, extra or wrong, or two are swapped. */
 function isTypo(a: string, b: string): boolean {
   const at = [...a].findIndex((letter, i) => letter !== b[i]);
   const [x, y] = [a.slice(at), b.slice(at)];

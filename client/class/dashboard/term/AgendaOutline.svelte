@@ -13,7 +13,7 @@
   const protocols = classProtocols();
   const protocol = $derived(loadedProtocolOf(protocols, view.settings.room));
   const { steps } = $derived(view.agenda);
-  /** By step. A briefing's boards are drawn only while it is unfolded. */
+  /** Which steps are unfolded. A briefing's boards are drawn only while its step is. */
   const unfolded = $state<Record<string, boolean>>({});
 </script>
 

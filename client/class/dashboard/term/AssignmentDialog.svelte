@@ -26,7 +26,6 @@
   import CopyLink from '../CopyLink.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** One assignment: its link, its deadline and its controls. Its results are a column of the gradebook. */
   interface Props extends DashboardProps {
     assignment: AssignmentView;
     onresults: () => void;

@@ -6,13 +6,12 @@
   import { homeworkTitle } from '../../../ui/words/homework.ts';
   import { homeworkProgressOf, type HomeworkView } from '../../meetings/term.ts';
 
-  /** A meeting's homework, each with its state in one line. */
   interface Props {
     homework: readonly HomeworkView[];
     book: Gradebook | null;
-    /** When its meeting is planned, if that is still to come. */
+    /** The planned time of the homework's meeting, if that is still to come. */
     planned?: number | null;
-    /** Its meeting has begun, so a draft is waiting to be assigned. */
+    /** The homework's meeting has begun, so a draft is waiting to be assigned. */
     isDue?: boolean;
     mayEdit: boolean;
     onopen: (homework: HomeworkView, assigns: boolean) => void;

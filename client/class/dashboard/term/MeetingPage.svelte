@@ -35,7 +35,6 @@
   import PastPuzzle from './PastPuzzle.svelte';
   import { byName } from '../../model/by-name.ts';
 
-  /** One meeting: its plan, and either the means to prepare it or what happened in it. */
   interface Props extends DashboardProps {
     key: MeetingKey;
     onlead: (session: string, from?: DebriefPosition) => void;

@@ -6,7 +6,6 @@
   import Meter from '../../results/Meter.svelte';
   import type { MeanUnderstanding } from './results.ts';
 
-  /** How well a meeting was understood, and the concept that the most students missed. */
   interface Props extends DashboardProps {
     meeting: number;
     understanding: MeanUnderstanding | null;

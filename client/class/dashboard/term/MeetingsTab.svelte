@@ -25,15 +25,11 @@
   import MeetingPage from './MeetingPage.svelte';
   import TermTable from './TermTable.svelte';
 
-  /** The term on one screen, or the meeting that is open. */
   interface Props extends DashboardProps {
     opened: MeetingKey | null;
     onopen: (key: MeetingKey | null) => Promise<unknown>;
-    /** Starts a debrief of a game with the whole class. */
     onlead: (session: string, from?: DebriefPosition) => void;
-    /** Shows the current step. */
     onteach: () => void;
-    /** Shows an assignment's marks. */
     onresults: (assignment: number) => void;
   }
   let { model, view, opened, onopen, onlead, onteach, onresults }: Props = $props();

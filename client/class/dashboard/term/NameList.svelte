@@ -1,7 +1,6 @@
 <script lang="ts">
   import { m } from '../../../platform/i18n/generated/messages.js';
 
-  /** A counted list of students on one line. An empty one shows nothing. */
   let { label, students }: { label: string; students: readonly { readonly name: string | null }[] } = $props();
 </script>
 

@@ -12,7 +12,6 @@
   import AttemptPlayer from '../../steps/warm-up/AttemptPlayer.svelte';
   import AttemptTile from '../../steps/warm-up/AttemptTile.svelte';
 
-  /** One of a meeting's puzzles: who tried it, and every solution to step through. */
   let { puzzle, students }: { puzzle: string; students: readonly Attendee[] } = $props();
 
   const protocols = classProtocols();

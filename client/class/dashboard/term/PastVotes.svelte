@@ -9,7 +9,6 @@
   import { questionSummary, questionWords } from '../../../learning/questions/words.ts';
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
 
-  /** The questions that a meeting voted on, each with its tallies. */
   let { votes, protocol }: { votes: readonly PastVote[]; protocol: string } = $props();
 
   const protocols = offeredProtocols();

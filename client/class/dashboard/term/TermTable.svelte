@@ -23,7 +23,6 @@
   import SittingCell from './SittingCell.svelte';
   import StartDialog from './StartDialog.svelte';
 
-  /** A row for each meeting, with its dates, attendance, result, games and homework. */
   interface Props extends DashboardProps {
     /** The id of its heading. The button that opens a meeting has this id, a hyphen and the meeting's key. */
     id: string;
@@ -118,7 +117,7 @@
         <bdi>{topic ?? subject}</bdi>
       </button>
       <p class="small muted line-1-2">
-        <!-- A topic that names the protocol may be more exact, as "Multi-Paxos" is. -->
+        <!-- Omit the protocol if the topic names it, because the topic may be more exact, as "Multi-Paxos" is. -->
         {#if topic?.includes(subject) === false}<span>{subject}</span>{/if}
         {#if games > 0}<button class="bare-button text-button" onclick={() => onopen(key)}>
             {m.meetings_games({ count: games })}

@@ -3,7 +3,6 @@
   import Choice from '../../../ui/parts/Choice.svelte';
   import type { UploadChoices, MarksUploadPreview } from './upload-preview.ts';
 
-  /** Asks what becomes of the marks above the maximum, if there are any. */
   let { plan, bonus = $bindable() }: { plan: MarksUploadPreview; bonus: UploadChoices['bonus'] } = $props();
 </script>
 

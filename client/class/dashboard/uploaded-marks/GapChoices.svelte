@@ -3,7 +3,6 @@
   import Choice from '../../../ui/parts/Choice.svelte';
   import type { MissingMarks, MissingMarkChoice } from './gaps.ts';
 
-  /** Asks what each kind of gap in a sheet counts as, and names its students. */
   interface Props {
     gaps: readonly MissingMarks[];
     /** The column's settings count a student without a mark as 0. */
@@ -14,7 +13,7 @@
   }
   let { gaps, missingIsZero, unmatched, onanswer }: Props = $props();
 
-  /** The preview lists them all. */
+  /** The most students that a question names. The preview lists them all. */
   const NAMED = 5;
 
   function question({ kind, written, students }: MissingMarks): string {

@@ -22,11 +22,9 @@
   import UploadPreview from './UploadPreview.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** Reads a sheet of marks, shows what it would change, and stores it in a new or an earlier column. */
   interface Props {
     model: Pick<ClassModel, 'request'>;
     book: Gradebook;
-    /** The column to start with. */
     into: ColumnId | undefined;
     refresh: () => Promise<unknown>;
     onsaved: (column: ColumnId) => void;

@@ -18,7 +18,6 @@
   import Fault from '../../../ui/parts/Fault.svelte';
   import TickBox from '../../../ui/parts/TickBox.svelte';
 
-  /** Renames, weighs or removes an uploaded column, or corrects its scale. */
   interface Props {
     model: Pick<ClassModel, 'request'>;
     book: Gradebook;

@@ -27,7 +27,6 @@ export interface ParsedScore {
 }
 
 export interface MarkLine extends Line {
-  /** The mark as it is written. */
   readonly written: string;
   readonly mark: ParsedScore | 'excused' | MarkFault;
 }
@@ -42,7 +41,6 @@ export function missingMarkKind({ mark, written }: Pick<MarkLine, 'mark' | 'writ
   return mark === 'unreadable' && !/\p{Nd}/u.test(written) ? 'word' : null;
 }
 
-/** What the user chose instead of what the sheet says. Columns count from 0. */
 export interface SheetChoices {
   readonly markColumn?: number | undefined;
   readonly studentColumn?: number | undefined;

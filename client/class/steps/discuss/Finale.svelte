@@ -3,10 +3,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { conceptWords } from '../../../ui/words/by-id.ts';
 
-  /**
-   * The projector's view until the first vote. After battles it shows their result, but no rule, which would give that
-   * vote away.
-   */
+  /** The projector's view until the first vote. It shows the battles' result, but no rule that gives the vote away. */
   let { score = null, missed = [] }: Partial<BattlesResult> = $props();
 
   const most = $derived(missed[0]?.students ?? 1);

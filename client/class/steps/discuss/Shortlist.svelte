@@ -26,7 +26,6 @@
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
   import Fault from '../../../ui/parts/Fault.svelte';
 
-  /** The moments that the class could discuss, with a preview of the one that Next opens. */
   interface Props extends DashboardProps {
     protocol: ClassProtocol;
     onroom: (code: string) => void;

@@ -8,7 +8,6 @@
   import { faceWords, misconceptionWords, optionFaces, optionLabel } from '../../../learning/questions/words.ts';
   import Meter from '../../results/Meter.svelte';
 
-  /** A row for each option, with a bar for each round of voting. */
   interface Props {
     question: PosedClassQuestion;
     /** The same question with its key, once that may be shown. */

@@ -9,7 +9,6 @@
   import AnswerDialog from '../../results/AnswerDialog.svelte';
   import AnswerGrid from '../../results/AnswerGrid.svelte';
 
-  /** A grid of students and the meeting's votes, with a column for each round. */
   interface Props {
     students: DashboardView['students'];
     questions: readonly DiscussionNotes[];

@@ -19,7 +19,6 @@
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
   import WholeGame from './WholeGame.svelte';
 
-  /** A student's page during a discussion. */
   let { model, discussion }: { model: ClassModel; discussion: StudentDiscussion } = $props();
 
   const protocols = offeredProtocols();

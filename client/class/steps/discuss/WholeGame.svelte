@@ -5,7 +5,6 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../../protocol.ts';
 
-  /** The table of the game that a question came from, with the fog lifted. */
   let { question, whole }: { question: PosedClassQuestion; whole: WholeTable } = $props();
 
   const protocols = offeredProtocols();

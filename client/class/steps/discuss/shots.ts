@@ -1,4 +1,3 @@
-/** What each picture of a discussion's film shows and says. */
 import type { FilmView, Origin, FilmShot } from '../../../../shared/class/model/discussion.ts';
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { trailsOf } from '../../../../shared/engine/replay/letter-trails.ts';

@@ -1,7 +1,4 @@
-/**
- * Each student's votes in the meeting. The view doesn't include them, so they are fetched while the calling component is
- * mounted.
- */
+/** Each student's votes in the meeting. The view lacks them, so they are fetched while the caller is mounted. */
 import type { DashboardDiscussion, DiscussionNotes } from '../../../../shared/class/questions/discussion-views.ts';
 import { votingRoundOf } from '../../../../shared/class/state/discussion.ts';
 import type { DashboardView } from '../../../../shared/wire/class-view.ts';
@@ -36,7 +33,6 @@ export function watchVotes(model: ClassModel, viewOf: () => DashboardView, discu
   );
 
   return {
-    /** The open question. Null until it has arrived. */
     get notes(): DiscussionNotes | null {
       return notes ?? null;
     },

@@ -8,13 +8,11 @@
   import Fitted from '../../../ui/parts/Fitted.svelte';
   import { attemptFrameOf } from './attempt-frame.ts';
 
-  /** An attempt on the dashboard, with the controls that step through it. */
   interface Props {
     kit: PuzzleKit;
     puzzle: string;
     attempt: ShownAttempt;
     onstep: (at: number) => void;
-    /** Further actions for the attempt. */
     children?: Snippet;
   }
   let { kit, puzzle, attempt, onstep, children }: Props = $props();

@@ -3,7 +3,6 @@ import { startIn } from '../../../../shared/learning/puzzles/part.ts';
 import type { PuzzleKit } from '../../../learning/puzzles/kit.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 
-/** An attempt after `at` of its moves: the board, and the last move in words. */
 export function attemptFrameOf(kit: PuzzleKit, id: string, { moves, at = moves.length }: ShownAttempt) {
   const { model } = kit;
   const puzzle = model.puzzle(id);

@@ -9,10 +9,7 @@
   import ReadyCheck from './ReadyCheck.svelte';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
-  /**
-   * The next night, this player's place in it, and Ready. On a phone the picture lies below last night's result, so the
-   * main button leads to it first.
-   */
+  /** Previews the next night. A phone shows its picture lower down, so the main button scrolls there first. */
   interface Props extends RoomProps {
     campaign: CampaignView;
     seconds: number | null;

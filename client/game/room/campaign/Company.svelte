@@ -8,7 +8,6 @@
   import { roomMembersOf } from '../../model/people.ts';
   import PlaceBadge from '../lobby/PlaceBadge.svelte';
 
-  /** Each player's crest for the next night, with whether they are ready and their reaction. */
   let { model, view, campaign }: RoomProps & { campaign: CampaignView } = $props();
 
   /** Only faces, which even a computer without an emoji font can show. */

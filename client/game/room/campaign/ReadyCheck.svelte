@@ -14,7 +14,7 @@
   import { listed } from '../../../ui/words/text.ts';
   import { roomMembersOf } from '../../model/people.ts';
 
-  /** The button that moves the room on, with who is still awaited. The host sets the pace beside it. */
+  /** The button that moves the room on, the players who aren't ready, and the host's pace controls. */
   interface Props extends RoomProps {
     campaign: CampaignView;
     /** Seconds until the next night starts anyway. */

@@ -5,7 +5,6 @@
   import { inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
 
-  /** The road's code, and a link with which friends can race it. */
   let { road, lan }: { road: string; lan: RoomView['lan'] } = $props();
 
   const copying = new CopyToClipboard();

@@ -1,4 +1,4 @@
-/** What each seat did in a finished night, by the night's account. */
+/** Works out from a finished night's record what each player did. */
 import { actingSeatOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
@@ -10,19 +10,16 @@ import type { RoomModel } from '../../model/room-model.svelte.ts';
 import { seatsIn, openSession, type ReplayProtocols } from '../../../replay/viewer/open-session.ts';
 import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
 
-/** One person's part in one night. */
 export interface PlayerConduct {
-  /** The types of the deeds for which dawn credited the person. */
+  /** The types of the deeds that the night's result credits to this player. */
   readonly deeds: readonly string[];
-  /** The person made at least one move. */
   readonly moved: boolean;
-  /** The worst that they did. `lucky`: an unsafe move, though agreement held. */
+  /** The player's worst mistake. `lucky`: an unsafe move, though agreement held. */
   readonly slip: 'broke' | 'lucky' | 'other' | null;
 }
 
 export interface NightConduct {
   readonly seats: ReadonlyMap<Seat, PlayerConduct>;
-  /** How many messengers the red army's commander caught. */
   readonly catches: number;
 }
 

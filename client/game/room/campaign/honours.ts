@@ -1,4 +1,3 @@
-/** An honour for each player of a campaign, earned by what that player did. */
 import type { Member } from '../../../../shared/engine/room/events.ts';
 import type { SeatOrRed } from '../../../../shared/engine/room/state.ts';
 import type { NightPlayer, NightView } from '../../../../shared/wire/room-view.ts';
@@ -6,7 +5,6 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type { PlayerConduct, NightConduct } from './conduct.ts';
 import { sum } from './score.ts';
 
-/** One person's night. */
 interface Turn extends NightPlayer, Pick<NightView, 'stars'> {
   /** Undefined without the record, and for the red army. */
   readonly conduct: PlayerConduct | undefined;
@@ -83,7 +81,7 @@ const attendance = counting(m.honour_veteran, m.honour_veteran_why, () => true);
 export interface Honour extends Omit<Award, 'score'> {
   readonly member: Member;
   readonly name: string | null;
-  /** Where they played last. */
+  /** The player's most recent place. */
   readonly place: SeatOrRed;
 }
 

@@ -11,7 +11,6 @@
   import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
   import JoinQuestion from './JoinQuestion.svelte';
 
-  /** Shows the server's question, and requests admission from the instructor of a class or the host of a room. */
   interface Props {
     of: 'class' | 'room';
     code: string;

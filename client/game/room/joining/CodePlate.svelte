@@ -20,7 +20,6 @@
     of?: 'room' | 'class';
     share?: boolean;
     lan?: readonly string[] | null;
-    /** The level of the heading that holds the code. */
     level?: 1 | 2 | 3;
   }
   let { code, of = 'room', share = false, lan = null, level = 1 }: Props = $props();
@@ -53,7 +52,7 @@
   {#if share}
     <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
     {#if of === 'class'}
-      <!-- Students type it, so it is never cut short. -->
+      <!-- Students type this address, so it is never cut short. -->
       <p class="address bold breaks">{asTyped(home)}<wbr />/class/{code}</p>
     {:else}
       <div class="link">

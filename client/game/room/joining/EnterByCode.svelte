@@ -23,7 +23,6 @@
   import RoomNote from '../../../ui/parts/RoomNote.svelte';
   import { isSoloCode } from '../../../platform/net/solo-room-code.ts';
 
-  /** The page on which somebody without a credential joins a room or a class. */
   interface Props {
     code: string;
     of: 'class' | 'room';

@@ -8,18 +8,15 @@ export type JoinAnswer = Omit<SelfIdentification, 'name'>;
 
 interface Question {
   readonly code: (typeof QUESTIONS)[number];
-  /** The names of those whom this person may be. */
   readonly names: readonly string[];
   /** Nobody else can join under this name. */
   readonly only: boolean;
 }
 
 export class JoinQuestions {
-  /** The text in the field for an id or e-mail address. */
   identifier = $state('');
   /** The last identifier was missing or wrong. */
   fault = $state<'missing' | 'wrong' | null>(null);
-  /** The last introduction that was sent. */
   said = $state.raw<SelfIdentification>({ name: '' });
   /** True while a request for admission waits for an answer. The user has nothing to do meanwhile. */
   isWaiting = $state(false);

@@ -22,7 +22,6 @@
   import PlaceBadge from './PlaceBadge.svelte';
 
   interface Props extends RoomProps {
-    /** The room's number in its class. */
     number?: number | null;
   }
   let { model, view, number = null }: Props = $props();

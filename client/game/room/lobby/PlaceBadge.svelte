@@ -3,7 +3,6 @@
   import Badge from '../../../ui/parts/Badge.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
 
-  /** A seat's badge, the red army's flag, or an eye for somebody who watches. */
   let { place }: { place: SeatOrRed | null } = $props();
 </script>
 

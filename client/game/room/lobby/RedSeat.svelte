@@ -6,7 +6,6 @@
   import RemoveButton from '../RemoveButton.svelte';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
-  /** The red army's seat, which stands in the valley beside its camp. */
   let { model, view }: RoomProps = $props();
 
   const cast = useCast();
@@ -80,7 +79,7 @@
     color: var(--on-valley-2);
     line-height: 1.25;
   }
-  /* It covers the red camp too. */
+  /* The seat's button covers the red camp too. */
   .cover-button {
     --shade: rgb(255 255 255 / 0.08);
     inset: -0.25rem 0 -0.25rem -4.5rem;

@@ -8,7 +8,6 @@
     view: RoomView;
     /** The room's number in its class. Null if another component shows it. */
     number?: number | null;
-    /** True if the class is going to play another game. */
     more?: boolean;
   }
   let { view, number = null, more = true }: Props = $props();

@@ -3,7 +3,6 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Notice from './Notice.svelte';
 
-  /** Shows a pending request to enter a room or a class to somebody who may answer it. */
   let { onanswer, children }: { onanswer: (admit: boolean) => unknown; children: Snippet } = $props();
   const uid = $props.id();
 </script>

@@ -12,7 +12,6 @@
   import { untrack } from 'svelte';
   import { sentenceGap } from '../../../ui/words/text.ts';
 
-  /** Says which game this room's game was forked from. The host gets a button to resume time. */
   let { model, fork }: { model: RoomModel; fork: ForkOrigin } = $props();
 
   const kept = $derived(findStored(fork.session));
@@ -21,7 +20,6 @@
   );
   const code = $derived(model.view?.code ?? '');
 
-  /** For how long the notice stays once the game runs. */
   const TOLD_MS = 12_000;
   const isRunning = $derived(model.view?.phase === 'playing' && model.view.game?.running === true);
   let isRead = $state(false);

@@ -10,7 +10,6 @@
     kind?: 'bad' | 'first' | 'dawn' | null;
     children: Snippet;
     action?: Snippet;
-    /** Adds a button that dismisses the notice. */
     onclose?: () => void;
   }
   let { icon, kind = null, children, action, onclose }: Props = $props();

@@ -21,7 +21,7 @@
 </script>
 
 {#if !seatNotices.hasMove && now >= snoozedUntil && (isSilent || now >= LONG_MS)}
-  <!-- It keeps to one line, so that it fits a phone's valley. -->
+  <!-- The notice keeps to one line, so that it fits a phone's valley. -->
   <div style:--words="3rem">
     <Notice icon="wait" onclose={() => (snoozedUntil = now + SNOOZE_MS)}>
       {isSilent ? m.stall_silent() : m.stall_long()}

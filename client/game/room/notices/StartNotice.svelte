@@ -5,10 +5,7 @@
   import { sentenceGap } from '../../../ui/words/text.ts';
   import Notice from './Notice.svelte';
 
-  /**
-   * Counts down the last seconds before the next game. It overlays the page without shifting the layout. `at` is on the
-   * `performance.now()` clock.
-   */
+  /** Counts down to the next game without shifting the layout. `at` is on the `performance.now()` clock. */
   let { at }: { at: () => number | null } = $props();
 
   const left = new PolledValue(() => (at() ?? 0) - performance.now());

@@ -9,7 +9,6 @@
   import GamePicture, { type GameKind } from './GamePicture.svelte';
   import { roomSettingsEditor } from './settings-editor.svelte.ts';
 
-  /** What the room plays next. The host chooses, and everyone else sees the choice. */
   let { model, view }: RoomProps = $props();
 
   const uid = $props.id();

@@ -7,7 +7,6 @@
   import { settingLabelWords } from '../../../ui/words/by-id.ts';
   import CodeSetting from './CodeSetting.svelte';
 
-  /** A control for each setting that has a label and passes `shows`. */
   interface Props {
     outline: Outline;
     shows: (row: SettingRow) => boolean;

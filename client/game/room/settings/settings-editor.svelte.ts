@@ -9,14 +9,12 @@ import { campaignSettings } from '../../../../shared/engine/room/campaign.ts';
 import { COMMON_SETTINGS, defaultSettings, type RoomSettings } from '../../../../shared/engine/room/settings.ts';
 import type { RoomModel } from '../../model/room-model.svelte.ts';
 
-/** The settings of one room, of several rooms, or of a class. */
 export interface EditableSettings<Settings = RoomSettings> {
   readonly settings: Settings;
   change(part: Partial<Settings>): void;
   changeValley(part: Partial<RoomSettings['valley']>): void;
 }
 
-/** The owner of the settings. */
 interface Settled {
   /** The current settings. Null if they are unknown. */
   readonly settings: () => RoomSettings | null;

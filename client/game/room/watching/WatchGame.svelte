@@ -30,7 +30,6 @@
   import { seatNamesOf } from '../../../ui/words/named-cast.ts';
   import { provideCast, useCast } from '../../../ui/parts/cast.ts';
 
-  /** Everything about one running game or fort: its board, its diagram and its events. */
   interface Props extends RoomProps {
     watch: HostView;
     /** True if embedded in a page that has its own heading. */

@@ -4,7 +4,6 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { lessonFaultWords } from '../../../ui/words/by-id.ts';
 
-  /** Lists a lesson's faults. With `onshow`, each fault's path is a button that goes to it. */
   interface Props {
     faults: readonly LessonFault[];
     label: string;

@@ -4,17 +4,13 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import type { LessonForm } from './form.ts';
 
-  /** Edits a list in a lesson. Each entry has a remove button, and one button adds an entry. */
   interface Props {
     editing: LessonForm;
     path: string;
     heading: string;
     hint?: string;
-    /** Each entry has buttons that move it up and down. */
     movable?: boolean;
-    /** Returns an entry's label from its number. */
     entry: (number: number) => string;
-    /** The value of a new entry. */
     fresh: unknown;
     children: Snippet<[path: string, i: number]>;
   }

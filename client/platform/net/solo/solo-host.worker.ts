@@ -33,7 +33,6 @@ const LIMITS = {
 const nothing = (): void => undefined;
 const tokenHash = (token: string): string => btoa(sha256(token));
 
-/** Tells the page that a stream exists only in this worker's memory. */
 const tellUnsaved = (stream: string): void => self.postMessage({ stream } satisfies WorkerUnsaved);
 
 /** A browser keeps every room and game for the same time. */

@@ -14,7 +14,6 @@
   import Board from '../../../ui/board/Board.svelte';
   import RoundTable from './RoundTable.svelte';
 
-  /** The whole table of a game that is being watched. */
   let { watch, pinned }: WatchProps = $props();
 
   const laptop = new MediaQuery('(min-width: 62rem)');

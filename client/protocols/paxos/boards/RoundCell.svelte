@@ -1,5 +1,4 @@
 <script lang="ts" module>
-  /** What pressing a cell does. */
   export interface CellAction {
     /** For screen readers. */
     readonly label: string;

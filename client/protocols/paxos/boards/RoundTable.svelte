@@ -12,7 +12,7 @@
   import RoundCell, { type CellAction } from './RoundCell.svelte';
   import { foldedRoundsWords, officerFaultWords, roundVerdictWords } from './table-words.ts';
 
-  /** The table of rounds, drawn on the valley. A board shows the generals' names above it, unless it is `headed`. */
+  /** The table of rounds, drawn on the valley. Unless it is `headed`, the board above it names the generals. */
   interface Props {
     table: Table;
     generals: readonly Acceptor[];
@@ -22,7 +22,7 @@
     mini?: boolean;
     /** Uses a phone's shorter rows on a laptop too. */
     low?: boolean;
-    /** The height that it may take, in pixels. To fit, it folds rows that don't matter. */
+    /** The height that the table may take, in pixels. To fit, it folds rows that don't matter. */
     room?: number;
     /** How many pixels the table may exceed `room` by before it folds rows with a verdict or a mistake. */
     slack?: number;

@@ -5,7 +5,6 @@
   import GaugeCard from './GaugeCard.svelte';
   import type { TrueStateProps } from '../../../game/room/protocol-parts.ts';
 
-  /** What is chosen, and what can still be chosen. */
   let { referee }: TrueStateProps<Referee> = $props();
 
   /** The times that can still be chosen, sorted. "open" comes last if any other time can be chosen too. */

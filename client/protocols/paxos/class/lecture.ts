@@ -1,4 +1,3 @@
-/** The slides, teaching notes and projector texts of a meeting on Paxos. */
 import type { MeetingStep } from '../../../../shared/class/model/agenda.ts';
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { Lecture, MeetingTheme } from '../../../class/model/protocol-parts.ts';

@@ -34,7 +34,6 @@ export type PaxosCardOutcome =
 export interface PaxosGameStatus extends GameStatus {
   readonly outcome: PaxosCardOutcome;
   readonly held: number;
-  /** How many ballot numbers were used. */
   readonly numbers: number;
   /** The most votes that any pair has. */
   readonly votes: { readonly value: string; readonly count: number } | null;
@@ -94,7 +93,7 @@ function followBids(trace: Trace, event: GameEvent, find: (id: string) => Letter
 function read(referee: Referee, trace: Trace, moment: GameSnapshot): PaxosGameStatus {
   const { view, on, held } = moment;
   const seats = seatsOf(view.armies);
-  // In a battle, the red army brings duels about, and they are nobody's fault.
+  // In a battle, the red army causes duels between officers, so they are nobody's fault.
   const isOpen = on && !view.battle && view.game?.running !== false && referee.chosenValues.size === 0;
   return {
     outcome: outcomeOf(referee, trace, moment),

@@ -78,7 +78,6 @@ function cuedTask(view: PlayerView, since: number): SeatTask | null {
   return move === null ? null : { seat, todo: taskKindOf(move, view), since, begins: false };
 }
 
-/** The first letter that this general is to answer now. */
 function letterFor({ scripts }: SeatViews, view: PlayerView): SeatTask | null {
   const letter = unansweredRequests(view).find((one) => !scripts.delays(one));
   const since = letter === undefined ? undefined : view.received.get(letter.id)?.firstAt;

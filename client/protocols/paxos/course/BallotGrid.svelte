@@ -14,13 +14,11 @@
     generals?: readonly number[];
     /** The number of the chosen row. */
     chosenAt?: number;
-    /** Whether to highlight the chosen row. */
     marked: boolean;
     /** The generals whom the next ballot asks. Null hides that ballot's row. */
     asked: readonly number[] | null;
     /** A wrong value, shown as if the asked generals had accepted it. */
     rival: string | null;
-    /** Lets the student pick whom to ask. */
     onask: ((general: number) => void) | undefined;
   }
   let { rows, generals = GENERALS, chosenAt = CHOSEN.n, marked, asked, rival, onask }: Props = $props();

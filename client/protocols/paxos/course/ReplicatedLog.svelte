@@ -51,7 +51,6 @@
     ['Paxos', m.log_systems_cassandra],
     ['Zab', m.log_systems_zab],
   ] as const;
-  /** Follow-up questions for the end. A tap opens the answer over the page. */
   const QUESTIONS = [
     { question: m.log_officer_question, answer: m.log_officer_answer },
     { question: m.log_read_question, answer: m.log_read_answer },
@@ -70,7 +69,7 @@
 
   /** As in the puzzles, officer 1's numbers are 1, 4, 7 and officer 2's are 2, 5, 8. */
   const bid = (n: number): LogProposer => ({ n, reach: LOG_REPLICAS });
-  /** Ways to end the duel that only add a round to it. Each can be tried once. */
+  /** Attempts to end the duel that fail, and only add a round to it. Each can be tried once. */
   const FALSE_REMEDIES = [
     ['higher', m.log_higher_button],
     ['pause', m.log_pause_button],

@@ -27,7 +27,6 @@
 
   let index = $state(0);
   let marked = $state(false);
-  /** The ballots before the one that the student is playing. */
   let rows = $state.raw(OPENING);
   /** The selected generals, in the order in which they were picked. */
   let picked = $state.raw<readonly number[]>([]);

@@ -80,7 +80,7 @@ export const EXAM_COVERAGE: Readonly<Record<Prompt['form'], Asked | Unasked>> = 
   'proven-time': {
     item: 'same-number',
     draw: provenTimeForm,
-    // Only here do two generals hold one time under different numbers.
+    // Only in this variant do two generals hold the same time under different numbers.
     admits: ({ reason }) => reason.code === 'too-few',
     refutes: ['numbers-add-up', 'first-proposal-wins'],
   },

@@ -6,7 +6,6 @@ import { armiesOf, quorumOf } from '../../../../shared/engine/game/seats.ts';
 export const GENERALS = armiesOf(5);
 export const QUORUM = quorumOf(GENERALS.length);
 
-/** One ballot: the generals who promised its number, and those who accepted its value. */
 export interface BallotRow extends Pair {
   readonly asked: readonly number[];
   readonly accepted: readonly number[];
@@ -27,7 +26,6 @@ export const OPENING: readonly BallotRow[] = [
  */
 export const ACCEPT_RECIPIENTS: readonly (readonly number[])[] = [[3], [4, 5], [2]];
 
-/** Each general reports the last proposal that it accepted. */
 export function reportsFrom(rows: readonly BallotRow[], asked: readonly number[]): Reports {
   return new Map(
     asked.map((general) => [general, rows.findLast(({ accepted }) => accepted.includes(general)) ?? null]),
@@ -38,7 +36,6 @@ export function highestNumber(reports: Reports): number {
   return Math.max(0, ...[...reports.values()].map((report) => report?.n ?? 0));
 }
 
-/** The generals among `asked` who helped to choose the value. */
 export function overlapOf(asked: readonly number[]): readonly number[] {
   return CHOSEN.accepted.filter((general) => asked.includes(general));
 }

@@ -22,7 +22,6 @@ export const EMPTY_LOG: SlotLog = Array.from({ length: 5 }, () => ({
   trips: [],
 }));
 
-/** A proposer's ballot, and the replicas that its messages reach. */
 export interface LogProposer {
   readonly n: number;
   readonly reach: readonly number[];
@@ -48,7 +47,6 @@ export function prepare(log: SlotLog, proposer: LogProposer, first: number, last
   );
 }
 
-/** Phase 2 for one slot. */
 export function acceptSlot(log: SlotLog, proposer: LogProposer, index: number, value: string): SlotLog {
   return log.map((slot, at) =>
     at === index
@@ -83,7 +81,6 @@ export function commitSlot(log: SlotLog, proposer: LogProposer, index: number, v
   );
 }
 
-/** The first slot whose command no replica has learned. */
 export function firstOpen(log: SlotLog): number {
   return log.findIndex(({ learned }) => learned.every((command) => command === null));
 }

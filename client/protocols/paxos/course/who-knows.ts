@@ -58,7 +58,6 @@ export function whoKnowsQuestionAt(delivered: DeliveredLetters): 'accept' | 'acc
   return delivered[last].length === QUORUM ? last : null;
 }
 
-/** The first of these seats that doesn't know. */
 export function firstWrongPick(delivered: DeliveredLetters, picked: readonly Seat[]): Seat | undefined {
   return picked.find((seat) => !knows(delivered, seat));
 }
@@ -138,7 +137,7 @@ function letterOf(kind: Kind, general: number, isHeld = false): RoadSpot {
 }
 
 function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): readonly CampLine[] {
-  // Before the first question, a card would give its answer away.
+  // Show no card before the first question, because it would give the answer away.
   if (delivered.accept.length < QUORUM) return [];
   const isSettled = guess?.settled.includes(seat) ?? true;
   if (isSettled && knows(delivered, seat)) return [{ entry: m.knows_yes(PROPOSAL), look: 'known' }];

@@ -198,7 +198,7 @@
     asides.clear();
     lastOrder = command.type === 'order' ? command.value : play.view.order;
     if (command.type === 'answer') inbox.putAside(command.re);
-    // One tap sends both a proof and its announcement.
+    // One tap sends a proof and then its announcement, so keep the praise for the proof.
     const kept = command.type === 'announce' && praised?.type === 'claim' ? praised.words : '';
     praised = { words: isPraised ? whyRightWords(command, play.view) : kept, type: command.type, moment: moment() };
   }

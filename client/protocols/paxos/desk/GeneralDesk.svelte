@@ -31,7 +31,6 @@
     drafts: MoveDrafts;
     /** A battle's stamps write and reply at once, so they are the caller's `children`. */
     inBattle?: boolean;
-    /** Whether the letter can be left without a reply. */
     offersSilence: boolean;
     /** The move that a hint points at. Its controls are highlighted. */
     shown: PlayerCommand | null;

@@ -29,7 +29,6 @@ type Mood = 'waiting' | 'urged' | 'asking';
 const READING_MS = 8000;
 
 export class LocalDeskActions {
-  /** Counts the taps that changed the stamps. */
   taps = $state(0);
   readonly #agenda: () => DeskPrompt;
   readonly #supposed = new SvelteSet<string>();
@@ -38,7 +37,6 @@ export class LocalDeskActions {
   /** The response to the last tap. It is dropped at the player's next event or timeout. */
   #last = $state.raw<{ moment: string; words: () => string; is?: Mood } | null>(null);
 
-  /** The comment on a general's answer, and when it was made. */
   #comment = $state.raw<{ words: () => string; at: number } | null>(null);
 
   readonly table = $derived.by(() => playerTable(this.#agenda().view, this.#agenda().detail, this.#supposed));
@@ -52,7 +50,7 @@ export class LocalDeskActions {
       this.#isCoached && officerOptionsOf(this.#agenda()).steps.includes('propose') && hasMajority(this.#agenda().view),
   );
 
-  /** The rows whose “?” cells an officer is pointed to in a first battle: those that their promises report. */
+  /** In a first battle, the officer is pointed to the “?” cells of the rows that their promises report. */
   readonly #leadsTo = $derived.by((): readonly Row[] => {
     const { view } = this.#agenda();
     if (this.#hasSupposed || !this.#mayChoose) return [];
@@ -157,7 +155,6 @@ export class LocalDeskActions {
     return this.#question === null && order === undefined && !down ? (notebook.accepted?.value ?? null) : null;
   }
 
-  /** The answers to a general's question, while it is being asked. */
   get answers(): readonly Offer[] {
     return this.#question === null
       ? []

@@ -94,7 +94,6 @@ const STEPS = ['write', 'report', 'reply'] as const;
 
 export interface Progress {
   readonly current: (typeof STEPS)[number];
-  /** How to take that step. */
   readonly words: string;
 }
 

@@ -28,7 +28,6 @@ export function repliesSince(view: PlayerView): readonly Reply[] {
   return [...view.received.values()].flatMap(({ letter, after }) => ('re' in letter && after > since ? letter : []));
 }
 
-/** Those who haven't answered the officer's current request. */
 export function silentGenerals(view: PlayerView): readonly Acceptor[] {
   const ids = currentRequests(view).map(({ id }) => id);
   const answered = repliesSince(view).flatMap(({ re, from }) => (ids.includes(re) ? from : []));
@@ -41,7 +40,6 @@ export function sendersOf(view: PlayerView, kind: Reply['kind']): readonly Accep
   return [...new Set(replies.map(({ from }) => from))];
 }
 
-/** The number of the row that a warning is about. */
 export function roundWarnedOf({ rule, facts }: MoveWarning): number | null {
   const fact = { G1: 'promised', G3: 'promised', G4: 'accepted_n', G5: 'accepted_n', O3: 'highest_n', O4: 'highest_n' }[
     rule

@@ -20,7 +20,6 @@ import { awaitedGenerals, currentRequests, repliesSince, sendersOf, silentGenera
 import { narrationOf } from './narration.ts';
 import { hasMajority, hasOrdered, hasRetryRow, officerOptionsOf, yesReplyKind } from './officer.ts';
 
-/** What the player has in front of them. */
 interface Focus {
   readonly letter: Request | null;
   readonly progress: Progress | null;
@@ -160,10 +159,7 @@ const named = (generals: readonly Acceptor[], cast: NamedCast) => ({
   count: generals.length,
 });
 
-/**
- * Describes the positive replies without revealing whether they suffice. Reports are sorted by time. Empty before the
- * first yes.
- */
+/** Describes the yes replies, if any, without revealing whether they suffice. Reports are sorted by time. */
 function yesWords({ view, cast, detail }: DeskPrompt, request: Request): string {
   const generals = sendersOf(view, yesReplyKind(request));
   const last = repliesSince(view).findLast(({ kind }) => kind === yesReplyKind(request));

@@ -40,7 +40,7 @@ export function dawnOffers({ view, offersDawn }: DeskPrompt, callDawn: (done: bo
 
 const otherOfficers = ({ view }: DeskPrompt) => proposersOf(view.header.armies).filter((other) => other !== view.seat);
 
-/** For a game of announcements alone. */
+/** The stamps for a game in which announcements are the only letters. */
 export function tellOffers(agenda: DeskPrompt, shown: PlayerCommand | null, sender: MoveSender): readonly Offer[] {
   const { view, asked } = agenda;
   const given = asked?.type === 'announce' ? asked : null;
@@ -52,7 +52,6 @@ export function tellOffers(agenda: DeskPrompt, shown: PlayerCommand | null, send
   }));
 }
 
-/** The move with which the "Write freely" form is prefilled. */
 export function freeFormDraft(agenda: DeskPrompt, letter: Request | null): PlayerCommand {
   const { header, seat, proposer } = agenda.view;
   if (letter !== null) return { type: 'answer', re: letter.id, entry: {}, reply: null };

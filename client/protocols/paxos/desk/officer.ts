@@ -77,7 +77,7 @@ function freeTurn(agenda: DeskPrompt): OfficerOptions {
   if (hasToldAll || knowledge.told.size > 0) return hasOrdered(view) ? only() : only('order');
   if (knows && (detail === 'verdicts' || hasAnnounced(view)))
     return { steps: ['announce'], mayWait: silentGenerals(view).length > 0 && !hasRetryRow(view) };
-  // After an order alone, the other armies are still waiting for a time.
+  // An order isn't enough: until the time is announced, the other armies are still waiting for it.
   if (hasAnnounced(view) && hasOrdered(view)) return only();
   return roundTurn(agenda);
 }
@@ -257,7 +257,6 @@ function announcing({ agenda, given, shown, sender }: Hand, isAll: boolean): rea
     }));
 }
 
-/** Whether a majority has said yes to the officer's current request. */
 export function hasMajority(view: PlayerView): boolean {
   const [request] = currentRequests(view);
   return request !== undefined && sendersOf(view, yesReplyKind(request)).length >= quorumOf(view.header.armies);

@@ -54,7 +54,6 @@
   );
   const isRevealed = $derived(scene === undefined);
 
-  /** The step of the explanation that the reader has opened. */
   let step = $state<number | null>(null);
   let isAsked = $state(false);
 
@@ -269,7 +268,6 @@
       font-size: var(--text-5);
       text-align: start;
     }
-    /* The charge takes the whole width. */
     [data-scene='charge'] :is(.banner, .desk) {
       min-height: 0;
       padding-block: var(--s-2);

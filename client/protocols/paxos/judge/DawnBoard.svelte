@@ -53,7 +53,7 @@
   const isTurning = $derived((turning?.turned ?? Infinity) < dawn.table.length);
   const rows = $derived.by(() => {
     if (stage === 'strike' || stage === 'choice') return dawn.struck;
-    // The general who links two rounds is outlined in a scene of their own.
+    // Hide the outline of the general who links two rounds until the reveal's `link` scene.
     if (turning !== undefined && turning.turned < Infinity)
       return dawn.table.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, isLink: false })) }));
     return isOver ? dawn.table : wholeGameTable(game, account.mistakes, until);

@@ -76,7 +76,6 @@ function chargeWords(
 /** The most mistakes that dawn describes. The replay has the rest. */
 const TOLD_MISTAKES = 3;
 
-/** Where the red army struck, what was chosen and who knew, the moves that mattered, and who told each army. */
 export function dawnCaptionsOf(dawn: DawnSummary, telling: Narration): readonly DawnCaption[] {
   const { account, rained } = telling;
   const rain = account.blame.flatMap(({ world, by }) => (world ? rained(by) : []));
@@ -114,7 +113,7 @@ function sortieWords(sortie: CommanderMove, { who, captor: red }: Narration): st
   return say({ red, letter: letterLabel(letter), from: who(letter.from, seq), to: who(letter.to, seq) });
 }
 
-/** Beyond this many rounds, the few moves of a friend who plays the red army can't be the explanation. */
+/** Beyond this many rounds, dawn blames a defeat on too many retries rather than on the red army. */
 const MOST_ROUNDS = 10;
 
 /** Sums up all the moves of a friend who played the red army in one sentence. */
@@ -209,7 +208,6 @@ export function dawnTakeawayWords(dawn: DawnSummary, part: PlayerDebrief, story:
   return savingWords(dawn, telling) || m.dawn_final({ value });
 }
 
-/** What the reader did, and the question about its tempting alternative. */
 function moveWords({ kind, n, value, instead = '' }: KeyMove): readonly [done: string, question: string] {
   const [done, question] = (
     {

@@ -16,7 +16,6 @@ export type RevealScene =
 export interface RevealTimeline {
   /** Each with the time at which it ends, in milliseconds. */
   readonly scenes: readonly (RevealScene & { readonly ends: number })[];
-  /** The rows that are narrated. */
   readonly told: Table;
 }
 

@@ -95,7 +95,7 @@ function headlineOf(account: Account, { captor }: Narration): Story['headline'] 
   if (value === undefined) return failure(m.dawn_consensus_none());
   if (times.length > 1) return failure(outcomeWords(account));
   const words = m.dawn_consensus({ value });
-  // The night's own result says what became of a fort.
+  // For a fort, the headline says only what was chosen. The night's result says whether the fort fell.
   if (fort !== null) return { words, won: true };
   if (isParted) return failure(m.dawn_head_parted({ values: listed(hours) }));
   const [hour = value] = hours;
@@ -263,7 +263,7 @@ function sequelOf({ armies, known, outcome }: Account): DawnBattle | null {
   return battleFromOrders({ armies: orders, attacked }, outcome === 'consensus');
 }
 
-/** The most times that the same chosen time is listed. */
+/** The most rounds to list for one chosen time. */
 const SHOWN = 3;
 
 function factsOf(account: Account, { moment = (seq) => m.at_event({ seq }) }: Reader): readonly VerdictFact[] {

@@ -4,7 +4,6 @@
 
   /** Shows how many messengers the red army stopped to keep everyone undecided, and why that worked. */
   interface Props {
-    /** Null if the red army failed. */
     score: DelayScore | null;
     /** The required delay, in milliseconds. */
     delay: number;

@@ -10,7 +10,6 @@ export function decisionWords({ act, n }: { readonly act: DecisionAct; readonly 
   return messageFor(`decide_${act}`, { n });
 }
 
-/** The hints for a decision: first where to look, and then the rule. */
 export function helpWords(act: DecisionAct): readonly string[] {
   return [messageFor(`help_${act}_look`), messageFor(`help_${act}_rule`)];
 }

@@ -47,13 +47,11 @@ export class LessonContext {
     return this.#part();
   }
 
-  /** What the scene asks for now. */
   asked(view: PlayerView): PlayerCommand | null {
     return this.isDirected(view) ? promptedMove(view) : null;
   }
 }
 
-/** The lesson, mission or class game that a room plays. */
 export function lessonContextOf(room: RoomModel): LessonContext {
   const isMission = $derived(room.view?.game?.header.mission !== undefined);
   const decisions = $derived.by(() => {

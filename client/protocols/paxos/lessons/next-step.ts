@@ -166,7 +166,6 @@ export function stepForMove(here: LessonContext, view: PlayerView, move: PlayerC
     : helped(view, ask(words, move), []);
 }
 
-/** The next step when no lesson prescribes one. */
 function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
   const { seat, header, sent, order, knowledge } = view;
   const isGuided = header.level === 'guided';
@@ -200,7 +199,6 @@ function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
   return { ...helped(view, ask(m.table_what_now(), move), helpWords(act.act)), isFree: order !== undefined };
 }
 
-/** At the exam level, the player gets no advice. */
 function unaided({ part }: LessonContext, view: PlayerView): NextStep {
   const { seat, order, sent, received } = view;
   if (order !== undefined) return waitFor(doneWords(view), true);
@@ -208,7 +206,7 @@ function unaided({ part }: LessonContext, view: PlayerView): NextStep {
   return { ...ask(words), waits: isAcceptor(seat), isFree: sent.length + received.size > 0 };
 }
 
-/** This many confirmations show that further ones add no certainty. */
+/** After this many confirmations, the player has seen that further ones add no certainty. */
 const ENOUGH = 2;
 
 const isConfirmed = ({ sent, received }: PlayerView): boolean => received.size >= ENOUGH && sent.length >= ENOUGH;

@@ -36,7 +36,6 @@ function hasLowRequest(view: PlayerView): boolean {
   return false;
 }
 
-/** Two officers have asked for a promise of the same number. */
 function hasSharedNumber(view: PlayerView): boolean {
   const prepares = requestsIn(view).filter(({ kind }) => kind === 'prepare');
   const askers = new Map(prepares.map(({ n, from }) => [n, from]));

@@ -172,7 +172,7 @@
   .outline {
     fill: var(--raised);
   }
-  /* Gold means "chosen", so a star has the colour of success. */
+  /* A star is green rather than gold, because gold means "chosen". */
   .prize,
   .rays {
     fill: var(--army-3);

@@ -17,7 +17,6 @@
     onselect?: (fort: number) => void;
     /** True if selecting a fort opens another screen. The arrow keys then only move the focus. */
     opens?: boolean;
-    /** Shows only the forts' names, without their notes. */
     terse?: boolean;
     /** It fills its container's height, with fewer forts in a row. */
     large?: boolean;
@@ -26,7 +25,7 @@
   }
   let { label, tiles, run, selected = null, onselect, opens, terse, large, keyed }: Props = $props();
 
-  /** The skyline behind each fort, in turn. They all meet at one height. */
+  /** The skylines behind the forts, used in turn. Each starts and ends at the same height, so they join up. */
   const HILLS = ['Q10 1 24 5T60 6', 'Q14 2 30 6T60 6', 'Q20 -2 38 4T60 6', 'Q8 3 16 4Q30 -1 42 5T60 6'];
 
   /** The length of a row, once the forts are spread evenly over rows of at most this many. */

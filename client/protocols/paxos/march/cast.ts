@@ -3,7 +3,6 @@ import { outline } from '../../../../shared/protocols/paxos/march/outline.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { defineCast } from '../../../ui/words/protocol-words.ts';
 
-/** The number of the night that introduces Multi-Paxos. */
 export const MULTI_PAXOS_NIGHT = outline.nights.indexOf('raids') + 1;
 
 export const castOfMarch = defineCast({

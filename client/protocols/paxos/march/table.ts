@@ -1,4 +1,3 @@
-/** What a page needs to play the march. */
 import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { countNewLetters } from '../../../../shared/engine/game/view.ts';
 import { pendingEnvelopes, type MarchView } from '../../../../shared/protocols/paxos/march/view.ts';

@@ -1,4 +1,3 @@
-/** How a fort is drawn on the road. */
 import { armyOf } from '../../../../shared/engine/game/seats.ts';
 import { fortOwner, type MarchSetup } from '../../../../shared/protocols/paxos/march/header.ts';
 import { runOf, type FortStatus, type MarchReferee } from '../../../../shared/protocols/paxos/march/referee.ts';

@@ -1,4 +1,3 @@
-/** What a page needs to show a finished night of the march. */
 import { nightAccountOf } from '../../../../shared/protocols/paxos/march/account.ts';
 import { protocol } from '../../../../shared/protocols/paxos/march/protocol.ts';
 import { defineViewer } from '../../../protocol.ts';

@@ -1,4 +1,3 @@
-/** The march's short texts. Each call reads the current language, so callers redraw. */
 import type { Letter } from '../../../../shared/engine/game/message-log.ts';
 import type { SignalKind, SignalLetter } from '../../../../shared/protocols/paxos/march/events.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';

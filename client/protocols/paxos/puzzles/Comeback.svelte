@@ -23,7 +23,7 @@
   const isFirst = $derived(n === CHOSEN.n + 1);
   const value = $derived(asked.length === QUORUM ? [...highestReported(reportsFrom(rows, asked))][0] : undefined);
 
-  /** A third general takes the place of the first, so that every majority is one tap away. */
+  /** Picking a third general drops the first, so that every majority is one tap away. */
   function toggle(general: number): void {
     asked = asked.includes(general) ? asked.filter((one) => one !== general) : [...asked, general].slice(-QUORUM);
   }

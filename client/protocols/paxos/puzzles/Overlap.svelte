@@ -16,7 +16,6 @@
   const RADIUS = 36;
 
   let asked = $state<readonly number[]>([]);
-  /** The student has picked a majority at least once. */
   let hasTried = $state(false);
   const shared = $derived(VOTERS.filter((general) => asked.includes(general)));
   const isMajority = $derived(asked.length >= quorumOf(GENERALS.length));

@@ -31,7 +31,7 @@ function remark(challenge: Challenge, position: Position, unaided: boolean): str
   const obstacles = unaided && position.chosen.length > 0 ? obstaclesIn(challenge, position) : [];
   const obstacle = obstacles.find(({ officer }) => mover === undefined || officer === mover);
   if (obstacle !== undefined) return obstacleWords(plan, obstacle);
-  // Students deliver their first prepare under the plan that waits for one reply.
+  // This plan is where students deliver their first prepare, so explain how the reply returns.
   const isFirstReply =
     position.last?.proposed !== undefined && position.officers.flatMap(({ heard }) => heard).length === 1;
   if (plan.wait === 'one' && isFirstReply) return m.puzzle_reply_returns();
@@ -70,7 +70,7 @@ const kit: PuzzleKit<Types> = {
       move: hint.kind === 'move' ? hint.move : undefined,
     })),
   puzzleWords: (id) => puzzleWordsIn((part) => messageFor(`puzzle_${id}_${part}`)),
-  // A goal that counts the student's progress serves as its own task.
+  // A puzzle without a task text shows its goal instead, which counts the student's progress.
   taskWords: (id, position) => messageFor(`puzzle_${id}_task`) ?? puzzleGoalWords(puzzles.puzzle(id).goal, position),
   failureWords,
   howWords: m.puzzle_how,

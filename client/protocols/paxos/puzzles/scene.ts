@@ -1,4 +1,3 @@
-/** Describes a position of a Paxos puzzle for the board. */
 import { acceptorOf, armiesOf, armyOf, isAcceptor, proposerOf } from '../../../../shared/engine/game/seats.ts';
 import { samePair, type Pair } from '../../../../shared/protocols/paxos/letters.ts';
 import { misleadingVotes } from '../../../../shared/protocols/paxos/puzzles/advice.ts';
@@ -27,7 +26,6 @@ import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 import { proposalLabel, replyLabel } from './words.ts';
 
-/** A game so far, and its last position. */
 interface Game extends Setup {
   readonly positions: readonly Position[];
   readonly position: Position;

@@ -41,7 +41,6 @@ const generalsWords = (generals: readonly number[]): string =>
 const seatOf = ({ officer, general }: Move): string =>
   seatLabel(general === undefined ? proposerOf(officer) : acceptorOf(general));
 
-/** Tells the last move of a game. */
 export function turnWords(setup: Setup, positions: readonly Position[]): string {
   const { plan } = setup;
   const [before = opening(setup), after = before] = positions.slice(-2);
@@ -153,7 +152,7 @@ export function lossWords(challenge: Challenge, positions: readonly Position[]):
     obstaclesIn(challenge, position).map((obstacle) => obstacleWords(challenge.plan, obstacle));
   const known = describe(before);
   const now = describe(after);
-  // An older obstacle becomes decisive when another time is chosen.
+  // If no obstacle is new, blame an older one, which became decisive when another time was chosen.
   const decisive = now.find((words) => !known.includes(words)) ?? (after.last?.chose && now[0]);
   return decisive ?? tooEarlyWords(challenge, after);
 }

@@ -1,4 +1,3 @@
-/** Puts the positions and options of Paxos's questions on the board. */
 import type { PlayerSnapshot, MoveSource } from '../../../../shared/class/model/evidence.ts';
 import { replyFits, toReply } from '../../../../shared/protocols/paxos/answer.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';

@@ -8,7 +8,6 @@ import { capitalised, listed } from '../../../ui/words/text.ts';
 
 const generalLabel = (army: number): string => seatLabel(acceptorOf(army));
 
-/** The question itself, for a heading. */
 export function questionHeading({ prompt }: Pick<PosedQuestion, 'prompt'>): string {
   const facts = { ...prompt, who: 'army' in prompt ? generalLabel(prompt.army) : '' };
   return messageFor(`question_ask_${prompt.form}`, facts);

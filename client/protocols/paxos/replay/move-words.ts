@@ -1,4 +1,3 @@
-/** What a player does by sending a letter, for the list of moves. */
 import { samePair, type Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import { isLongLetterPage } from '../../../../shared/protocols/paxos/march/fort-game.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';

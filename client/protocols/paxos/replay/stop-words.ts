@@ -1,4 +1,3 @@
-/** The replay's stops and phases, in the reader's language. */
 import { quorumOf } from '../../../../shared/engine/game/seats.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
 import { firstOfEachValue, type Point } from '../../../../shared/protocols/paxos/account/points.ts';

@@ -39,7 +39,6 @@ const LINE_OF_RULE: Readonly<Partial<Record<RuleId, LineId>>> = {
 
 export interface PlanHighlight {
   readonly active: readonly LineId[];
-  /** Those of the active lines that the step breaks. */
   readonly faulty: readonly LineId[];
 }
 

@@ -1,4 +1,3 @@
-/** A plan as pseudocode, in the reader's language. */
 import {
   hasNumbers,
   hasPhaseOne,

@@ -8,7 +8,6 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { kit, WORKSHOP_TASKS } from './kit.ts';
 
-  /** Paxos's finale leads into a battle. */
   let { id, homework }: WorkshopProps = $props();
 </script>
 

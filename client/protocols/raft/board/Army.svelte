@@ -17,7 +17,6 @@
   let { id, name, way, behind, isDawn }: Props = $props();
 
   const MARCH_MS = 1300;
-  /** Where the soldiers stand, under the standard. */
   const RANKS = [-6, 0, 6];
 
   const goal = $derived({ steps: way.length - 1, behind });

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Hill from '../../../ui/board/Hill.svelte';
 
-  /** The hill on which the logs are written, in the board's top left corner. Its slopes lie outside these pixels. */
+  /** The hill under the logs, in the board's top left corner. Its slopes lie outside `width` and `height`. */
   let { width, height, em }: { width: number; height: number; em: number } = $props();
 
   /** In the hachures' units: an em, a slope's depth, the distance between spurs, and a coordinate outside the board. */

@@ -346,7 +346,6 @@
     background: var(--captured);
     color: var(--paper);
   }
-  /* Enlarges the touch target. */
   .powers button::after {
     content: '';
     position: absolute;

@@ -107,7 +107,6 @@
     stroke-linecap: round;
     stroke-linejoin: round;
   }
-  /* The river runs out from under the hill. */
   .land {
     z-index: -2;
   }

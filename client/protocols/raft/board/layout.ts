@@ -9,7 +9,6 @@ const routesOf = (servers: readonly ServerView[]): readonly Entries[] => servers
 const logsOf = (servers: readonly ServerView[]): readonly Entries[] => servers.map(({ log }) => log);
 const range = (first: number, length: number): readonly number[] => Array.from({ length }, (_, i) => first + i);
 
-/** The different places that the lists name at a step. */
 function placesAt(lists: readonly Entries[], step: number): Entries {
   const entries = lists.flatMap((list) => list[step - 1] ?? []);
   return entries.filter(({ place }, index) => entries.findIndex((one) => one.place === place) === index);
@@ -18,12 +17,10 @@ function placesAt(lists: readonly Entries[], step: number): Entries {
 const forkIn = (lists: readonly Entries[]): number | undefined =>
   range(1, longest(lists)).find((step) => placesAt(lists, step).length > 1);
 
-/** The first step at which two armies went to different places. */
 export const firstDivergentStep = (servers: readonly ServerView[]): number | undefined => forkIn(routesOf(servers));
 
 export const lastStep = (servers: readonly ServerView[]): number => longest([...logsOf(servers), ...routesOf(servers)]);
 
-/** Even empty logs show this many steps. */
 export const MIN_STEPS_SHOWN = 2;
 /** A longer log shows at least this many steps at a time, because the first and the last are paging buttons. */
 const SHORTEST_PAGE = 3;
@@ -135,7 +132,6 @@ export function layOutMap(servers: readonly ServerView[], width: number, height:
 /** A road turns in this first part of each step, and runs level where the armies stand. */
 const TURN = 0.6;
 
-/** The height of a way's road at `x`. */
 export function roadHeightAt(way: readonly Point[], x: number): number {
   const [from, to] = [way.findLast((one) => one.x <= x), way.find((one) => one.x > x)];
   if (from === undefined || to === undefined) return (from ?? to)?.y ?? 0;

@@ -63,7 +63,7 @@ export type LetterView = LetterBody & {
 };
 
 export interface BoardView {
-  /** Three to five. */
+  /** A board shows three to five servers. */
   readonly servers: readonly ServerView[];
   /** The letters in transit, each drawn beside its addressee. If omitted, the logs take the whole width. */
   readonly letters?: readonly LetterView[] | undefined;
@@ -71,7 +71,6 @@ export interface BoardView {
   readonly hidesCopies?: boolean | undefined;
   /** For an election alone: roles and votes take the logs' room. */
   readonly hidesLogs?: boolean | undefined;
-  /** Draws the routes on a map as well. */
   readonly hasMap?: boolean | undefined;
   /** A note on the game's limits. It is shown above the letters while there are moves to make. */
   readonly limits?: string | undefined;

@@ -6,7 +6,6 @@
   interface Props {
     heading: string;
     line: string;
-    /** The board, and any controls under it. */
     children: Snippet;
     actions: Snippet;
   }

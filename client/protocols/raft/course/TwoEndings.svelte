@@ -36,7 +36,6 @@
     empty: { label: m.raft_endings_empty_button, news: m.raft_endings_empty },
     wait: { label: m.raft_endings_wait_button, news: m.raft_endings_wait },
   };
-  /** The time that a rewind spends on each move. */
   const REWIND_MS = 500;
 
   let found = $state.raw<readonly Figure8Ending[]>([]);

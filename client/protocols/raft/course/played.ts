@@ -8,7 +8,6 @@ export const UNLIMITED: Challenge = { plan: RAFT, start: [], terms: Infinity };
 export interface Played {
   readonly challenge: Challenge;
   readonly positions: readonly Position[];
-  /** The last of the positions. */
   readonly position: Position;
 }
 

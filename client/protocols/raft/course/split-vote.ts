@@ -3,7 +3,6 @@ import { Dice } from '../../../../shared/engine/game/dice.ts';
 import { GENERALS, moveId, type Each, type Id, type Position } from '../../../../shared/protocols/raft/position.ts';
 import { playMoves, UNLIMITED, type Played } from './played.ts';
 
-/** How long a letter is on the road. */
 export const FLIGHT = 30;
 /** The range of timeouts that the paper suggests. */
 export const TIMEOUT_RANGE = { least: 150, most: 300 } as const;
@@ -41,7 +40,6 @@ export function electionMoves(term: number, waits: Each<number>): readonly Timed
 export const playTimedMoves = (moves: readonly string[]): Played =>
   playMoves(moves, { ...UNLIMITED, keepsRequests: true });
 
-/** The random timeouts for the nth roll. */
 export function randomTimeouts(roll: number): Each<number> {
   const dice = new Dice(`timeouts ${roll}`);
   const wait = (): number => TIMEOUT_RANGE.least + dice.below(TIMEOUT_RANGE.most - TIMEOUT_RANGE.least + 1);
@@ -51,7 +49,6 @@ export function randomTimeouts(roll: number): Each<number> {
 export const leadersIn = ({ generals }: Position): readonly Id[] =>
   GENERALS.filter((id) => generals[id].role === 'leader');
 
-/** True if every general has voted for itself. */
 export const isTied = ({ generals }: Position): boolean => GENERALS.every((id) => generals[id].votedFor === id);
 
 /** The moves of this many terms in which all three stood at once. */

@@ -1,9 +1,7 @@
-/** Adapts the puzzles' view of a position to the course's pages. */
 import { GENERALS, type Position } from '../../../../shared/protocols/raft/position.ts';
 import type { BoardView, EntryView, LetterView } from '../board/view.ts';
 import { isTied, leadersIn } from './split-vote.ts';
 
-/** Keeps only the buttons whose moves a page offers. */
 export function withOfferedMoves(view: BoardView, isOffered: (move: string) => boolean): BoardView {
   const servers = view.servers.map((one) => ({ ...one, powers: one.powers?.filter(({ id }) => isOffered(id)) }));
   return { ...view, servers };

@@ -51,7 +51,7 @@ function lossWords(challenge: Challenge, positions: readonly Position[]): string
   const turn = lastTurn(challenge, positions);
   if (turn === null) return '';
   const { before, after, move } = turn;
-  // Under any other flaw, such an entry can still be lost.
+  // These hints fit only a faulty commit rule. Under any other flaw, such an entry can still be lost.
   if (faultyLine(challenge) === 'commit' && move.kind === 'append') {
     const entry = after.generals[move.from].route[move.step - 1];
     if (entry?.term === move.term) return m.raft_hint_protected({ place: placeName(entry) });

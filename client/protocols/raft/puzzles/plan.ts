@@ -1,4 +1,3 @@
-/** A plan of Raft as pseudocode. */
 import type { Plan } from '../../../../shared/protocols/raft/design.ts';
 import { game } from '../../../../shared/protocols/raft/moves.ts';
 import type { Challenge } from '../../../../shared/protocols/raft/position.ts';
@@ -8,7 +7,6 @@ import type { PlanSection } from '../../../ui/parts/plan-sections.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import type { PlayedTurn } from './words.ts';
 
-/** The lines that are the same in every plan. */
 const FIXED = { timeout: m.raft_rule_timeout, order: m.raft_rule_order, newer: m.raft_rule_newer };
 type LineId = keyof Plan | keyof typeof FIXED;
 

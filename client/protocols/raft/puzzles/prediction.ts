@@ -29,7 +29,6 @@ import {
 const namesOf = (ids: readonly Id[]): string =>
   ids.length === 0 ? m.raft_predict_nobody() : listed(ids.map((id) => NAMES[id]));
 
-/** The student answers by tapping generals. */
 function tapped(ids: readonly Id[]): Pick<MovePrediction, 'options' | 'answer' | 'isTapped'> {
   const groups = Array.from({ length: 2 ** GENERALS.length }, (_, bits) => GENERALS.filter((id) => bits & (1 << id)));
   return { isTapped: true, options: groups.map(namesOf), answer: namesOf(ids) };
@@ -175,7 +174,7 @@ function questionOn(turn: PlayedTurn): MovePrediction | null {
   }
   if (move.kind === 'request') {
     if (line !== 'whom') return whoLeads(turn, move);
-    // Two puzzles in a row repair this line.
+    // Two puzzles in a row repair this line, so each gets a different question.
     return (challenge.puzzle === 'longest-log' ? howManyVotes : whoCouldWin)(turn, move);
   }
   if (line === 'stale') return whoRefuses(turn, move);

@@ -1,4 +1,3 @@
-/** Describes a position of the puzzles' model for the board. */
 import { game, findByTerm } from '../../../../shared/protocols/raft/moves.ts';
 import {
   GENERALS,

@@ -62,7 +62,7 @@ export function entriesErasedBy({ before, after }: PlayedTurn, id: Id): Log {
   return before.generals[id].log.filter(({ place }, index) => after.generals[id].log[index]?.place !== place);
 }
 
-/** A check compares terms at one step, so a general can take a letter although its log isn't the sender's. */
+/** Explains why a general took a letter although the logs differ: the check compares terms at one step only. */
 function unnoticed({ before, after, move }: PlayedTurn): string {
   if ('at' in move || after.refusal !== null) return '';
   const [sent, { log }] = [letterSourceLog(before, move).slice(0, move.step), after.generals[move.to]];
@@ -168,7 +168,6 @@ function alsoRefusedWords({ after: { alsoRefused } }: PlayedTurn): string {
   return alsoRefused === undefined ? '' : m.raft_turn_also_refuses({ who: NAMES[alsoRefused] });
 }
 
-/** What the receiver does with a letter. */
 function answerWords(turn: PlayedTurn, letter: Delivery): string {
   const { before, after } = turn;
   const facts = letterTextParams(before, letter);
@@ -189,7 +188,7 @@ function answerWords(turn: PlayedTurn, letter: Delivery): string {
   if (letter.kind === 'march') return sentences([m.raft_turn_told(facts), unchecked]);
   const held = after.generals[letter.to].log.slice(checked, letter.step);
   const isUnchanged = held[0]?.place === log[checked]?.place;
-  // The same entry may be there afterwards for a different reason under each rule.
+  // The wording depends on the write rule, because each rule may keep the same entry for a different reason.
   const { write } = turn.challenge.plan;
   const rule = write === 'unmarched' && route.length < letter.step ? 'cut' : write;
   return sentences([
@@ -200,7 +199,6 @@ function answerWords(turn: PlayedTurn, letter: Delivery): string {
   ]);
 }
 
-/** What the letter's term does to its receiver. */
 function termWords({ before, after }: PlayedTurn, letter: Delivery): string {
   const [was, now] = [before.generals[letter.to], after.generals[letter.to]];
   const facts = { ...letterTextParams(before, letter), own: was.term, role: was.role };
@@ -260,7 +258,7 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
   ]);
 }
 
-/** Says where letters have gone: one that changed nothing, or a move's that all went straight into the pile. */
+/** Explains why letters went into the pile: one changed nothing, or none that a move sent would. */
 export function pileWords(challenge: Challenge, position: Position): string | null {
   const { last, isIdle, refusal, generals } = position;
   if (last === null || last.kind === 'raid' || !('at' in last))

@@ -1,4 +1,3 @@
-/** The slides, teaching notes and projector texts of a meeting on two-phase commit. */
 import type { Lecture } from '../../../class/model/protocol-parts.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 

@@ -34,14 +34,12 @@ export function deskTaskOf(view: PlayerView, directed: boolean): Task | null {
   return lostVotes || generalsYetToVote(view).length === 0 || voters(view, 'no').length > 0 ? 'decide' : null;
 }
 
-/** The generals from whom the officer holds this vote. */
 function voters({ received }: PlayerView, kind: 'yes' | 'no'): readonly Seat[] {
   return [
     ...new Set([...received.values()].flatMap(({ letter }) => (letter.kind === kind ? [letter.from] : []))),
   ].sort();
 }
 
-/** The generals from whom the officer holds no vote. */
 export function generalsYetToVote(view: PlayerView): readonly Seat[] {
   const voted = [...voters(view, 'yes'), ...voters(view, 'no')];
   return acceptorsOf(view.header.armies).filter((general) => !voted.includes(general));

@@ -43,14 +43,12 @@ export function knowledgeWords(
   return unheard.length === 0 ? [] : [unknown(m.tpc_unknown_votes({ who: listed(unheard.map(label)) }))];
 }
 
-/** What an entry means to the player who writes it. */
 export function entryWords({ seat, notebook }: PlayerView, state: NotebookState): string {
   if (state === 'prepared') return notebook.state === state ? m.tpc_option_wait() : '';
   if (!isAcceptor(seat)) return '';
   return state === 'committed' ? m.tpc_hint_commit() : m.tpc_hint_abort();
 }
 
-/** What sending a letter does. */
 export function sendWords(kind: SentKind): string {
   return {
     ask: m.tpc_option_ask,

@@ -1,4 +1,3 @@
-/** A two-phase commit puzzle's film: its highlighted moves and its prediction questions. */
 import { decisionIn } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import {
   campIn,

@@ -1,4 +1,3 @@
-/** Describes a position of a two-phase commit puzzle for the board. */
 import { armyOf, isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import {
   campIn,

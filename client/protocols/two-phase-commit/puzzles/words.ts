@@ -31,7 +31,7 @@ const DOUBT = {
   wait: m.tpc_puzzle_plan_doubt_wait,
 };
 
-/** The lines that the puzzle is about, and any other once a move of the game has run it. */
+/** The plan's pseudocode: the lines that the puzzle is about, and any others that the game has run so far. */
 export function planOf(challenge: Challenge, positions: readonly Position[] = []): readonly PlanSection[] {
   const { plan } = challenge;
   const shown = new Set<LineId>([
@@ -126,7 +126,6 @@ export function turnWords(challenge: Challenge, positions: readonly Position[]):
   }
 }
 
-/** Describes how a camp reacts to the last move. */
 function reactionWords(before: Position, after: Position, camp: number): string {
   if (decisionIn(campIn(before, camp).state) !== null) return m.tpc_puzzle_then_too_late();
   const decision = decisionIn(campIn(after, camp).state);

@@ -1,4 +1,3 @@
-/** Puts the positions and options of two-phase commit's questions on the board. */
 import type { PlayerSnapshot, MoveSource } from '../../../../shared/class/model/evidence.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/two-phase-commit/events.ts';
 import type { LetterKind, Notebook, NotebookState } from '../../../../shared/protocols/two-phase-commit/letters.ts';

@@ -56,7 +56,7 @@ function chargeWords(account: Account, { all }: StoryPhrases<Letter>): string {
   return attack.length === 0 ? m.dawn_no_charge() : m.tpc_dawn_some_attack({ who: all(attack) });
 }
 
-/** The attack needs every army. */
+/** The attack succeeds only if every army takes part. */
 function battleOf(account: Account): DawnBattle {
   const won = account.outcome === 'committed';
   const orders = seatsIn(account)

@@ -9,7 +9,6 @@
   interface Props {
     text: string;
     note: string;
-    /** The text is HTML, and not a link. */
     isCode?: boolean;
     takesFocus: boolean;
   }

@@ -25,7 +25,6 @@
   import { expiringLinkTo } from './expiring-link.ts';
   import { queryAndFragment, lastingLinkTo, escapeLinkMarkup } from './lasting-link.ts';
 
-  /** The share dialog. It shows one link at first, and the other ways to share are collapsed. */
   interface Props {
     /** The game on screen, or its id in the library. Null for a reader who has only the log of `ownSeat`. */
     whole: ShownGame | string | null;
@@ -48,7 +47,7 @@
   const PATIENCE_MS = 3000;
 
   const protocols = playableProtocols();
-  // Both are read once, so the link holds still while the replay plays on behind the dialog.
+  // `moment` and `opening` are read once, so the link doesn't change while the replay plays on.
   const moment = useShownMoment()();
   const opening = open();
 

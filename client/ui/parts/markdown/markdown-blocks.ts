@@ -1,10 +1,6 @@
-/**
- * Markdown finds blocks and cells before it reads what is in them. These helpers keep its block rules from dividing a
- * formula at a line such as "- b", or at a bar.
- */
+/** Keeps Markdown's block and table rules from splitting a formula at a line such as "- b", or at a `|`. */
 import { splitTextLines, maskFormulas, splitFormulas } from '../../words/formulas.ts';
 
-/** Indentation, and the markers of quotations and list items. */
 const MARKERS = /^(?:[ \t>]|(?:[-+*]|\d+[.)])[ \t])*/;
 const QUOTED = /^\s*>/;
 

@@ -11,7 +11,6 @@ import type { Seat } from '../seats.ts';
 import { hasEnded, viewAt, type GameState, type SceneState } from '../state.ts';
 import { isTurn, stepAt, type Cue } from './scene.ts';
 
-/** Applies an event to the state, and to whatever else follows the game. */
 type Apply = (event: GameEvent) => void;
 
 const WORLD: Actor = { role: 'world' };

@@ -138,7 +138,7 @@ function isStopped({ header, events }: SessionIndex, { outcome }: Verdict): bool
   if (header['scene'] !== undefined) return outcome === 'undecided';
   if (isOutOfTime({ header, events })) return false;
   const ordered = new Set(events.flatMap((event) => (event.type === 'ordered' ? event.army : []))).size;
-  // Friends who act out the story by hand stop at the choice, and that is its result.
+  // Friends who act out the story by hand stop once a time is chosen, so their game wasn't cut short.
   return ordered < header.armies && (isInSet || ordered > 0 || outcome !== 'consensus');
 }
 

@@ -48,7 +48,7 @@ export interface DawnSummary {
   readonly struck: Table;
   /** The mistakes that broke agreement, or else sent an army to its loss or to the wrong time. */
   readonly culprits: readonly Mistake[];
-  /** The story's script told its player to make these mistakes. */
+  /** Whether the story's script told the player to make the mistakes in `culprits`. */
   readonly isScripted: boolean;
   readonly strike: Strike | null;
   readonly sorties: readonly CommanderMove[];
@@ -222,7 +222,6 @@ function sourceOf(game: Game, { army, value }: ArmyAttack): ArmyOrderSource['sou
   return news === undefined ? 'guess' : { seat: news.letter.from, seq: news.sent };
 }
 
-/** The seq of an army's last order. */
 const orderedAt = ({ index }: Game, army: number): number =>
   index.events.findLast((event) => event.type === 'ordered' && event.army === army)?.seq ?? 0;
 

@@ -1,4 +1,3 @@
-/** What one player could know of a game's outcome. */
 import type { Verdict } from '../judge/verdict.ts';
 import { voteIn } from '../letters.ts';
 import { isAcceptor, type Acceptor, type Seat } from '../../../engine/game/seats.ts';
@@ -28,10 +27,7 @@ export function insightOf(index: SessionIndex | null, verdict: Verdict, seat: Se
   return { type: 'answers', by };
 }
 
-/**
- * The generals that had told a seat, by `until`, that they accepted this value. Returns the largest group under one
- * ballot number.
- */
+/** The largest group of generals who told the seat, by `until`, that they accepted `value` under one number. */
 function witnesses(
   index: SessionIndex | null,
   seat: Seat,

@@ -43,7 +43,6 @@ interface UnprovenOrder {
 
 /** The optional fields need the record. */
 export interface Mistake extends AnyMistake<RuleId> {
-  /** The letter that the move sent. */
   readonly letter?: Letter | undefined;
   /** The time that the move proposed, claimed, announced or ordered. */
   readonly value?: string | undefined;

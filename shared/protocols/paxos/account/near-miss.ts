@@ -94,10 +94,7 @@ export function nearMissAfter(game: Game, mistake: Mistake, times: readonly stri
 const eventsUpTo = ({ index }: Game, seq: number): SessionRecord['events'] =>
   (index.events as SessionRecord['events']).filter((event) => event.seq <= seq);
 
-/**
- * Plans that get a second value chosen, shortest first and not yet judged. A value that an army has `believed` counts as
- * the first.
- */
+/** Unjudged plans that get a second value chosen, shortest first. A `believed` value counts as the first. */
 export function nearMissPlans(
   game: Game,
   mistake: Pick<Mistake, 'seq' | 'letter'>,

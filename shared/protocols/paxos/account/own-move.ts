@@ -28,7 +28,6 @@ import { loneAttackAfter, type LoneAttack } from './lone-attack.ts';
 const KINDS = ['refused', 'reported', 'highest', 'adopted', 'copy', 'stale', 'waited', 'unproven'] as const;
 type Kind = (typeof KINDS)[number];
 
-/** The rules that each alternative breaks. */
 const RULES: Readonly<Record<Kind, readonly RuleId[]>> = {
   refused: ['G1', 'G3'],
   reported: ['G4', 'G5'],

@@ -38,7 +38,7 @@ export type Point = { readonly seq: number; readonly letters: readonly Letter[];
   /** `forgot`: the first wrong answer from a notebook that the rain erased. */
   | { readonly type: 'rain' | 'forgot' | 'raid'; readonly seat: Seat }
   | { readonly type: 'stall'; readonly stall: StallReason }
-  /** `arrived` is for a game of announcements. */
+  /** `arrived` is used only in a game whose letters are all announcements. */
   | { readonly type: 'copied' | 'arrived'; readonly trail: Trail<Letter> }
 );
 
@@ -300,7 +300,6 @@ function crossings({ trails }: Game): readonly Point[] {
     });
 }
 
-/** The pair with which each value was chosen first. */
 export function firstOfEachValue(chosen: readonly ChosenPair[]): ChosenPair[] {
   return chosen.filter(({ value }, i) => chosen.findIndex((other) => other.value === value) === i);
 }

@@ -11,7 +11,6 @@ import type { Round, LetterSurvey } from './rounds.ts';
 /** What the red army wants at one moment: which letters to hold, and which bot should start a round. */
 export interface RedArmyIntent {
   readonly holds: (letter: Letter) => boolean;
-  /** The bot that should begin a round. */
   readonly cue?: Proposer | undefined;
 }
 
@@ -66,7 +65,6 @@ export class Situation {
     return this.survey.announced.get(army) ?? (heard ?? toldGeneral)?.value;
   }
 
-  /** When the seat last moved or got a letter. */
   #lastNewsOf(seat: Seat): number {
     const { movedAt, heardAt } = this.state.memory;
     return Math.max(movedAt.get(seat) ?? 0, heardAt.get(seat) ?? 0);

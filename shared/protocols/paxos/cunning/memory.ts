@@ -27,20 +27,17 @@ export interface RedArmyMemory {
   readonly hastyAt: Map<Seat, number>;
   /** The officers who have sent a request although they had a proof, and so haven't noticed it. */
   readonly unaware: Set<Seat>;
-  /** When each letter first arrived. */
   readonly arrivedAt: Map<string, number>;
   /** When each seat last moved or changed hands, and when it last got a letter. */
   readonly movedAt: Map<Seat, number>;
   readonly heardAt: Map<Seat, number>;
   /** How long people took over their answers and proposals. */
   readonly thinking: number[];
-  /** The sequence number of the last move by a person. */
   lastPersonMove: number;
   /** The highest number that each raided seat had used, which is 0 for a general. */
   readonly raided: Map<Seat, number>;
   /** Somebody other than the cunning red army has raided a seat. */
   isDisturbed?: true;
-  /** When the first letter was sent. */
   beganAt: number | null;
 }
 
@@ -66,10 +63,7 @@ export function newMemory(): RedArmyMemory {
   };
 }
 
-/**
- * The red army stops playing beyond this many for each army, because every decision scans all its letters and shelved
- * messengers.
- */
+/** Limits per army, past which the red army stops playing, because every decision scans all these items. */
 const MOST = { letters: 120, shelved: 1000 };
 
 export const isMemoryFull = ({ memory, header }: CunningState): boolean =>
@@ -153,7 +147,6 @@ export const HASTY_RETRY_MS = 30_000;
  * playing.
  */
 const FLOOD = 1000;
-/** How many of an officer's latest rounds are never forgotten. */
 const KEPT_ROUNDS = 4;
 
 function noteRound(state: CunningState, { from, n }: PrepareLetter, at: number): void {

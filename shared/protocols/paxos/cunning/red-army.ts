@@ -28,10 +28,7 @@ const LULL = 13_000;
 /** A resent request is released only after a lull this long. Otherwise resends could pile up faster than a slow general answers. */
 const LONG_LULL = 120_000;
 
-/**
- * Adds the cunning red army to a protocol, for live games only. A replay or a fork sees its holds as ordinary `diverted`
- * events.
- */
+/** Adds the cunning red army to live games. A replay or a fork sees its holds as ordinary `diverted` events. */
 export function withCunning(protocol: Protocol): Protocol {
   return {
     ...protocol,

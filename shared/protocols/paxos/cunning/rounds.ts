@@ -40,7 +40,6 @@ export class LetterSurvey {
   readonly announced = new Map<number, string>();
   /** The armies whose officer has sent a request since their last announcement, and so seems to doubt the announced time. */
   readonly doubting = new Set<number>();
-  /** The generals who have refused a proposal. */
   readonly refusers = new Set<Acceptor>();
   readonly #state: CunningState;
   readonly #roundOf = new Map<string, Round>();

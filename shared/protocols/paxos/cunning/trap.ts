@@ -31,7 +31,7 @@ const TEMPTATION = { least: 9000, most: 11_000 };
 const LAST_REPORT = 25_000;
 /** The longest that a person who has had their turn goes without a letter while the others have theirs. */
 const OTHERS_TURNS = 45_000;
-/** A little longer than a desk advises an outbid officer to wait. */
+/** How long an outbid officer gets to ask again: a little longer than their screen advises them to wait. */
 const RETRY = 18_000;
 
 const twistsOf = ({ state }: Situation): Twists => OPENINGS[state.header.ambush.opening];

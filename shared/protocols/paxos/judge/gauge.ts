@@ -21,7 +21,7 @@ export interface ChoosableTracker {
   openCount: number;
   /** Each general's state at the last event. */
   readonly seen: { promised: number; accepted: Pair | null }[];
-  /** Values sorted, "open" last where any value may still be chosen. */
+  /** The choosable values, sorted. "open" comes last if any value may still be chosen. */
   reading: readonly string[];
 }
 

@@ -12,7 +12,6 @@ import { blameFor } from './blame.ts';
 import { review } from './review.ts';
 import type { Outcome, ValueSince, Verdict } from './verdict.ts';
 
-/** Judges a record that `readRecord` has read, or that a game has kept. */
 export function judgeRecord({ header, events }: SessionRecord): Verdict {
   const protocol = events.filter(isProtocolEvent);
   const { referee, violations } = review(header, protocol);

@@ -17,7 +17,6 @@ import type { Acceptor } from '../../../engine/game/seats.ts';
 import type { RuleSettings } from '../settings.ts';
 import { isDelivered, letterOf } from '../../../engine/game/message-log.ts';
 
-/** What a repair has to know of the game as it was recorded. */
 export interface PlayedFindings {
   /** The referee's findings for each act, by seq. */
   readonly said: ReadonlyMap<number, readonly Finding[]>;
@@ -41,11 +40,10 @@ export function findingsAsPlayed(settings: RuleSettings, events: readonly Protoc
 export interface Repaired {
   /** The game as it would have gone; acts that could not happen any more are left out. Events keep their seq. */
   readonly events: readonly ProtocolEvent[];
-  /** The referee's state at the end of the repaired game. */
   readonly referee: Referee;
 }
 
-/** `named` are the seqs of the acts to mend. */
+/** `named` holds the seqs of the acts to repair. */
 export function repairGame(
   settings: RuleSettings,
   events: readonly ProtocolEvent[],
@@ -79,7 +77,7 @@ function staysRight(referee: Referee, event: ProtocolEvent, before: readonly Fin
   return findingsOnAct(referee, event).every((now) => UNREPAIRED_RULES.has(now.rule) || isAsBefore(now));
 }
 
-/** `voted`: the act as it was played cast a vote. */
+/** `voted` says whether the act cast a vote in the recorded game. */
 function mend(referee: Referee, event: ProtocolEvent, voted: boolean): ProtocolEvent | null {
   switch (event.type) {
     case 'sent':

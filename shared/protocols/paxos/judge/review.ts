@@ -7,13 +7,11 @@ import type { RuleSettings } from '../settings.ts';
 import { unprovenOrders } from './battle.ts';
 
 export interface RefereedGame {
-  /** The referee's state after the last event. */
   readonly referee: Referee;
   /** All violations, ordered by seq and then as in the table of rules. */
   readonly violations: readonly Violation[];
 }
 
-/** Runs the referee over a whole game. */
 export function review(settings: RuleSettings, events: readonly ProtocolEvent[]): RefereedGame {
   const referee = newReferee(settings);
   const violations: Violation[] = [];

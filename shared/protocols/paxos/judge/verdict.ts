@@ -28,7 +28,7 @@ export interface BattleOutcome {
   readonly outcome: 'victory' | 'defeat' | 'stalemate';
   /** The time of the attack in a victory, otherwise null. */
   readonly value: string | null;
-  /** A victory at a chosen time by armies that knew or had been told; else it was luck. */
+  /** True for a victory at a chosen time by armies that knew it or had been told. Any other victory is luck. */
   readonly earned: boolean;
   readonly armies: readonly ArmyOutcome[];
 }
@@ -49,12 +49,11 @@ export interface Verdict {
   readonly battle: BattleOutcome;
 }
 
-/** One entry of `--timeline`: the state right after an event. */
 export interface TimelineEntry {
   readonly seq: number;
   readonly duty: Readonly<Record<Acceptor, { readonly promised: number; readonly accepted: Pair | null }>>;
   readonly chosen: readonly string[];
-  /** Sorted; "open" last where any value may still be chosen. */
+  /** The choosable values, sorted. "open" comes last if any value may still be chosen. */
   readonly choosable: readonly string[];
   readonly knows: Readonly<Record<Seat, string | null>>;
   readonly violations: readonly RuleId[];

@@ -66,10 +66,9 @@ export function movesIn(events: readonly RecordEvent[]): readonly RecordedMove[]
   });
 }
 
-/** By the id of the letter. */
 type Requests = Map<string, { readonly kind: LetterKind; readonly n: number }>;
 
-/** `letters`: the requests so far, by id; a new one is added. */
+/** `letters` holds the requests so far, by id. If the event sends a request, it is added to them. */
 function actOf(event: RecordEvent, letters: Requests): { readonly by: Seat | null; readonly act: Act | null } {
   const one = event as RecordEvent & ProtocolEvent;
   switch (one.type) {

@@ -1,4 +1,3 @@
-/** Paxos's lessons, and what it takes to mark them. */
 import { inCourseOrder } from '../../../learning/course/course.ts';
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { ProtocolGoal } from '../../../learning/lessons/lesson.ts';

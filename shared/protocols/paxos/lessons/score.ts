@@ -1,7 +1,4 @@
-/**
- * What the red army spent to keep the blue armies undecided, and what they lacked at the end. It is computed from the
- * record.
- */
+/** Computes what the red army spent to keep the blue armies undecided, and what they lacked at the end. */
 import type { GameEvent } from '../play/events.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import { messengersStopped } from '../../../learning/lessons/goals.ts';

@@ -81,10 +81,7 @@ export interface FortStep extends AtFort {
   readonly command: PlayerCommand;
 }
 
-/**
- * Splits a move into Paxos moves at single forts. An attack is one tap, so its claim stands for its announcements and its
- * order.
- */
+/** Splits a move into Paxos moves at single forts. An attack yields only its claim, because it is one tap. */
 export function fortStepsOf(move: MarchMove): readonly FortStep[] {
   switch (move.type) {
     case 'long-prepare':

@@ -19,7 +19,6 @@ export interface FortMove extends Move {
   readonly fort: number;
 }
 
-/** Whether the letter is a page of a long letter, or of its answer. */
 export const isLongLetterPage = (letter: Letter): boolean => 'envelope' in letter;
 
 export const fortNote = ({ forts, night }: MarchRules, number: number): FortNote => ({ number, of: forts, night });

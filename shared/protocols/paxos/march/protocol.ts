@@ -1,4 +1,4 @@
-/** The march, as the engine takes it: one game whose letters belong to many instances of Paxos. */
+/** The march as a protocol for the engine: one game whose letters belong to many instances of Paxos. */
 import { defineProtocol, type Narrowed, type ProtocolDefinition } from '../../../engine/game/protocol.ts';
 import type { Letter } from '../letters.ts';
 import { dawnAfter, decideMarchMove, mayMove } from './decide.ts';
@@ -48,5 +48,5 @@ export const definition = {
   viewEvent,
 } satisfies ProtocolDefinition<Narrowed<Types>>;
 
-/** This judges and replays a night of either edition. Playing the first takes the wrapper in shared/compat/march. */
+/** Judges and replays nights of both editions. Playing the first edition needs shared/compat/march. */
 export const protocol = defineProtocol<Types>(definition);

@@ -73,7 +73,7 @@ export const almostChosen: VanguardScript = ({ generals, quorum, low, one }) => 
   { n: low, value: one, to: generals.slice(0, quorum - 1), late: generals.slice(quorum - 1) },
 ];
 
-/** The leftovers for the forts after each officer's first one, by night. Any remaining forts start empty. */
+/** Each night's vanguard scripts for the forts after the officers' first ones. Any other fort starts empty. */
 const BEYOND: Readonly<Record<NightId, readonly VanguardScript[]>> = {
   first: [],
   road: [almostChosen, conflict, outbid, outbid, outbid, outbidEverywhere, outbidEverywhere],

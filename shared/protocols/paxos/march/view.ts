@@ -68,7 +68,6 @@ export interface MarchView extends PlayerView<Letter | SignalLetter, PlayerHeade
   horseAt: number;
   signalAt: number;
   raidedAt: number | null;
-  /** The latest flood. */
   flood: Seen<'flooded'> | null;
   /** This player works for the red army, and hasn't been found out. */
   isTurncoat: boolean;
@@ -219,15 +218,12 @@ export function pendingEnvelopes({ pending }: MarchView): readonly PendingReques
 export const isTooLate = ({ ended, ends, councilAt }: MarchView, now: number): boolean =>
   ended || councilAt !== null || now >= (ends ?? Infinity) - ANNOUNCE_GRACE_MS;
 
-/** The general whose road is flooded at this time. */
 export const floodedGeneral = ({ flood }: MarchView, now: number): Seat | null =>
   flood !== null && now < flood.until ? flood.seat : null;
 
-/** An officer's messengers who are away. */
 export const messengersAway = (view: MarchView, now: number): readonly PendingRequest[] =>
   pendingEnvelopes(view).filter(({ at }) => now < at + MESSENGER_TIMEOUT_MS);
 
-/** An officer who is wrongly accused loses this many messengers. */
 export const ARREST_PENALTY = 2;
 
 export function messengersHome(view: MarchView, now: number): number {
@@ -235,13 +231,11 @@ export function messengersHome(view: MarchView, now: number): number {
   return Math.max(0, all - messengersAway(view, now).length);
 }
 
-/** The first fort for which this player knows of no order. */
 export const firstOpenFort = ({ pages }: MarchView): FortView | undefined => pages.find(({ order }) => order === null);
 
 /** The officer's next number at this fort. It skips each officer's first number, which is reserved for the vanguard. */
 export const newNumber = ({ view }: FortView): number => nextNumber(view, view.header.armies);
 
-/** The generals whose latest reply to the ballot is of this kind. */
 export function whoSaid({ ballot, view }: FortView, kind: Reply['kind']): readonly Acceptor[] {
   return acceptorsOf(view.header.armies).filter((general) => ballot?.replies.get(general)?.kind === kind);
 }

@@ -127,7 +127,7 @@ export function nextValleyEvents(state: MarchState): TimedEvents<MarchAct> | nul
   return planned(state).sort((a, b) => a.at - b.at)[0] ?? null;
 }
 
-/** The next raid, the next flood and the treason, as far as they are still to come. */
+/** The next raid, the next flood and the turncoat's defection, if they haven't happened yet. */
 function planned(state: MarchState): TimedEvents<MarchAct>[] {
   const {
     header: { raids, floods, turncoat },

@@ -22,7 +22,7 @@ export function mayMove({ letters }: GameHeader, seat: Seat, type: string): bool
   return type === 'answer' || type === 'write' ? isAcceptor(seat) : type === 'announce' || type === 'order';
 }
 
-/** A move that only breaks the rules passes, except at the guided level. */
+/** A move that is possible but breaks a rule is allowed, except at the guided level. */
 export function decideMove(state: GameState, command: PlayerCommand, seat: Seat): readonly Act[] | Refusal {
   const acts = actOf(state, command, seat);
   if ('code' in acts) return acts;

@@ -55,7 +55,7 @@ export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
   readonly cunning?: true;
   /** The red army's trick in this battle of a set. */
   readonly trick?: Trick;
-  /** The room has moved on from the first opening. Which one it plays instead is secret. */
+  /** The red army uses an opening other than the basic one. Which one it uses is secret. */
   readonly varied?: true;
   /** This player has played both roles, so their `level` is `exam` although the room's is `coached`. */
   readonly uncoached?: true;

@@ -21,9 +21,6 @@ export interface Hint {
   /** The move is correct Paxos, only unusual. It is sent at once, and the hint follows. */
   readonly passes?: boolean;
   readonly sentence: HintSentence;
-  /**
-   * The values that fill in the sentences. Those that don't apply to this act are 0 or empty, and its sentence doesn't
-   * use them.
-   */
+  /** The values that fill in the sentence. Those that don't apply to this act are 0 or empty. */
   readonly facts: HintFacts;
 }

@@ -1,7 +1,4 @@
-/**
- * Limits a player's ballot numbers to a little above the highest one that the player knows. So the other players can
- * always outbid a number.
- */
+/** Caps a player's ballot numbers a little above the highest that it knows, so others can always outbid. */
 import { highestNumberIn } from '../letters.ts';
 import { letterOf } from '../../../engine/game/message-log.ts';
 import type { Notebook } from '../notebook.ts';

@@ -1,4 +1,4 @@
-/** What sets a mission or a battle apart: it ends by itself, and it notices who is holding it up. */
+/** Detects when a mission or a battle is over, and which seats are holding it up. */
 import type * as Engine from '../../../engine/game/events.ts';
 import type { TimedEvents } from '../../../engine/game/protocol.ts';
 import { isRequest } from '../letters.ts';

@@ -36,7 +36,7 @@ export function hintsOnProposal(view: PlayerView, command: Proposing): readonly 
   return [...hints, { rule: 'O6', severity: severityOf('O6'), certain: false, sentence: 'O6_foreign', facts }];
 }
 
-/** The army of a general that mentioned this number. If this officer never used it, another one did. */
+/** The army of a general whose reply mentions `n`. If this officer never used `n`, another officer did. */
 function witnessOfOther({ received }: PlayerView, n: number): number | null {
   for (const { letter } of received.values()) {
     const named = letter.kind === 'reject' ? letter.promised : letter.kind === 'promise' ? letter.accepted?.n : null;

@@ -6,9 +6,7 @@
 import { armyOf, quorumOf } from '../../../engine/game/seats.ts';
 import type { PlayerView } from './view.ts';
 
-/**
- * All waits here are milliseconds of game time. The minimum is long, because a fast responder may still write slowly.
- */
+/** All waits here are game time in ms. The minimum is long because a fast responder may still write slowly. */
 const LEAST_WAIT = 120_000;
 /** The minimum wait if no general has answered. The letters may be lost, or their addressees may be idle. */
 const SILENCE = 60_000;

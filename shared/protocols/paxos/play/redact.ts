@@ -18,14 +18,12 @@ import type { RuleSettings } from '../settings.ts';
 import type { GameEvent } from './events.ts';
 import type { Cue } from './scene/scene.ts';
 
-/** The data needed to redact an event: the settings, letters by id, and the notebooks before the event. */
 export interface RedactionContext {
   readonly settings: Pick<RuleSettings, 'tent'>;
   readonly find: (id: string) => Letter | null;
   readonly notebook: (general: Acceptor) => Notebook;
 }
 
-/** Builds a context that reads the referee's current state. */
 export function redactionContext(referee: Referee): RedactionContext {
   return {
     settings: referee.settings,

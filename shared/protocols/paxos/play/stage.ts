@@ -6,7 +6,6 @@ import type { RuleId } from '../rules.ts';
 export interface SeatInstructions {
   /** The player in this seat is secretly told to break this rule. */
   readonly breaks?: RuleId;
-  /** The scripted acts, in order. */
   readonly cues?: readonly { readonly when: object | null; readonly do: { readonly type: string } }[];
   /** What a bot does after its last scripted act: play on honestly (the default), or do nothing more. */
   readonly then?: 'play' | 'rest';

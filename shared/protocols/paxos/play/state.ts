@@ -15,7 +15,7 @@ export interface GameState extends Engine.GameState {
   readonly answered: Set<string>;
   /** In a battle: the game time at which the last army got its order. */
   decidedAt?: number;
-  /** The red army must neither capture nor raid at the moment. The host sets this, because no log has its clients' versions. */
+  /** Forbids captures and raids. The host sets it from its clients' versions, which the log doesn't record. */
   isLossless?: boolean;
 }
 

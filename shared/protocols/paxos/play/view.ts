@@ -17,7 +17,6 @@ export interface PlayerView extends Engine.PlayerView<Letter, PlayerHeader, Note
   highestSeen: number;
   /** The game time of the officer's latest request, and `slowestReply` as it was then. Sending one again doesn't count. */
   asked: { readonly at: number; readonly slowestReply: number };
-  /** The game time at which each request was sent, by its id. */
   readonly sentAt: Map<string, number>;
   /** What the general remembers having granted. It forgets this if the world erases its notebook. */
   acceptor: AcceptorState;

@@ -6,7 +6,6 @@ import { officerIn } from '../referee.ts';
 import { stepReachesSeat, timeoutStep } from './scenes.ts';
 import { MOST_TIMEOUTS, type TrialMessage, type TrialStep, type Trial } from './trial.ts';
 
-/** The messages that the program has sent, from index `start` of `trial.messages` on. */
 export const programMessagesSince = (trial: Trial, start: number): readonly TrialMessage[] =>
   trial.messages.slice(start).filter(({ from }) => from === trial.setup.seat);
 

@@ -46,7 +46,7 @@ function setupOf(role: PaxosLabRole, armies: number): Setup {
   return { seat: role === 'acceptor' ? 'A1' : proposerOf(armies), armies, proposers: armies, values: TIMES };
 }
 
-/** A setup that differs from the usual one in all that a program might take for granted. */
+/** A setup that varies everything a program might hard-code: seat, values, numbers and acceptor order. */
 function oddSetupOf(role: PaxosLabRole, armies: number, lowest: number, values = LOOKALIKES): Setup {
   const seat = role === 'acceptor' ? acceptorOf(armies) : proposerOf(armies);
   return { ...setupOf(role, armies), seat, values, lowest, step: 10, acceptors: acceptorsOf(armies).toReversed() };

@@ -1,4 +1,3 @@
-/** Explains in a few lines how a violation went on to cause harm. */
 import { acceptorOf, type Seat } from '../../../engine/game/seats.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import { officerIn } from '../referee.ts';

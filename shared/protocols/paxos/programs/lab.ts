@@ -1,4 +1,3 @@
-/** The Paxos lab: its two roles, and how their failures are scored. */
 import type { Observer } from '../../../learning/lab/breakdown.ts';
 import type { Lab, Role } from '../../../learning/lab/role.ts';
 import { isProtocolEvent } from '../play/record.ts';

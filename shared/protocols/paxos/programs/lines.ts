@@ -45,7 +45,6 @@ export type ProposerMessage = { readonly to: Acceptor; readonly n: number } & (
   | { readonly type: 'accept'; readonly value: string }
 );
 
-/** A valid answer to one input line. */
 export interface Output {
   /** The new stable storage, exactly as the program wrote it. Absent if the storage is unchanged. */
   readonly store?: unknown;
@@ -79,10 +78,7 @@ export function inputFor(letter: Request | Reply): Input {
   }
 }
 
-/**
- * Parses the answer to `input`, from a program that was last started with `init`. A string result says what was expected
- * instead.
- */
+/** Parses the answer to `input`, given the program's last `init`. A string result says what was expected. */
 export function readOutput(line: string, init: Init, input: Input): Output | string {
   return readAnswer(line, OUTPUT_FIELDS, (answer) =>
     isAcceptor(init.id) ? acceptorOutput(answer, input) : proposerOutput(answer, init),

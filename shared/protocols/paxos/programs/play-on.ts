@@ -13,7 +13,7 @@ import { Trial, type TrialMessage, type TrialStep, type PaxosProgram } from './t
 const MOST_TRIES = 1500;
 /** The first harmful game found may be needlessly long, so the search goes on for this many more tries. */
 const EXTRA_TRIES = 25;
-/** After this many tries, every other one also puts a rival's round in before the violation. */
+/** After this many tries, every second try also inserts a rival's round before the violation. */
 const PLAIN_TRIES = 150;
 const MOST_MOVES = 5;
 
@@ -66,7 +66,7 @@ export async function playUntilHarm(
   return best;
 }
 
-/** What the program has answered, as a tree of its inputs. */
+/** A cache of the program's answers, as a tree keyed by its successive inputs. */
 interface Answers {
   readonly output?: Output;
   readonly next: Map<string, Answers>;

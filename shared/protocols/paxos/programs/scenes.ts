@@ -25,7 +25,6 @@ const roundTrip = (seat: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[])
   ...requests(seat, phase, acceptors),
   ...replies(seat, phase, acceptors),
 ];
-/** The first phase of a new round. */
 export const phase1 = (seat: Proposer, acceptors: readonly Acceptor[]): TrialSteps => [
   timeoutStep(seat),
   ...roundTrip(seat, 1, acceptors),

@@ -13,7 +13,6 @@ export interface StallDiagnosis {
   readonly rule?: RuleId;
 }
 
-/** The acceptors that were down during the test of progress. */
 export const downAcceptors = ({ steps }: Trial): readonly Acceptor[] =>
   steps.flatMap((step) => (step.do === 'settle' ? step.down : []));
 

@@ -36,7 +36,6 @@ export type PaxosProgram = TestedProgram<Input, Output>;
 export type RemarkId = RuleId | SafeVariant;
 
 export interface Setup {
-  /** The program's seat. */
   readonly seat: Seat;
   readonly armies: number;
   /** How many proposers take part, from P1 on. They share out the numbers in that order. */
@@ -86,13 +85,11 @@ export const MOST_TIMEOUTS = 50;
 const DELIVERIES_PER_TIMEOUT = 200;
 const MS_PER_EVENT = 500;
 
-/** The notebook of an acceptor that has granted this request. */
 function granted({ promised, accepted }: Notebook, request: Request): Notebook {
   const vote = request.kind === 'accept' ? { n: request.n, value: request.value } : accepted;
   return { promised: Math.max(promised, request.n), accepted: vote };
 }
 
-/** A proposer's numbers are first, first + step, and so on. */
 function seriesOf({ proposers, lowest = 1, step = proposers }: Setup, seat: Proposer): { first: number; step: number } {
   return { first: lowest + armyOf(seat) - 1, step };
 }
@@ -159,7 +156,7 @@ export class Trial {
     return this.findings.filter(({ severity }) => severity === 'unsafe' || severity === 'belief');
   }
 
-  /** What is worth saying about the program's moves, although it doesn't fail them. */
+  /** The safe variants and harmless findings to mention to the programmer. They don't fail the program. */
   get remarks(): ReadonlySet<RemarkId> {
     const { violations } = this;
     const harmless = this.findings.filter((one) => !violations.includes(one));
@@ -178,7 +175,6 @@ export class Trial {
     return this.messages.filter((one) => one.from === from && one.to === to && one.phase === phase);
   }
 
-  /** The step that delivers this message now. */
   deliveryOf(message: TrialMessage): TrialStep {
     const { from, to, phase } = message;
     return { do: 'deliver', from, to, phase, back: this.messagesOn(message).toReversed().indexOf(message) };

@@ -1,4 +1,3 @@
-/** What the red army is trying to do, and whether it has succeeded. */
 import { armiesOf } from '../../../engine/game/seats.ts';
 import { higherNumber, play, positionsOf, startRound } from './moves.ts';
 import { generalIn, officerIn, opening, timesChosen, type Move, type Position, type Setup } from './position.ts';

@@ -98,7 +98,7 @@ export function outageChallenge({ plan, cast }: Challenge, down: 0 | 1): Challen
   return { plan, cast: { ...cast, powers: {} }, goal: { kind: 'outage', down } };
 }
 
-/** The choices that can stop the armies from choosing, and those that can never make them disagree. */
+/** `BLOCKING` choices can prevent agreement. `STRICTER` ones can never make the armies disagree. */
 const BLOCKING: Choices = { ask: ['3'], promise: ['no'], accept: ['once'], quorum: ['3'] };
 const STRICTER: Choices = { ask: ['3'], accept: ['exactly'], quorum: ['3'] };
 

@@ -1,4 +1,4 @@
-/** Paxos's puzzles as the registry takes them, with the shortcuts that keep the search small. */
+/** Paxos's puzzle model for the registry, with the pruning that keeps the search small. */
 import type { Model } from '../../../learning/puzzles/part.ts';
 import type { Pair } from '../letters.ts';
 import { isWon, type Challenge } from './challenge.ts';

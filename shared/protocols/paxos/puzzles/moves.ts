@@ -78,7 +78,6 @@ export function canTimeOut(position: Position, officer: number): boolean {
   return (position.powers.timeout ?? 0) > 0 && officerIn(position, officer).n > 0;
 }
 
-/** The position after a legal move. */
 export function play(setup: Setup, before: Position, move: Move): Position {
   const position: Position = { ...before, last: { move } };
   switch (move.kind) {
@@ -111,7 +110,6 @@ export function nextOfficerNumber(setup: Setup, position: Position, officer: num
   return setup.plan.numbers === 'shared' ? 1 : officer;
 }
 
-/** An officer's next own number above all that are in use. */
 export function higherNumber({ plan, cast }: Setup, position: Position, officer: number): number {
   const above = Math.max(cast.officers, ...position.officers.map(({ n }) => n)) + (plan.refused === 'leap' ? LEAP : 0);
   return officer + Math.ceil((above + 1 - officer) / cast.officers) * cast.officers;

@@ -66,10 +66,7 @@ export function hasPromises(plan: Plan): boolean {
   return hasPhaseOne(plan) && plan.promise !== 'none';
 }
 
-/**
- * Whether the plan is a design, with a line each for counting, reporting and raising. A puzzle's plan folds them into
- * other lines.
- */
+/** Whether counting, reporting and raising each have a line. A puzzle's plan folds them into other lines. */
 export function isFullDesign({ report }: Plan): boolean {
   return report !== undefined;
 }

@@ -73,7 +73,6 @@ export interface Officer {
   readonly isCut: boolean;
 }
 
-/** A move and what came of it. */
 export interface MoveResult {
   readonly move: Move;
   /** The letter that arrived. A prepare has no value. */
@@ -137,7 +136,6 @@ export function initialWish(officer: number): string {
   return `0${5 + officer}:00`;
 }
 
-/** The distinct times that are chosen, in order. */
 export function timesChosen({ chosen }: Position): readonly string[] {
   return [...new Set(chosen.map(({ value }) => value))];
 }

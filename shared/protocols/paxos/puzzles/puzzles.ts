@@ -120,7 +120,6 @@ const firstReport: Puzzle = {
 };
 const INVENTED = planAfter(firstReport);
 
-/** An officer starts, and its letters then reach these generals in turn. */
 export const roundMoves = (officer: number, ...generals: readonly number[]): readonly Move[] => [
   { kind: 'start', officer },
   ...generals.map((general) => ({ kind: 'deliver', officer, general }) as const),

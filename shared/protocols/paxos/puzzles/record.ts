@@ -1,4 +1,3 @@
-/** Writes a puzzle's game as an ordinary record, for the referee and the replay. */
 import type { Crashed, Recovered, Unstamped } from '../../../engine/game/events.ts';
 import { RECORD_FORMAT } from '../../../engine/game/header.ts';
 import type { SessionRecord } from '../play/record.ts';

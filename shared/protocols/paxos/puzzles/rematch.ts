@@ -38,7 +38,7 @@ export function replayAttack(original: Challenge, attack: readonly Move[], repai
   const isBroken = isWon({ ...repaired, goal: original.goal }, position);
   const attackEnds = positions.length - 1;
   positions.push(...(isBroken ? [] : (wayToAgree(repaired, position) ?? [])));
-  // An attack on progress may go just as before. The repair then shows in the time that gets chosen after all.
+  // An attack on progress may play out unchanged. The repair's effect is then that a time is still chosen.
   return { positions, isBroken, attackEnds, turnsAt: turnsAt ?? positions.length - 1 };
 }
 

@@ -1,4 +1,4 @@
-/** A question as a form drafts it: candidate options, each already judged. This file checks a draft and completes it. */
+/** Checks and completes a draft: a question whose candidate options have each been judged right or wrong. */
 import {
   buildOptions,
   usable,
@@ -26,7 +26,6 @@ export interface Draft {
 
 export type DraftGenerator = (dice: Dice) => Draft;
 
-/** A question with the options yes, no and "I can't tell". */
 export function yesNoDraft(
   prompt: Prompt,
   position: Position,

@@ -19,7 +19,7 @@ import { countCandidates } from './officer-forms.ts';
 import type { Choice, Position, Question, Reason } from './question.ts';
 import { Dice } from '../../../engine/game/dice.ts';
 
-/** The part of a player's command that says which decision it was. */
+/** The fields of a player's command that identify the decision to ask about. */
 export type QuestionedMove =
   | { readonly type: 'answer'; readonly re: string }
   | { readonly type: 'accept' | 'claim'; readonly n: number; readonly value: string }
@@ -64,7 +64,6 @@ export function questionBeforeMove(
   return questionOf(concept, draft, new Dice(seed));
 }
 
-/** The letters that the seat sent and received, in order. */
 function lettersOf({ messages }: Referee, events: readonly GameEvent[], seat: Seat): readonly Letter[] {
   return events.flatMap((event) => {
     const isArrival = event.type === 'delivered';

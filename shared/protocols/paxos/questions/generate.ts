@@ -63,13 +63,11 @@ export function isAboutOwnGame(topic: string): topic is keyof typeof OWN_POSITIO
   return Object.hasOwn(OWN_POSITION, topic);
 }
 
-/** A question for a player in a running game. */
 export function questionForPlayer(topic: Topic, seed: string, view: PlayerView): Question {
   if (!isAboutOwnGame(topic)) return standaloneQuestion(topic, seed);
   return questionOf('knowing', OWN_POSITION[topic](positionFromView(view)), new Dice(`${topic} ${seed}`));
 }
 
-/** A question that needs no game. */
 export function standaloneQuestion(topic: Exclude<Topic, keyof typeof OWN_POSITION>, seed: string): Question {
   if (topic !== 'counting' && topic !== 'memory') return generateQuestion(topic, seed);
   const dice = new Dice(`${topic} ${seed}`);

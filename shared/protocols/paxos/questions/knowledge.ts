@@ -58,7 +58,6 @@ export function positionFromLetters(
   };
 }
 
-/** Has some time been chosen? */
 export function deduceIsChosen(position: Position): Conclusion {
   const proof = proofIn(position);
   if (proof !== null) return certain('yes', proof);
@@ -125,7 +124,7 @@ export function timesLeft(position: Position): { readonly values: readonly strin
   return { values: named.filter(mayBeProposed), chosen: findGame(outline, true, QUICK_STEPS) === null };
 }
 
-/** The outline, assuming that `value` is proposed next, under a new highest number. */
+/** The partial game, assuming that `value` is proposed next, under a new highest number. */
 function proposing(outline: PartialGame, value: string): PartialGame {
   const everyone = (1 << outline.armies) - 1;
   return assuming(outline, outline.slots.at(-1)?.n ?? 0, { value, mayPromise: everyone, future: true });

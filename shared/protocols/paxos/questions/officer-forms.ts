@@ -105,7 +105,6 @@ export function strayPromisesForm(dice: Dice): Draft {
   return { prompt: { form: 'promises-needed', n }, position, candidates, reason };
 }
 
-/** Asks which times the referee would allow in accept `n`. */
 function allowedTimes(
   scene: BoardScene,
   n: number,

@@ -40,7 +40,7 @@ export const armyBit = (army: number): number => 1 << (army - 1);
 export const armiesIn = (mask: number, armies: number): readonly number[] =>
   armiesOf(armies).filter((army) => (mask & armyBit(army)) !== 0);
 
-/** What the position settles. `consistent` is false if the letters themselves show that a rule was broken. */
+/** The constraints that a position imposes. `consistent` is false if its letters show a broken rule. */
 export function partialGameOf(position: Position): PartialGame & { readonly consistent: boolean } {
   const { armies, seat, letters, votes } = position;
   const everyone = (1 << armies) - 1;
@@ -131,12 +131,11 @@ function promisesAllow({ armies, letters }: Position, { n, value }: Pair): boole
   return allowsValue(valuesAllowedBy(reports, quorumOf(armies)), value);
 }
 
-/** The outline with one more assumption about the number `n`. */
 export function assuming({ armies, slots }: PartialGame, n: number, change: Partial<BallotConstraints>): PartialGame {
   return { armies, slots: slots.map((slot) => (slot.n === n ? { ...slot, ...change } : slot)) };
 }
 
-/** A rule-abiding game that completes the outline, or null if there is none. With `undecided`, nothing may be chosen. */
+/** A rule-abiding completion of the partial game, or null. With `undecided`, nothing may be chosen. */
 export function findGame(
   outline: PartialGame,
   undecided = false,

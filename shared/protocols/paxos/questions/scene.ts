@@ -25,7 +25,6 @@ export class BoardScene {
   readonly home: number;
   /** All armies in random order. If the seat is a general, its army comes first. */
   readonly generals: readonly number[];
-  /** Three different times. */
   readonly times: readonly [string, string, string];
   readonly #dice: Dice;
   readonly #seen: Letter[] = [];
@@ -78,7 +77,6 @@ export class BoardScene {
       : { id: `accept-${n}-${army}`, kind: 'accept', ...address, value };
   }
 
-  /** Sends a request to every general, unless it has been sent already. */
   broadcast(n: number, value: string | null): void {
     for (const army of armiesOf(this.armies)) {
       const letter = this.request(n, value, army);
@@ -118,13 +116,11 @@ export class BoardScene {
     for (const army of armies) this.deliver(this.answer(n, value, army));
   }
 
-  /** Both phases under one number. */
   ballot(n: number, value: string, promisers: readonly number[], voters: readonly number[]): void {
     this.exchange(n, null, promisers);
     this.exchange(n, value, voters);
   }
 
-  /** Everything that the seat has sent and received. */
   position(): Position {
     const { armies, seat } = this;
     const votes = isAcceptor(seat)

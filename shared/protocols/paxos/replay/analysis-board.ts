@@ -25,7 +25,6 @@ import { SETTINGS } from '../settings.ts';
 export interface Board {
   readonly state: GameState;
   readonly views: ReadonlyMap<Seat, PlayerView>;
-  /** The whole game so far. */
   readonly events: RecordEvent[];
 }
 
@@ -109,7 +108,6 @@ export function deliver(board: Board, messengers: Iterable<Messenger>): null {
   return null;
 }
 
-/** Makes a player's move, and lets a step of time pass. */
 export function play(board: Board, seat: Seat, move: PlayerCommand): Refusal | null {
   const refusal = run(board, move, { role: 'player', seat });
   advanceBoardClock(board);

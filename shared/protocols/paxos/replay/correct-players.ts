@@ -1,4 +1,3 @@
-/** What correct players do on the analysis board, from one move to the rest of the game. */
 import type { Refusal } from '../../../engine/game/refusal.ts';
 import {
   acceptorsOf,

@@ -1,4 +1,3 @@
-/** Carries out what a reader does on the analysis board. */
 import type * as Engine from '../../../engine/game/events.ts';
 import { seatChangedBy } from '../../../engine/game/events.ts';
 import type { RecordEvent } from '../../../engine/game/record.ts';

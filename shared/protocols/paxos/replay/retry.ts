@@ -25,7 +25,6 @@ export interface PlayerMistake {
   /** How many events of the player's own log came before it. */
   readonly count: number;
   readonly command: PlayerCommand;
-  /** What made the command a mistake. */
   readonly remarks: readonly Hint[];
 }
 
@@ -67,7 +66,6 @@ export function continuesMistake({ command }: PlayerMistake, { command: before }
   return isSequel && (before.type === 'claim' || before.type === 'announce') && command.value === before.value;
 }
 
-/** The player's view right before a mistake. */
 export function viewBeforeMistake(
   { header, seat, events }: PlayerLog,
   { count }: Pick<PlayerMistake, 'count'>,
@@ -75,7 +73,6 @@ export function viewBeforeMistake(
   return events.slice(0, count).reduce(viewEvent, newView(header, seat));
 }
 
-/** Whether the attempt is a right move in place of the mistake. */
 export function isCorrectRetry(log: PlayerLog, mistake: PlayerMistake, attempt: RetryAttempt): boolean {
   if (attempt === 'nothing') return mayBeLeft(log, mistake);
   const view = viewBeforeMistake(log, mistake);
@@ -137,10 +134,7 @@ function mayBeLeft(log: PlayerLog, mistake: PlayerMistake): boolean {
   }
 }
 
-/**
- * The hints that count against a command: faults that the player can be sure of, and an order for a time that they
- * haven't heard.
- */
+/** The hints that count against a command: certain faults, and an order for a time the player hasn't heard. */
 export function hintsAgainst(view: PlayerView, command: PlayerCommand): readonly Hint[] {
   return hintsOn(view, command).filter(
     ({ rule, certain, severity }) => severity !== 'odd' && (certain || rule === 'X1'),
@@ -214,7 +208,6 @@ function sentTogether(events: readonly PlayerEvent[], count: number): readonly S
   return letters;
 }
 
-/** Whether both events belong to one command. */
 function isGoneOn(before: PlayerEvent | undefined, event: PlayerEvent): boolean {
   if (before?.type !== 'sent' || event.type !== 'sent' || before.at !== event.at) return false;
   return before.letter.to !== event.letter.to && contentOf(before) === contentOf(event);

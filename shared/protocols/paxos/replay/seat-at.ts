@@ -7,13 +7,11 @@ export interface GeneralSnapshot {
   readonly owed: Notebook;
 }
 
-/** An officer's progress under its highest ballot number. */
 export interface OfficerSnapshot {
   /** 0 before the officer's first ballot number. */
   readonly n: number;
   /** The value that it asks for under this number; null in the first phase. */
   readonly value: string | null;
-  /** How many generals have promised it this number. */
   readonly promises: number;
 }
 

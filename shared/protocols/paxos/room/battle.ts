@@ -77,7 +77,7 @@ export function resultOf(state: GameState, events: readonly GameEvent[]): Battle
   return { ...battle, winner, parts: { hero: hero ? [hero] : [], few, ...momentsIn(state, events) } };
 }
 
-/** A usual battle has a few hundred events. A much longer one is left to the judge's own thread, and counts no moments. */
+/** Teaching moments aren't counted in a battle this long. A usual one has a few hundred events. */
 export const MOST_EVENTS = 1000;
 
 export const notesMoments = ({ drawn, standingOrders }: GameHeader): boolean => drawn ?? standingOrders ?? false;

@@ -59,10 +59,7 @@ const event = v.variant('type', [
   v.object({ ...stamp, type: v.literal('seated'), seat, player: v.nullable(v.string()), bot: v.boolean() }),
 ]);
 
-/**
- * Returns the event without unknown fields, or null if it is not playable. Each seat's permissions were checked
- * earlier.
- */
+/** The event without unknown fields, or null if it isn't playable. Seat permissions were checked earlier. */
 export function playableEvent(given: unknown): GameEvent | null {
   const parsed = v.safeParse(event, given);
   return parsed.success ? (parsed.output as GameEvent) : null;

@@ -33,7 +33,6 @@ export interface Cell {
   readonly state: CellState;
   /** The general's promise for this number. It has no `report` if it is known only from a refusal or the notebook. */
   readonly promise?: { readonly report?: Pair | null } | undefined;
-  /** How often the letter arrived. */
   readonly arrivals?: number;
   /** In a general's own column: a request that awaits a reply, and the higher promise that shuts this number out. */
   readonly request?: Request | undefined;
@@ -80,7 +79,6 @@ export function coversRound(round: Round, { n, value, officer }: Round): boolean
   return round.n === n && (value === null ? officer === null || round.officer === officer : round.value === value);
 }
 
-/** The different rounds among these mentions, by number. */
 export function distinctRounds(mentions: readonly Round[]): readonly Round[] {
   const vagueness = ({ value, officer }: Round): number => 2 * Number(value === null) + Number(officer === null);
   const byNumber = new Map<number, readonly Round[]>();
@@ -141,13 +139,11 @@ function linesOf(table: Table, hidden: ReadonlySet<Row>): readonly TableLine[] {
   return lines;
 }
 
-/** The total height, in rows. */
 export function heightInRows(lines: readonly TableLine[]): number {
   const isTagged = ({ verdict, broke, blow }: Row): boolean => (verdict ?? broke) !== undefined || blow === 'raid';
   return lines.reduce((sum, line) => sum + ('row' in line ? 1 + VERDICT * Number(isTagged(line.row)) : FOLD), 0);
 }
 
-/** A round of which only the proposal is known. */
 export const withUnknownCells = ({ n, value, officer, cells }: Row): Row => ({
   ...{ n, value, officer },
   cells: cells.map(({ general }) => ({ general, state: 'unknown' })),

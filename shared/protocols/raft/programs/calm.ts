@@ -1,4 +1,4 @@
-/** The tests of progress. In a calm, every new message arrives and timers run, except at the servers that are down. */
+/** The tests of progress, or "calms": new messages arrive and timers run, except at servers that are down. */
 import { Dice } from '../../../engine/game/dice.ts';
 import { command, deliveryMove, heartbeat, timeout, type Cluster, type ClusterMove } from './cluster.ts';
 import type { Fault } from './faults.ts';

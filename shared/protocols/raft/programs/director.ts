@@ -39,12 +39,10 @@ export class Director {
     this.#style = style;
   }
 
-  /** All such messages so far, oldest first. */
   sent(type: Rpc['type'], from: Server, to: Server): readonly ClusterMessage[] {
     return this.cluster.messages.filter((one) => one.rpc.type === type && one.from === from && one.to === to);
   }
 
-  /** The latest such message, if there is one. */
   last(type: Rpc['type'], from: Server, to: Server): readonly ClusterMessage[] {
     return this.sent(type, from, to).slice(-1);
   }
@@ -80,7 +78,7 @@ export class Director {
       yield* this.deliver(later.slice(-1));
       const sent = messages.length;
       yield timeout(server);
-      // It may ask for votes only at a heartbeat.
+      // A program may put off its vote requests until the next heartbeat.
       if (messages.length === sent && referee.reignOf(server) === undefined) yield heartbeat(server);
     }
   }

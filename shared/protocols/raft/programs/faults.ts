@@ -46,7 +46,7 @@ export const FAULTS = {
 export interface Fault {
   readonly kind: keyof typeof FAULTS;
   readonly server: Server;
-  /** What its explanation refers to. */
+  /** The values that fill in the fault's explanation. */
   readonly facts: Readonly<Record<string, string | number>>;
   /** The message that breaks the rule, if one does. */
   readonly message?: Output['send'][number];

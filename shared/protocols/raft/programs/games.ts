@@ -94,7 +94,7 @@ export function randomGame(seed: string, index: number): Game {
 
 function networkGames(): readonly Game[] {
   return [
-    // This time, the terms of appends and their replies count too.
+    // The election scenes are played again, now also judging the terms of appends and their replies.
     ...staged(ELECTION_SCENES, {}),
     { ...gameOf(3, {}, elect, (d) => d.commands('A'), calm('quiet')), tests: ['progress'] },
     ...STYLES.flatMap((style) => staged(LOG_SCENES, style, reveal)),

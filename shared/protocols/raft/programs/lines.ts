@@ -54,7 +54,6 @@ export interface AppliedEntry extends Pick<Entry, 'command'> {
   readonly index: number;
 }
 
-/** A valid answer to one input line. */
 export interface Output {
   /** Absent if the storage is unchanged. */
   readonly store?: unknown;
@@ -73,10 +72,7 @@ export const OUTPUT_FIELDS: FieldPatterns = {
 /** Limits on a program's answer, which no game comes near. */
 const [MOST_MESSAGES, HIGHEST_INDEX] = [1000, 10_000];
 
-/**
- * Parses the answer to `input`, from a program that was last started with `init`. A string result says what was expected
- * instead.
- */
+/** Parses the answer to `input`, given the program's last `init`. A string result says what was expected. */
 export function readOutput(line: string, init: Init, input: Input): Output | string {
   return readAnswer(line, OUTPUT_FIELDS, (answer): Output => {
     const messages = messagesIn(answer);

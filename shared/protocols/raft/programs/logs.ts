@@ -4,7 +4,6 @@
  */
 import type { Server } from './lines.ts';
 
-/** The terms of a log's entries. */
 export type LogTerms = readonly number[];
 
 /** A term that somebody has won. */
@@ -15,7 +14,7 @@ export interface LeaderTerm {
   readonly base: LogTerms;
   /** The highest index that each follower has acknowledged in this term, whether or not the reply arrived. */
   readonly acknowledged: Map<Server, number>;
-  /** The same, when a message from that follower last reached the leader. The leader can't know of more. */
+  /** `acknowledged` as of each follower's last message to reach the leader. The leader can't know of more. */
   readonly heard: Map<Server, number>;
 }
 
@@ -24,7 +23,6 @@ export const lastTermOf = (log: LogTerms): number => log.at(-1) ?? 0;
 export const termAt = ({ term, base }: LeaderTerm, index: number): number =>
   index === 0 ? 0 : (base[index - 1] ?? term);
 
-/** The leader's log up to this index. */
 export const leaderLogUpTo = (reign: LeaderTerm, index: number): LogTerms =>
   Array.from({ length: index }, (_, i) => termAt(reign, i + 1));
 
@@ -35,7 +33,6 @@ export function logEndingAt(reigns: ReadonlyMap<number, LeaderTerm>, index: numb
   return reign !== undefined && index > reign.base.length ? leaderLogUpTo(reign, index) : null;
 }
 
-/** The length of two logs' common prefix. */
 export function commonPrefixLength(a: LogTerms, b: LogTerms): number {
   const differing = a.findIndex((term, i) => term !== b[i]);
   return differing === -1 ? a.length : differing;

@@ -33,7 +33,7 @@ export interface Exchange {
 export class ServerState {
   /** The highest term in which it has sent anything. That must survive a crash. */
   sentTerm = 0;
-  /** The same, or a higher one that it has heard of since its last crash. */
+  /** `sentTerm`, or a higher term that the server has heard of since its last crash. */
   term = 0;
   role: 'follower' | 'candidate' | 'leader' = 'follower';
   /** Since its last message, it may have moved to a later term without showing it, and so have left that role. */
@@ -58,7 +58,6 @@ export class Referee {
   readonly reigns = new Map<number, LeaderTerm>();
   /** The command of each entry that has been sent, by `entryId`. */
   readonly commands = new Map<string, string | null>();
-  /** The commands that clients have given. */
   readonly given = new Set<string>();
   /** What some server has rightly applied, or announced as committed. */
   #committed: LogTerms = [];

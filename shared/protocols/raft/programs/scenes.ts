@@ -109,7 +109,7 @@ export function* slowReply(d: Director): MoveScript {
   yield heartbeat('A');
 }
 
-/** The copy is the oldest append, or the oldest that has entries. */
+/** B gets a late copy of the oldest append that has at least `fewestEntries` entries. */
 const lateCopy = (fewestEntries: number) =>
   function* (d: Director): MoveScript {
     yield* d.elect('A', 'B');

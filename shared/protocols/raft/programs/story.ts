@@ -57,7 +57,6 @@ export function moveRanges({
   return moves;
 }
 
-/** The number of the move that contains this exchange. */
 const moveOf = (trial: Trial, at: number): number => moveRanges(trial).filter(([first]) => first <= at).length;
 
 /** The index of the exchange since which the faulty server has lacked the entry, vote or term that its fault is about. */
@@ -129,7 +128,6 @@ function isInReign({ server, input, output }: Exchange, { server: blamed, facts 
   );
 }
 
-/** `at` is the index of the exchange. */
 function eventWords(trial: Trial, server: Server, input: Input, at: number, say: LabTranslator): string {
   const { messages, servers, stalledAt } = trial;
   if (input.type === 'init')

@@ -1,11 +1,9 @@
-/** A question about Raft, as plain JSON data. */
 import type { QuestionFront, Solution } from '../../../learning/questions/part.ts';
 import type { Concept, Misconception } from '../concepts.ts';
 import { RAFT } from '../design.ts';
 import { game } from '../moves.ts';
 import type { Challenge, Delivery, General, Id, Position, RefusalReason } from '../position.ts';
 
-/** Raft itself, without limits. */
 export const UNLIMITED_RAFT: Challenge = { plan: RAFT, start: [], terms: Infinity };
 
 export function positionAfter(moves: readonly string[]): Position {

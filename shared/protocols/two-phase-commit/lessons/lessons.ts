@@ -1,4 +1,3 @@
-/** The lessons of two-phase commit, and what it takes to mark them. */
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import { isProposer, type Seat } from '../../../engine/game/seats.ts';
 import type { DecidableMove, Lessons, RecordedMove } from '../../../learning/lessons/part.ts';

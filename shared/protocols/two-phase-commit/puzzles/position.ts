@@ -69,7 +69,6 @@ export const generalsIn = ({ camps }: Position): readonly number[] => armiesOf(c
 
 const isUndecided = ({ state, isDown }: Camp): boolean => !isDown && decisionIn(state) === null;
 
-/** One army has attacked and another has gone home. */
 export function isSplit(position: Position): boolean {
   const states = generalsIn(position).map((general) => campIn(position, general).state);
   return states.includes('committed') && states.includes('aborted');

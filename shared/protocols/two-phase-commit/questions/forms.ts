@@ -36,7 +36,6 @@ export const keyReason = (code: Reason['code'], ...seats: readonly Seat[]): Reas
  */
 type Beliefs = readonly [Misconception | null, Misconception | null, Misconception | null, Misconception | null];
 
-/** Asks which decisions the seat may write now. */
 export function mayDecide(
   form: Prompt['form'] & `${string}-may`,
   scene: Pick<BoardScene, 'allows' | 'position'>,
@@ -54,7 +53,6 @@ export function mayDecide(
 
 type Move = readonly [state: NotebookState, sends: LetterKind | null, belief: Misconception | null];
 
-/** Asks what to write and what to send. */
 function whichMove(
   form: 'answer-prepare' | 'answer-ask' | 'after-raid',
   scene: BoardScene,
@@ -68,7 +66,6 @@ function whichMove(
   return { prompt: { form }, position: scene.position(), candidates, reason };
 }
 
-/** Asks whether something is true of the other camps. */
 function canTell(
   prompt: Statement,
   scene: BoardScene,

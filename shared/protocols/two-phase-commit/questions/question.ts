@@ -1,4 +1,3 @@
-/** A question about two-phase commit, as plain JSON data. */
 import type { Seat } from '../../../engine/game/seats.ts';
 import type { YesNoUnknown } from '../../../learning/questions/candidates.ts';
 import type { QuestionFront, Solution } from '../../../learning/questions/part.ts';
@@ -13,7 +12,6 @@ export type HistoryEntry =
   /** A raid, which destroyed every letter that had arrived. */
   | { readonly type: 'raid' };
 
-/** What one seat sees. */
 export interface Position {
   readonly armies: number;
   readonly seat: Seat;
@@ -43,7 +41,6 @@ export type Choice =
 
 export type Option = Choice & { readonly id: string };
 
-/** Why the key is right. */
 export interface Reason {
   readonly code:
     | ('all-yes' | 'votes-missing' | 'vote-no' | 'votes-burnt' | 'committed')

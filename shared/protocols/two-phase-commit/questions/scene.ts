@@ -22,11 +22,10 @@ import type { HistoryEntry, Position } from './question.ts';
 export class BoardScene {
   readonly referee: Referee;
   readonly armies: number;
-  /** The seat that is asked. */
   readonly seat: Seat;
   /** All generals, in random order. */
   readonly generals: readonly Seat[];
-  /** The same without the seat. */
+  /** `generals` without `seat`. */
   readonly others: readonly [Seat, Seat, ...Seat[]];
   readonly #history: HistoryEntry[] = [];
   /** The officer's latest letter to each general. */
@@ -85,7 +84,6 @@ export class BoardScene {
     }
   }
 
-  /** A question from another general reaches the seat. */
   askedBy(general: Seat): void {
     this.deliver(this.#send(general, this.seat, 'ask'));
   }
@@ -102,7 +100,6 @@ export class BoardScene {
     }
   }
 
-  /** The seat is raided, and comes back. */
   raid(): void {
     this.#play({ type: 'crashed', seat: this.seat });
     this.#play({ type: 'recovered', seat: this.seat });
@@ -114,7 +111,6 @@ export class BoardScene {
     for (const seat of seats) this.#play({ type: 'crashed', seat });
   }
 
-  /** Whether the referee has no objection to this move by the seat. */
   allows(effect: Effect): boolean {
     return findingOn(seatIn(this.referee, this.seat), effect, this.armies) === null;
   }

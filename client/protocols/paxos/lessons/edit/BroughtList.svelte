@@ -7,7 +7,6 @@
   import FaultList from '../../../../learning/lessons/form/FaultList.svelte';
   import type { ImportedFile, LessonImporter } from './lesson-intake.svelte.ts';
 
-  /** Lists the result for each file of the last import. */
   let { intake }: { intake: LessonImporter } = $props();
 
   const about = (what: string, name: string): string => m.own_lesson_about({ what, name });

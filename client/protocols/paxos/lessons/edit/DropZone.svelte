@@ -14,7 +14,7 @@
 
   function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
     take(input.files ?? []);
-    // The same file may be chosen again after it was changed.
+    // Reset the input, so that the same file can be chosen again after it has changed.
     input.value = '';
   }
 

@@ -8,7 +8,6 @@
   const uid = $props.id();
   let area = $state<HTMLTextAreaElement>();
 
-  /** Selects a range of the text and scrolls to it. */
   export function show({ from, to }: TextRange): void {
     if (area === undefined) return;
     area.focus();

@@ -38,7 +38,6 @@
     return count === 0 ? m.own_lesson_sound() : m.own_lesson_warnings({ count });
   });
 
-  /** Goes to the fault's form field, or else to its position in the text. */
   async function show(fault: LessonFault): Promise<void> {
     if (!(await focusField(fault.path))) json?.show(editing.placeOf(fault));
   }

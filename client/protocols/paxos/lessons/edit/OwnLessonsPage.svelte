@@ -42,7 +42,7 @@
     const name = nameOf(lesson);
     said = () => m.library_deleted({ name });
     await tick();
-    // The button that was pressed is gone.
+    // Move the focus to the heading, because the button that was pressed is gone.
     heading?.focus();
   }
 </script>

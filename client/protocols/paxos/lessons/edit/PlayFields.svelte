@@ -11,7 +11,6 @@
   import SelectField from '../../../../learning/lessons/form/SelectField.svelte';
   import TicksField from '../../../../learning/lessons/form/TicksField.svelte';
 
-  /** Edits how a lesson is played: the room settings, the playable roles, and the expected outcome with bots. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const chosen = $derived(editing.listAt('seats').filter((one): one is Role => typeof one === 'string'));

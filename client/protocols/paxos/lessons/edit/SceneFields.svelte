@@ -9,7 +9,6 @@
   import PickField from '../../../../learning/lessons/form/PickField.svelte';
   import StepFields from './StepFields.svelte';
 
-  /** Edits the plot of a version-2 lesson. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const officers = $derived(proposersOf(editing.settings.armies));

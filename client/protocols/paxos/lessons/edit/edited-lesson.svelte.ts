@@ -39,7 +39,6 @@ export class EditedLesson implements EditableSettings {
     this.#write(text);
   }
 
-  /** Null while the lesson has errors. */
   get lesson() {
     return this.#checked.ok ? this.#checked.lesson : null;
   }

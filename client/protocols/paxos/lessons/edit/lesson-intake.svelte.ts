@@ -17,7 +17,6 @@ export interface LessonFile {
 export type ImportOutcome =
   | { readonly state: 'kept'; readonly key: string }
   | { readonly state: 'faulty'; readonly text: string; readonly faults: readonly LessonFault[] }
-  /** Another lesson has the same id. */
   | { readonly state: 'known'; readonly text: string; readonly id: string }
   /** It was refused for this fault, or the browser could not read it. */
   | { readonly state: 'failed'; readonly fault: FileFault | null };
@@ -48,7 +47,6 @@ export class LessonImporter {
     this.brought = brought;
   }
 
-  /** Replaces the stored lesson that has the same id. */
   replace({ number, fate }: ImportedFile): void {
     if (fate.state !== 'known') return;
     const key = this.#own.withId(fate.id)?.key ?? this.#own.add(fate.text);

@@ -62,7 +62,6 @@ export function withFreeId(text: string, own: OwnLessons): string {
   return next === id ? text : withAt(text, 'id', next);
 }
 
-/** The lesson's title, or else its id, or else a placeholder. */
 export function nameOf({ text }: Pick<OwnLesson, 'text'>): string {
   const value = jsonIn(text);
   const given = (path: string): string | undefined => {

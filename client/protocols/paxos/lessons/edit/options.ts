@@ -1,4 +1,3 @@
-/** The options of the editor's drop-down lists, in the reader's language. */
 import type { SceneStep } from '../../../../../shared/protocols/paxos/play/scene/scene.ts';
 import type { LetterKind } from '../../../../../shared/protocols/paxos/letters.ts';
 import type { RuleId } from '../../../../../shared/protocols/paxos/rules.ts';

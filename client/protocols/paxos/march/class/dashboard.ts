@@ -1,4 +1,3 @@
-/** The march on the instructor's dashboard. It is played in a meeting on Paxos. */
 import { runOf } from '../../../../../shared/protocols/paxos/march/referee.ts';
 import type { DashboardPart } from '../../../../class/model/protocol-parts.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';

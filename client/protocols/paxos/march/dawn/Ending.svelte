@@ -19,13 +19,11 @@
   /** The result of a night: how far the army got, why it stopped, and who did what. */
   interface Props {
     story: NightStory;
-    /** Opens a fort's replay. */
     onopen?: ((fort: number) => void) | undefined;
     /** True if embedded in a page that has its own heading. */
     within?: boolean;
     /** True after the last night. The finale is then shown before the night's own result. */
     isLast?: boolean;
-    /** What to do next. */
     children?: Snippet;
   }
   let { story, onopen, within = false, isLast = false, children }: Props = $props();

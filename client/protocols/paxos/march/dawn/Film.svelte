@@ -104,7 +104,6 @@
   .unmasking {
     grid-row: 1 / -1;
   }
-  /* The sun rises as the army advances. */
   .sun {
     position: absolute;
     top: 100%;

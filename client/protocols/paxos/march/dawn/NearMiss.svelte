@@ -30,7 +30,6 @@
 </section>
 
 <style>
-  /* Dashed, because it never happened. */
   section {
     padding: var(--s-3);
     border: 2px dashed var(--line);

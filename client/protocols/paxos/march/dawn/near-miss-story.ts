@@ -12,7 +12,6 @@ import { pairSign } from '../../words/letters.ts';
 export interface NearMissStory {
   readonly title: string;
   readonly isOwn: boolean;
-  /** What really happened. */
   readonly mistake: string;
   readonly generals: readonly Acceptor[];
   readonly steps: readonly {

@@ -10,7 +10,7 @@ import { listed } from '../../../../ui/words/text.ts';
 import { letterLabel } from '../../words/letters.ts';
 import { fortName } from '../../words/forts.ts';
 
-/** Any more forts than this are counted instead. */
+/** A list of more forts than this gives their number instead of their names. */
 const NAMED_FORTS = 4;
 
 export function nightVoice(account: NightAccount, reader: Reader) {

@@ -31,14 +31,13 @@ export interface NightStory extends Story, Pick<NightAccount, 'taken' | 'goals' 
   readonly forts: readonly FortStory[];
   /** Where the army stopped, or that nothing stopped it. */
   readonly halt: string;
-  /** The story of the fort at which it stopped, and of a split fort further on. */
+  /** The story of the fort at which the army stopped, and of a split fort further on. */
   readonly why: readonly string[];
   /** A short form of `why`, for the film. */
   readonly gist: readonly string[];
   /** A note that bots made every move. Null otherwise. */
   readonly bots: string | null;
   readonly footnotes: readonly string[];
-  /** The reader's own near miss, if there is one. */
   readonly nearMiss: NearMissStory | null;
   readonly longLetters: LongLetterStory | null;
   /** True on the first night with long letters. */

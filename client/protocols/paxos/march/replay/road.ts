@@ -1,4 +1,3 @@
-/** The march in replays, and for those who watch it. */
 import { fortOf } from '../../../../../shared/protocols/paxos/march/events.ts';
 import { fortNote } from '../../../../../shared/protocols/paxos/march/fort-game.ts';
 import {

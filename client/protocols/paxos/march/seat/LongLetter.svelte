@@ -18,7 +18,7 @@
   /** A long letter on a general's desk. Its number is written once, and each page's report is picked by hand. */
   interface Props {
     at: MarchDeskState;
-    /** Its first page. */
+    /** The long letter's first page. */
     letter: Request;
     pages: readonly PendingRequest[];
     drafts: MoveDrafts;

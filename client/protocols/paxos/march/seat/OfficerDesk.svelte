@@ -18,7 +18,7 @@
   }
   let { page, officer, due }: Props = $props();
 
-  /** The forts have the keys A to L. */
+  /** The shortcut keys avoid A to L, which select the forts. */
   const STEPS = [
     { step: 'ask', name: m.desk_ask, key: 'Q' },
     { step: 'propose', name: m.desk_propose, key: 'P' },

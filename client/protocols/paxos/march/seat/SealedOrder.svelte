@@ -4,10 +4,7 @@
   import Icon from '../../../../ui/parts/Icon.svelte';
   import type { MarchDeskState } from './at-desk.svelte.ts';
 
-  /**
-   * An officer's secret order. Every officer gets one, and they look alike, so that a glance at a neighbour's screen
-   * tells nothing.
-   */
+  /** An officer's secret order. All officers get one that looks alike, so a neighbour's screen tells nothing. */
   let { at, onread }: { at: MarchDeskState; onread?: () => void } = $props();
 
   let isOpen = $state(false);

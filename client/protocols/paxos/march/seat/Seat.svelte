@@ -395,7 +395,7 @@
     display: grid;
     align-content: center;
   }
-  /* The letters at the gate stand on the desk's edge, so there is always room for a remark. */
+  /* Always leave room for a remark, so that the letters waiting on the desk's edge don't move. */
   .steady {
     min-height: 4.625rem;
   }

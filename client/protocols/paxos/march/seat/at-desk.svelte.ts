@@ -9,7 +9,6 @@ import { nextFort } from './reading.ts';
 export class MarchDeskState {
   readonly play: PlayerGame<MarchView, MarchMove>;
   readonly submission: MoveSubmitter<MarchView, MarchMove>;
-  /** The open fort. */
   fort: number;
   /** The game time. The whole screen depends on it, so between events it advances in whole seconds. */
   readonly now: number;

@@ -31,7 +31,7 @@ const PAUSE_MS = 3000;
 
 const isLate = ({ letter }: PendingRequest): boolean => isVanguards(letter.id);
 
-/** A friend's letter comes before the vanguard's, and then the one about the fort nearest the army. */
+/** Friends' letters come before the vanguard's, and are ordered by how near their fort is to the army. */
 const byUrgency = (a: PendingRequest, b: PendingRequest): number =>
   Number(isLate(a)) - Number(isLate(b)) || (isLate(a) ? 0 : a.fort - b.fort);
 
@@ -56,7 +56,6 @@ export class MarchGeneral {
   readonly #at: MarchDeskState;
   #pausedUntil = 0;
 
-  /** The seconds until the horse is back. */
   readonly rest = $derived.by(() => Math.max(0, Math.ceil((this.#at.play.view.horseAt - this.#at.now) / 1000)));
 
   /** The last reply about this fort, which may have been lost. It can go again if its letter hasn't burnt. */
@@ -70,7 +69,7 @@ export class MarchGeneral {
   /** Create it during component initialisation. */
   constructor(at: MarchDeskState) {
     this.#at = at;
-    // The most urgent letter opens by itself, unless it has a rival, or a tap that was meant for another could land on it.
+    // Open the most urgent letter, unless the next is for the same fort or a stray tap could land on it.
     $effect.pre(() => {
       const [{ pending, down }, { now }, { pending: isSending }] = [at.play.view, at, at.submission];
       untrack(() => {
@@ -154,7 +153,7 @@ export class MarchGeneral {
     );
   };
 
-  /** It takes a second tap to send a messenger into a flood. */
+  /** Sending a messenger into a flood takes a second tap. */
   #post(move: Extract<MarchMove, { type: 'answer' | 'long-answer' }>, hasReply: boolean): void {
     const { submission, play, now } = this.#at;
     const drowns = hasReply && !this.isSaddled && floodedGeneral(play.view, now) === play.seat;

@@ -49,7 +49,6 @@ export class MarchOfficer {
 
   readonly flooded = $derived.by(() => floodedGeneral(this.#at.play.view, this.#at.now));
 
-  /** The numbers that the officer may ask with. */
   readonly numbers = $derived.by((): readonly number[] => {
     const { pages, header } = this.#at.play.view;
     const isLong = hasLongLetters(header.march);

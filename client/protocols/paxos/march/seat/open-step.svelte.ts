@@ -10,7 +10,7 @@ export class OpenOfficerStep {
   readonly #start: { readonly value: { readonly step: OfficerStep } };
   #chosen = $state.raw<{ readonly start: object; readonly step: OfficerStep; readonly count: number } | null>(null);
 
-  /** `moment` changes with the player's moves, and the desk then opens at `next`. */
+  /** `moment` changes with each of the player's moves, which resets the open step to `next()`. */
   constructor(moment: () => string, next: () => OfficerStep) {
     this.#start = heldUntilChange(moment, () => ({ step: next() }));
     this.step = $derived((this.#chosen?.start === this.#start.value ? this.#chosen : this.#start.value).step);

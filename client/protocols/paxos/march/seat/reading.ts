@@ -100,7 +100,6 @@ export function nextFort(view: MarchView, now: number): number {
   return (first ?? firstOpenFort(view))?.fort ?? view.pages.length;
 }
 
-/** The question on an officer's desk. */
 export function promptAt({ header }: MarchView, page: FortView, stage: FortStage, step: OfficerStep): string {
   const { ballot, view } = page;
   const need = quorumOf(view.header.armies);
@@ -123,7 +122,7 @@ export function letterSubjectWords(view: MarchView, letter: PendingRequest): str
   return count > 1 ? m.march_forts({ count }) : fortName(view.header.march, letter.fort);
 }
 
-/** After this long, an officer would begin to wonder about a messenger. */
+/** A messenger who has been away for longer than this is labelled with a question mark. */
 const USUAL_TRIP_MS = 10_000;
 
 /** An officer's messengers who are away, or a general's last reply if it was sent after this game time. */

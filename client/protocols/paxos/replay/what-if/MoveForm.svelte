@@ -79,7 +79,6 @@
     return { ...granted, ...(!isWritten && { entry: {} }), ...(reply === 'none' && { reply: null }) };
   }
 
-  /** The move, or what is missing from it. */
   const move = $derived.by((): PlayerCommand | string => {
     if (request) return answer(request);
     const [n, least] = [Number(/^#?(\d{1,15})$/.exec(plainText(number).trim())?.[1] ?? -1), kind === 'write' ? 0 : 1];

@@ -24,7 +24,6 @@ export interface WhatIfRow {
   readonly key: string;
   readonly seat: Seat;
   readonly letter?: Letter;
-  /** How many copies of the letter are under way. */
   readonly copies?: number;
   readonly choices: readonly Choice[];
 }
@@ -58,7 +57,7 @@ const fatesOf = (letter: string): readonly Choice[] => [
   { label: m.line_copy(), action: { type: 'copy', letter } },
 ];
 
-/** A request, its answer and the reply take the same place in turn, so that the list doesn't jump. */
+/** A request and then its reply take the same position in the list, so that the rows don't jump. */
 export function letterRows(board: Board): readonly WhatIfRow[] {
   const { header, messengers, referee } = board.state;
   const { letters } = referee.messages;

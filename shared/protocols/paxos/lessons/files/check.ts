@@ -18,7 +18,6 @@ export const LARGEST_LESSON = 12 * 1024;
 /** A text longer than this, not counting whitespace, isn't parsed. The factor allows for JSON's six-byte escapes. */
 const LONGEST_TEXT = 6 * LARGEST_LESSON;
 
-/** A version of the lesson file: its schema, and the checks of its plot. */
 export interface LessonFormat {
   readonly schema: v.GenericSchema<unknown, Lesson>;
   readonly plotFaults: (lesson: Lesson, shape: ShapeReport) => readonly LessonFault[];

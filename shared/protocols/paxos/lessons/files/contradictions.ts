@@ -32,7 +32,6 @@ export function contradictionFaults({ goals, expect, seats }: Lesson): readonly 
   return faults;
 }
 
-/** Whether one of these outcomes allows this number of chosen times. */
 function fits(outcome: Lesson['expect']['outcome'], times: number): boolean {
   return outcome.some((one) => (one === 'undecided' ? times === 0 : one === 'consensus' ? times === 1 : times > 1));
 }

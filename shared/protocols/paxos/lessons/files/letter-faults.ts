@@ -21,7 +21,6 @@ export function routeFaults(match: LetterMatch, path: string, armies: number | n
   return faults;
 }
 
-/** Whether any letter could match this pattern. */
 function goes({ from, to, kind, n }: LetterMatch): boolean {
   switch (kind) {
     case 'prepare':

@@ -111,7 +111,6 @@ function momentsOf(steps: readonly Located[]): readonly Moment[] {
 
 const PROOFS: ReadonlySet<SceneStep['do']> = new Set(['claim', 'order', 'announce']);
 
-/** Whether the officer may send a proposal in this step. */
 const proposes = (step: SceneStep): step is SceneStep & Turn => step.do === 'accept' || PROOFS.has(step.do);
 
 /** Faults that depend on the steps before. */
@@ -136,7 +135,6 @@ function mayPropose({ step }: Moment, officer: Seat): boolean {
   return step.do === 'play' || (proposes(step) && step.by === officer);
 }
 
-/** Whether a request can reach this general in this step. */
 function reaches({ step, down }: Moment, general: Seat): boolean {
   if (down.includes(general)) return false;
   return step.do === 'play' || (isTurn(step) && (step.reach?.some((one) => one === general) ?? true));

@@ -11,7 +11,6 @@ import { textFaults } from './text-faults.ts';
 /** After these faults, the value is missing or invalid, so it cannot be checked further. */
 const BLOCKING: ReadonlySet<string> = new Set(['missing', 'bad-field', 'not-one-of']);
 
-/** What the schema has found out about a lesson. */
 export interface ShapeReport {
   /** Whether the value at this path is valid throughout. */
   readonly sound: (path: string) => boolean;

@@ -1,4 +1,4 @@
-/** The story's third conclusion, in its second scene before officer 1 tries again. */
+/** Teaches the story's third conclusion, using its second scene up to officer 1's retry. */
 import { announce, ask, BOTH_PREPARE, BOTH_PROPOSE, card, courseLesson, text } from './notation.ts';
 
 export const noGeneralKnows = courseLesson('no-general-knows', {

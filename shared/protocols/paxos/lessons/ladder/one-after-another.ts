@@ -28,7 +28,7 @@ export const oneAfterAnother = courseLesson('one-after-another', {
       '多数将军报告了同样的编号和同样的进攻时间，这已经证明它选定了。再提议一次这个时间也没有错，结果是一样的。',
     ),
   ],
-  // Officer 1 is missing because its part is the previous lesson.
+  // Officer 1 isn't playable here, because the previous lesson covers that part.
   seats: ['P2', 'A2', 'A1', 'A3'],
   level: 'guided',
   scene: {

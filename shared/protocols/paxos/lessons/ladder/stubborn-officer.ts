@@ -1,4 +1,4 @@
-/** The story's first conclusion: its second scene, in which officer 1 plays the hero. */
+/** Teaches the story's first conclusion, using its second scene with officer 1 breaking a rule. */
 import { accept, ask, BOTH_PREPARE, BOTH_PROPOSE, card, courseLesson, order, prepare, text } from './notation.ts';
 
 export const stubbornOfficer = courseLesson('stubborn-officer', {

@@ -9,7 +9,6 @@ import { officerBot, type OfficerBotOptions } from './officer-bot.ts';
 /** The next act, or null while there is nothing to do. `now` is game time. */
 export function honestBot(view: PlayerView, temper: OfficerBotOptions, now: number): PlayerCommand | null {
   if (isAcceptor(view.seat)) return generalBot(view);
-  // A game with only announcements has no proposals.
   return view.header.letters === 'announcements' ? twoGeneralsBot(view, temper.wish) : officerBot(view, temper, now);
 }
 

@@ -83,7 +83,6 @@ export function closingMoves(view: PlayerView): readonly PlayerCommand[] {
   ];
 }
 
-/** Builds a claim, with every received letter that supports it as evidence. */
 export function claimOf({ received }: PlayerView, n: number, value: string): Extract<PlayerCommand, { type: 'claim' }> {
   const evidence = [...received.values()]
     .map(({ letter }) => letter)

@@ -1,4 +1,3 @@
-/** The condition on which each turn ends. */
 import { letterOf } from '../../../../engine/game/message-log.ts';
 import { acceptorsOf, isProposer, type Acceptor } from '../../../../engine/game/seats.ts';
 import { viewAt } from '../../../../engine/game/state.ts';

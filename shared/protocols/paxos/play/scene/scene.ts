@@ -35,6 +35,5 @@ export interface Scene extends Engine.Scene<Turn> {
 export interface Cue extends Engine.Cue {
   /** `obey`: give the order for the time that was announced. */
   readonly task: Turn['do'] | 'obey' | 'ask' | 'play';
-  /** The generals to send an accept to. */
   readonly to?: readonly Acceptor[];
 }
