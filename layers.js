@@ -40,7 +40,7 @@ export const LAB_USERS = ['server/commands/', 'server/programs/', 'server/system
 export const COMPAT_USERS = [
   // They plug it in.
   ...['server/main.ts', 'shared/protocols/registry.ts', 'client/platform/net/solo/solo-host.worker.ts'],
-  ...['index.ts', 'march/index.ts', 'march/table.ts'].map((file) => `client/protocols/paxos/${file}`),
+  ...['index.ts', 'march/index.ts', 'march/live.ts'].map((file) => `client/protocols/paxos/${file}`),
   'server/commands/recover.ts',
   // They show a version-1 lesson, or a night of the march's first edition.
   ...[

@@ -6,7 +6,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import { pictureOf } from '../shared/engine/diagram/picture.ts';
-import type { Words } from '../shared/engine/diagram/picture-labels.ts';
+import type { PictureWords } from '../shared/engine/diagram/picture-labels.ts';
 import { drawEvent, newSpaceTime, ballotNumberOf, type SpaceTime } from '../shared/engine/diagram/space-time.ts';
 import { VIEWPORT_MS, wholeViewport } from '../shared/engine/diagram/viewport.ts';
 import { newWatchedGame, watchEvent } from '../shared/engine/diagram/watched-game.ts';
@@ -17,7 +17,7 @@ import { notation } from '../shared/protocols/paxos/notation.ts';
 import { PROTOCOLS } from '../shared/protocols/registry.ts';
 import { longRecord } from './support/long-record.ts';
 
-const WORDS: Words = {
+const WORDS: PictureWords = {
   letter: (letter) => [`${letter.kind} ${ballotNumberOf(letter) ?? ''}`],
   captured: 'captured',
   mishap: () => 'mishap',

@@ -26,7 +26,7 @@ import type { DeskProps } from './game/seat/desk-props.ts';
 import type { Cast, Words } from './ui/words/protocol-words.ts';
 import type { RoadPart } from './replay/viewer/road-part.ts';
 
-interface TableParts<View extends PlayerView = PlayerView, Command extends Move = Move, Log = PlayerLog> {
+interface LiveParts<View extends PlayerView = PlayerView, Command extends Move = Move, Log = PlayerLog> {
   readonly lessons?: Lessons;
   readonly words: Words;
   readonly desk: Component<DeskProps<View, Command>>;
@@ -90,16 +90,16 @@ interface PageParts<V = Verdict, R = Referee, Settings = object> extends BasePar
   readonly dashboard?: DashboardPart;
 }
 
-export type TableProtocol = Protocol & TableParts;
+export type LiveProtocol = Protocol & LiveParts;
 
-type ViewerParts = Pick<TableParts & PageParts, 'words' | 'diagram' | 'replay' | 'road'>;
+type ViewerParts = Pick<LiveParts & PageParts, 'words' | 'diagram' | 'replay' | 'road'>;
 
 export type ViewerProtocol = Protocol & ViewerParts;
 
 export type PuzzleParts = Pick<BaseParts, 'puzzleKit'>;
 
 /** The full bundle, which adds the screens after a game, the course and teaching. */
-export type PageProtocol = FullProtocol & TableParts & PageParts;
+export type PageProtocol = FullProtocol & LiveParts & PageParts;
 
 /** Any protocol on the page, whether or not rooms can play it. */
 export type BasePageProtocol = BaseProtocol & Partial<PageProtocol>;
@@ -110,11 +110,11 @@ type Erased<Parts, Name extends keyof Parts> = Omit<Parts, Name> & {
 };
 
 /** Erases the protocol's own types. That is safe because the page hands a protocol only its own games. */
-export function defineTable<View extends PlayerView, Command extends Move, Log>(
+export function defineLive<View extends PlayerView, Command extends Move, Log>(
   protocol: Protocol,
-  parts: Erased<TableParts<View, Command, Log>, 'lessons' | 'howToPlay'>,
-): TableProtocol {
-  return { ...protocol, ...(parts as unknown as TableParts) };
+  parts: Erased<LiveParts<View, Command, Log>, 'lessons' | 'howToPlay'>,
+): LiveProtocol {
+  return { ...protocol, ...(parts as unknown as LiveParts) };
 }
 
 export function defineViewer(protocol: Protocol, parts: Erased<ViewerParts, 'replay' | 'road'>): ViewerProtocol {
@@ -127,13 +127,13 @@ export function definePuzzles(parts: Erased<PuzzleParts, 'puzzleKit'>): PuzzlePa
 
 export function definePage<V, R, Settings>(
   protocol: FullProtocol,
-  table: TableProtocol,
+  live: LiveProtocol,
   parts: Erased<
     PageParts<V, R, Settings>,
     'replay' | 'road' | 'presenter' | 'puzzleKit' | 'dashboard' | 'dawn' | 'thumbnail'
   >,
 ): PageProtocol {
-  return { ...protocol, ...table, ...(parts as PageParts) };
+  return { ...protocol, ...live, ...(parts as PageParts) };
 }
 
 export function defineBasePageProtocol(
@@ -154,37 +154,37 @@ export interface Offered {
 
 export interface Playable extends Offered {
   /** A separate download, so that a first game doesn't wait for the rest. */
-  readonly table: Lazy<TableProtocol>;
+  readonly live: Lazy<LiveProtocol>;
   /** A separate download for replay links. A small protocol needs none. */
   readonly viewer?: Lazy<ViewerProtocol>;
   readonly full: Lazy<PageProtocol>;
 }
 
-export const isPlayableProtocol = (offered: Offered): offered is Playable => 'table' in offered;
+export const isPlayableProtocol = (offered: Offered): offered is Playable => 'live' in offered;
 
 const OFFERED = Symbol('offered protocols');
-const TABLE = Symbol('table protocol');
+const LIVE = Symbol('live protocol');
 const VIEWER = Symbol('viewer protocol');
 const FULL = Symbol('full protocol');
 
 export function rootContext(offered: readonly Offered[], protocol?: PageProtocol): Map<symbol, unknown> {
   return new Map<symbol, unknown>([
     [OFFERED, offered],
-    [TABLE, protocol],
+    [LIVE, protocol],
     [VIEWER, protocol],
     [FULL, protocol],
   ]);
 }
 
 export interface ProtocolBundles {
-  readonly table?: TableProtocol;
+  readonly live?: LiveProtocol;
   readonly viewer?: ViewerProtocol | undefined;
   readonly full?: PageProtocol | undefined;
 }
 
-export function provideProtocol({ table, full, viewer = table }: ProtocolBundles): void {
+export function provideProtocol({ live, full, viewer = live }: ProtocolBundles): void {
   setContext(VIEWER, viewer);
-  setContext(TABLE, table);
+  setContext(LIVE, live);
   setContext(FULL, full);
 }
 
@@ -197,7 +197,7 @@ function provided<Value>(key: symbol): Value {
 export const offeredProtocols = (): readonly Offered[] => provided(OFFERED);
 export const playableProtocols = (): readonly Playable[] => offeredProtocols().filter(isPlayableProtocol);
 /** The protocol of the nearest `WithProtocol`. */
-export const tableProtocol = (): TableProtocol => provided(TABLE);
+export const liveProtocol = (): LiveProtocol => provided(LIVE);
 /** The protocol of the nearest `WithViewer` or `WithProtocol`. */
 export const viewerProtocol = (): ViewerProtocol => provided(VIEWER);
 /** The protocol of the nearest `WithProtocol`, which must be `full`. */

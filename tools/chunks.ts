@@ -11,7 +11,7 @@ const FIRST_VISIT = {
   first: ['index.html'],
   start: ['pages/HomePage.svelte', 'pages/CoursePage.svelte'],
   LessonsPage: ['pages/LessonsPage.svelte'],
-  'paxos-table': ['protocols/paxos/table.ts'],
+  'paxos-live': ['protocols/paxos/live.ts'],
   LessonPage: ['pages/LessonPage.svelte'],
   join: ['pages/RoomPage.svelte', 'pages/ClassPage.svelte'],
   InRoom: ['pages/InRoom.svelte'],
@@ -26,7 +26,7 @@ const FIRST_VISIT = {
 const OF_GAMES = {
   join: 'first',
   LessonsPage: 'first',
-  'paxos-table': 'game',
+  'paxos-live': 'game',
   LessonPage: 'game',
   InRoom: 'game',
   InClass: 'game',
@@ -36,10 +36,10 @@ const OF_GAMES = {
 const SHORTCUTS: readonly { readonly files: readonly string[]; readonly moves: Readonly<Record<string, string>> }[] = [
   {
     files: FIRST_VISIT.join,
-    moves: { start: 'first', LessonsPage: 'first', 'paxos-table': 'first', LessonPage: 'first' },
+    moves: { start: 'first', LessonsPage: 'first', 'paxos-live': 'first', LessonPage: 'first' },
   },
   {
-    files: ['protocols/paxos/march/table.ts'],
+    files: ['protocols/paxos/march/live.ts'],
     moves: { PuzzlePage: 'game', 'paxos-puzzles': 'game', 'paxos-index': 'game' },
   },
   {
@@ -97,7 +97,7 @@ export const chunkFileNames = ({ moduleIds }: Rolldown.PreRenderedChunk): string
   `assets/${moduleIds.some((id) => OF_RAFT.test(id)) ? 'raft-' : ''}[name]-[hash].js`;
 
 /** Much of each of these files runs as soon as it has loaded. */
-const RUNS_AT_ONCE = ['index', 'start', 'paxos-table', 'InRoom', 'ReplayPage'];
+const RUNS_AT_ONCE = ['index', 'start', 'paxos-live', 'InRoom', 'ReplayPage'];
 
 /** Chromium compiles a file with this first line in another thread, while it comes. That is a third of a page's first work. */
 export const compileHints = (): Plugin => ({

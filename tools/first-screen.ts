@@ -59,7 +59,7 @@ function keepForever(name: string): string {
 
 /** By pattern of addresses that people are sent links to: the parts that are shown there first. */
 const NEEDED: Readonly<Record<string, readonly string[]>> = {
-  '^/lessons/(?!edit)[^/]+/?$': ['LessonPage', 'paxos-table'],
+  '^/lessons/(?!edit)[^/]+/?$': ['LessonPage', 'paxos-live'],
   '^/course/(replicas|last-seat)/?$': ['start'],
   // `esm` is socket.io's client.
   '^/(room|class)/[^/]+/?$': ['join', 'esm'],

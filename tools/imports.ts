@@ -70,7 +70,7 @@ function circlesIn(imports: readonly Import[], nodeOf: (file: string) => string)
 }
 
 /** The interface to protocols and their bundles gather from many folders. */
-const GATHERS = /^client\/(protocol|protocols\/(registry|[^/]+(\/march)?\/(index|table|viewer)))\.ts$/;
+const GATHERS = /^client\/(protocol|protocols\/(registry|[^/]+(\/march)?\/(index|live|viewer)))\.ts$/;
 const hasOwnFolder = (file: string): boolean =>
   /^(client|server)\//.test(file) && !GATHERS.test(file) && !isCompat(file);
 

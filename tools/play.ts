@@ -1,4 +1,4 @@
-import { play } from '../server/commands/play.ts';
+import { playCommand } from '../server/commands/play.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('play', play);
+await runAsScript('play', playCommand);

@@ -1,6 +1,6 @@
 /** What a battle's record says about the experience of its players. */
 import type { Seat } from '../../shared/engine/game/seats.ts';
-import { analyseGame, type Game } from '../../shared/protocols/paxos/account/ballots.ts';
+import { analyseGame, type IndexedGame } from '../../shared/protocols/paxos/account/ballots.ts';
 import { featsIn, TEACHING_FEATS, type Feat } from '../../shared/protocols/paxos/account/feats.ts';
 import { judgeRecord } from '../../shared/protocols/paxos/judge/judge.ts';
 import type { Letter } from '../../shared/protocols/paxos/letters.ts';
@@ -22,17 +22,17 @@ export function isParted({ events }: PlayedBattle): boolean {
   return new Set([...orders.values()].filter((value) => value !== null)).size > 1;
 }
 
-export const gameIn = (battle: PlayedBattle): Game => analyseGame(sessionIndexOf(battle), judgeRecord(battle));
+export const gameIn = (battle: PlayedBattle): IndexedGame => analyseGame(sessionIndexOf(battle), judgeRecord(battle));
 
 export const MOMENTS = Object.values(TEACHING_FEATS).flat();
 
-export const featsOf = (game: Game, seat: Seat): readonly Feat['type'][] =>
+export const featsOf = (game: IndexedGame, seat: Seat): readonly Feat['type'][] =>
   featsIn(game).flatMap((feat) => (feat.seat === seat ? feat.type : []));
 
 export const SHORTCUTS = ['my own time', 'the later hour', 'the left button', 'never change my time'] as const;
 
 /** The shortcuts that would have been wrong at a move of this correct player. A desk offers times in the order of the clock. */
-export function refutedFor(game: Game, seat: Seat): readonly (typeof SHORTCUTS)[number][] {
+export function refutedFor(game: IndexedGame, seat: Seat): readonly (typeof SHORTCUTS)[number][] {
   const feats = featsOf(game, seat);
   const differences = game.ballots.flatMap(({ officer, proposal, promises, gaveUp }) => {
     const times = [gaveUp, ...promises.map(({ letter }) => letter.accepted?.value)];
@@ -48,7 +48,7 @@ export function refutedFor(game: Game, seat: Seat): readonly (typeof SHORTCUTS)[
 }
 
 /** Whether an officer followed a report of a proposal that never was chosen. */
-export const followsUnchosen = ({ ballots, verdict }: Game): boolean =>
+export const followsUnchosen = ({ ballots, verdict }: IndexedGame): boolean =>
   ballots.some(({ report }) => report !== null && !verdict.chosen.some(({ n }) => n === report.letter.accepted?.n));
 
 /** The longest time, in seconds, from a move or a letter of this seat to the next letter that reaches it, or to the end. */
@@ -78,7 +78,7 @@ const RULES: Readonly<Record<string, (times: readonly string[]) => string | unde
 };
 
 /** For each such rule, and for "the lowest number wins": whether it names this battle's chosen time. */
-export function predictionsIn({ ballots, verdict }: Game): Readonly<Record<string, boolean>> {
+export function predictionsIn({ ballots, verdict }: IndexedGame): Readonly<Record<string, boolean>> {
   const proposals = ballots.flatMap(({ n, proposal }) => (proposal ? { n, ...proposal } : []));
   const times = [...new Set(proposals.toSorted((a, b) => a.seq - b.seq).map(({ value }) => value))];
   const chosen = verdict.chosen[0]?.value;

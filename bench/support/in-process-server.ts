@@ -11,7 +11,7 @@ import { uploadPicture } from '../../server/http/pictures.ts';
 import { DiskBudget } from '../../server/limits/disk-budget.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newRateLimits } from '../../server/limits/rate-limiters.ts';
-import { SocketSession, type SessionDeps } from '../../server/socket/session.ts';
+import { Caller, type CallerDeps } from '../../server/socket/caller.ts';
 import type { Socket } from '../../server/socket/subscriber.ts';
 import { awakeClock } from '../../server/system/awake-clock.ts';
 import { newMetrics } from '../../server/system/metrics.ts';
@@ -51,7 +51,7 @@ export class Line {
   readonly #server = new EventEmitter();
   #connected = true;
 
-  constructor(deps: SessionDeps, refusals: Map<string, number>, version: number, query: object) {
+  constructor(deps: CallerDeps, refusals: Map<string, number>, version: number, query: object) {
     this.#refusals = refusals;
     const socket = {
       handshake: { address: ADDRESS, headers: {}, query, auth: { version } },
@@ -65,7 +65,7 @@ export class Line {
       },
     };
     Object.defineProperty(socket, 'connected', { get: () => this.#connected });
-    void new SocketSession(socket as unknown as Socket, deps);
+    void new Caller(socket as unknown as Socket, deps);
   }
 
   on<Name extends keyof ServerToClient>(event: Name, listener: ServerToClient[Name]): void {
@@ -121,7 +121,7 @@ export class InProcessServer {
   #lines: Line[] = [];
   /** The time that the wall clock has counted, and the monotonic clock has not. */
   #timeAsleep = 0;
-  #running: { readonly host: Host; readonly deps: SessionDeps };
+  #running: { readonly host: Host; readonly deps: CallerDeps };
 
   constructor(seed: string, store?: Store, build: Build = { protocols: PROTOCOLS, compat: COMPAT_SERVER_PARTS }) {
     this.#build = build;
@@ -171,7 +171,7 @@ export class InProcessServer {
     this.#running = this.#start();
   }
 
-  #start(): { readonly host: Host; readonly deps: SessionDeps } {
+  #start(): { readonly host: Host; readonly deps: CallerDeps } {
     const { store, wallTime } = this;
     const { protocols, compat, maySleep = false } = this.#build;
     const clock = maySleep ? awakeClock(this.clock, wallTime) : this.clock;
@@ -187,7 +187,7 @@ export class InProcessServer {
       },
       compat?.host,
     );
-    const deps: SessionDeps = {
+    const deps: CallerDeps = {
       designs: new DesignChecks(judgeDesignsInThread()),
       ...{ ...both, rooms: host.rooms, classes: host.classes, verdicts: host.verdicts },
       ...(compat?.createApi ?? createApi)(protocols),

@@ -2,7 +2,7 @@
   import { lessonItem } from '../../shared/learning/course/course.ts';
   import { protocolOfLesson } from '../../shared/learning/course/lesson-outlines.ts';
   import { protocolIn } from '../../shared/engine/game/protocol-id.ts';
-  import type { Role } from '../../shared/learning/lessons/goals.ts';
+  import type { LessonRole } from '../../shared/learning/lessons/goals.ts';
   import CourseBar from '../learning/course/CourseBar.svelte';
   import { withBase } from '../platform/browser/base.ts';
   import { m } from '../platform/i18n/generated/messages.js';
@@ -24,14 +24,14 @@
   const id = $derived(String(route.params.id ?? ''));
   const protocols = playableProtocols();
   const named = $derived(protocolOfLesson(id));
-  const table = $derived(protocolIn(protocols, named).table.value);
-  const lesson = $derived(table?.lessons?.builtIn.find((one) => one.id === id) ?? null);
-  const Sheet = $derived(table?.lessonSheet);
+  const live = $derived(protocolIn(protocols, named).live.value);
+  const lesson = $derived(live?.lessons?.builtIn.find((one) => one.id === id) ?? null);
+  const Sheet = $derived(live?.lessonSheet);
 
-  let chosen = $state<Role | null>(null);
+  let chosen = $state<LessonRole | null>(null);
   const role = $derived(lesson?.seats.find((one) => one === chosen) ?? lesson?.seats[0] ?? null);
 
-  function choose(seat: Role | null): void {
+  function choose(seat: LessonRole | null): void {
     chosen = seat;
   }
 </script>

@@ -33,11 +33,11 @@
   const { best, goals } = $derived(progress.finished('exam') ?? {});
   const protocols = playableProtocols();
   const practise = $derived(ruleToPractise(protocols, progress.kept.mistakes));
-  const table = $derived(practise?.protocol.table.value);
+  const live = $derived(practise?.protocol.live.value);
   const lesson = $derived(
-    table?.lessons?.builtIn.find(({ cards }) => cards.some(({ cites }) => cites === practise?.rule)),
+    live?.lessons?.builtIn.find(({ cards }) => cards.some(({ cites }) => cites === practise?.rule)),
   );
-  $effect(() => practise?.protocol.table.prefetch());
+  $effect(() => practise?.protocol.live.prefetch());
 
   const isOnPath = (item: Item): boolean => item.core || STORY.includes(item);
   const chaptersWith = (isListed: (item: Item) => boolean) =>
@@ -85,7 +85,7 @@
         <h2 class="heading-4" id="practise-heading">{m.lessons_practise()}</h2>
         <p>{ruleWords(practise.rule, 'right')}</p>
         <p class="wrap-2">
-          {#if table?.mistakes !== undefined}<a class="button" href={withBase('/retry')}>
+          {#if live?.mistakes !== undefined}<a class="button" href={withBase('/retry')}>
               <Icon name="duel" />{m.retry_title()}
             </a>{/if}
           {#if lesson !== undefined}

@@ -9,7 +9,7 @@
   import { library } from '../replay/library/library.ts';
   import SessionCard from '../replay/viewer/SessionCard.svelte';
   import { listClassGames } from '../replay/library/class-games.ts';
-  import { hasMistakes, idsOf, groupGames, mergeClassGames, type Game } from '../replay/library/games.ts';
+  import { hasMistakes, idsOf, groupGames, mergeClassGames, type PastGame } from '../replay/library/games.ts';
   import { gameGroupTitle, searchGames, campaignStars, storedGames } from '../replay/library/past-games.ts';
   import { returnTargetOf } from '../replay/library/way-back.ts';
   import { awaitedGames } from '../replay/library/awaited-games.ts';
@@ -34,7 +34,7 @@
   const FEW = 8;
 
   /** Both are null until they are loaded. */
-  let stored = $state.raw<readonly Game[] | null>(null);
+  let stored = $state.raw<readonly PastGame[] | null>(null);
   let ofClasses = $state.raw<Awaited<ReturnType<typeof listClassGames>> | null>(null);
   let trouble = $state.raw(library.trouble());
   /** The page's history entry keeps the search, so that Back returns to it. */
@@ -96,7 +96,7 @@
     await focusOn(ids[0]);
   }
 
-  async function remove(doomed: readonly Game[], done: () => string): Promise<void> {
+  async function remove(doomed: readonly PastGame[], done: () => string): Promise<void> {
     const gone = await Promise.all(idsOf(doomed).map((id) => library.remove(id)));
     await load();
     said = gone.every(Boolean) ? done : m.library_not_deleted;

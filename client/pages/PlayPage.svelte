@@ -4,7 +4,7 @@
   import Later from '../ui/parts/Later.svelte';
   import WithProtocol from '../ui/parts/WithProtocol.svelte';
   import { isOnlyPlayer } from '../game/model/room-view.ts';
-  import { tableProtocol } from '../protocol.ts';
+  import { liveProtocol } from '../protocol.ts';
   import RedTable from '../game/red-army/RedTable.svelte';
   import { seatNamesOf } from '../ui/words/named-cast.ts';
   import { provideCast } from '../ui/parts/cast.ts';
@@ -13,7 +13,7 @@
 
   let { model, view }: RoomProps = $props();
 
-  const { desk: Desk } = tableProtocol();
+  const { desk: Desk } = liveProtocol();
 
   const beside = $derived(view.you.role === 'partner');
 

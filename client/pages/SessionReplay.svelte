@@ -12,7 +12,7 @@
   import type { BlockedMove } from '../../shared/class/marks/blocked-moves.ts';
   import { puzzleIdOfGame } from '../replay/viewer/plan-game.ts';
   import ReplayScreen from '../replay/viewer/ReplayScreen.svelte';
-  import { seatsIn, type Session } from '../replay/viewer/open-session.ts';
+  import { sessionSeats, type Session } from '../replay/viewer/open-session.ts';
   import { ReplayedGame } from '../replay/viewer/game.svelte.ts';
   import type { Names } from '../ui/words/named-cast.ts';
   import { viewerProtocol } from '../protocol.ts';
@@ -45,7 +45,7 @@
 
   /** The seat of the program that `three-armies check` has tested in this game. */
   const program = $derived(
-    seatsIn(session).find((seat) => session.kind === 'record' && session.record.header['program'] === seat),
+    sessionSeats(session).find((seat) => session.kind === 'record' && session.record.header['program'] === seat),
   );
   const shownNames: Names = $derived(
     program === undefined || names.size > 0 ? names : new Map([[program, m.lab_replay_program()]]),

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import { m } from '../platform/i18n/generated/messages.js';
   import { requireFreshSignIn } from '../platform/net/campus-account.ts';
-  import type { Refusal } from '../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../platform/net/retry-when-busy.ts';
   import { continueSignIn, endVisit, recallVisit, takeSignInResponse } from '../platform/net/sign-in.ts';
   import Page from '../ui/parts/Page.svelte';
   import RoomNote from '../ui/parts/RoomNote.svelte';
@@ -15,7 +15,7 @@
 
   takeSignInResponse();
   let visit = $state.raw(recallVisit());
-  let outcome = $state.raw<'waits' | Refusal | null>(null);
+  let outcome = $state.raw<'waits' | Failure | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isClosed = false;
 

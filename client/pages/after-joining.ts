@@ -11,5 +11,5 @@ const PARTS = { room: [lazyRoomPage], class: [lazyClassPage, studentPages] };
 
 /** The server names the protocol only later, so this prefetches the default one. */
 export function prefetchAfterJoining(of: 'room' | 'class', protocols: readonly Playable[]): void {
-  for (const part of [protocolIn(protocols, {}).table, ...PARTS[of]]) part.prefetch();
+  for (const part of [protocolIn(protocols, {}).live, ...PARTS[of]]) part.prefetch();
 }

@@ -17,7 +17,7 @@ function page(code: Code, ...needed: readonly Lazy<unknown>[]): ReturnType<Code>
 }
 
 /** For a page that learns its protocol from the address or the server. The default one downloads meanwhile. */
-function pageExpecting(bundle: 'table' | 'viewer' | 'puzzleParts' | 'full', code: Code): ReturnType<Code> {
+function pageExpecting(bundle: 'live' | 'viewer' | 'puzzleParts' | 'full', code: Code): ReturnType<Code> {
   protocolIn(PLAYABLE, {})[bundle]?.prefetch();
   return page(code);
 }
@@ -40,7 +40,7 @@ export const PAGES: Pages = {
   '/judge': () => page(() => import('./LibraryPage.svelte')),
   '/course/:id': () => page(() => import('./CoursePage.svelte')),
   '/lessons': () => page(() => import('./LessonsPage.svelte')),
-  '/lessons/:id': () => pageExpecting('table', () => import('./LessonPage.svelte')),
+  '/lessons/:id': () => pageExpecting('live', () => import('./LessonPage.svelte')),
   '/lessons/edit': () => page(() => import('../protocols/paxos/lessons/edit/OwnLessonsPage.svelte')),
   '/lessons/edit/:id': () => page(() => import('../protocols/paxos/lessons/edit/EditLessonPage.svelte')),
   '/puzzles/:id': () => pageExpecting('puzzleParts', () => import('./PuzzlePage.svelte')),

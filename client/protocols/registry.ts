@@ -13,7 +13,7 @@ export const OFFERED_PROTOCOLS: readonly (Offered | Playable)[] = [
   {
     outline: paxos,
     cast: paxosCast,
-    table: new Lazy(() => import('./paxos/table.ts')),
+    live: new Lazy(() => import('./paxos/live.ts')),
     puzzleParts: new Lazy(() => import('./paxos/puzzles.ts')),
     viewer: new Lazy(() => import('./paxos/viewer.ts')),
     full: new Lazy(() => import('./paxos/index.ts')),
@@ -21,13 +21,13 @@ export const OFFERED_PROTOCOLS: readonly (Offered | Playable)[] = [
   {
     outline: twoPhaseCommit,
     cast: twoPhaseCommitCast,
-    table: new Lazy(() => import('./two-phase-commit/table.ts')),
+    live: new Lazy(() => import('./two-phase-commit/live.ts')),
     full: new Lazy(() => import('./two-phase-commit/index.ts')),
   },
   {
     outline: castOfMarch.outline,
     cast: castOfMarch,
-    table: new Lazy(() => import('./paxos/march/table.ts')),
+    live: new Lazy(() => import('./paxos/march/live.ts')),
     viewer: new Lazy(() => import('./paxos/march/viewer.ts')),
     full: new Lazy(() => import('./paxos/march/index.ts')),
   },

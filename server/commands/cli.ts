@@ -17,7 +17,7 @@ const COMMANDS = new Map<string, () => Promise<CliCommand>>([
   ['judge', async () => (await import('./judge.ts')).judgeCommand],
   ['check', async () => (await import('./check.ts')).checkCommand],
   ['grade', async () => (await import('./grade.ts')).gradeCommand],
-  ['play', async () => (await import('./play.ts')).play],
+  ['play', async () => (await import('./play.ts')).playCommand],
   ['backup', async () => (await import('./backup.ts')).backupCommand],
   ['restore', async () => (await import('./backup.ts')).restoreBackupCommand],
   ['recover', async () => (await import('./recover.ts')).recoverCommand],

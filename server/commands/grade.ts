@@ -9,8 +9,15 @@ import { withSlashes } from '../programs/grading/command-words.ts';
 import { openDownload, type Entry } from '../programs/grading/download.ts';
 import type { Merged } from '../programs/grading/edits.ts';
 import { tryRemoveFolder, gradeSubmission, ungraded, type GradeOptions } from '../programs/grading/grade-submission.ts';
-import { maxScoreOf, oneLine, reasonOf, statusOf, totalScoreOf, type Result } from '../programs/grading/grades-csv.ts';
-import type { Layout } from '../programs/grading/layouts.ts';
+import {
+  maxScoreOf,
+  oneLine,
+  reasonOf,
+  statusOf,
+  totalScoreOf,
+  type GradeRecord,
+} from '../programs/grading/grades-csv.ts';
+import type { ExportLayout } from '../programs/grading/layouts.ts';
 import { GradesWriter } from '../programs/grading/output.ts';
 import { CommandError, positiveNumber, UsageError, type CliCommand } from './command.ts';
 import { TIMEOUT_HELP, TIMEOUT_OPTIONS, timeoutsFrom } from './patience.ts';
@@ -140,7 +147,7 @@ async function submissionsIn(
   out: string,
   scratch: string,
   stop: AbortSignal,
-): Promise<Layout<Entry>> {
+): Promise<ExportLayout<Entry>> {
   const layout = await openDownload(download, lab, scratch, stop).catch((error: unknown) => {
     if (stop.aborted) throw new CommandError('Interrupted.');
     const { code, message } = error as NodeJS.ErrnoException;
@@ -165,7 +172,7 @@ const real = (file: string): string =>
   existsSync(file) ? realpathSync(file) : path.join(real(path.dirname(file)), path.basename(file));
 
 async function gradeAll(
-  { system, submissions }: Layout<Entry>,
+  { system, submissions }: ExportLayout<Entry>,
   lab: Lab,
   {
     plan,
@@ -177,7 +184,7 @@ async function gradeAll(
 ): Promise<void> {
   const roles = [...plan.commands.keys()];
   const waiting = roles.map((role) => ungraded(role, 'The run had not got this far.'));
-  const results = submissions.map((submission): Result => ({ submission, marks: waiting }));
+  const results = submissions.map((submission): GradeRecord => ({ submission, marks: waiting }));
   let output: GradesWriter;
   try {
     const holdsOut = ({ entry }: { entry: Entry }): boolean =>
@@ -223,7 +230,7 @@ async function gradeAll(
 }
 
 /** What a marker should know about rows that do have a total. */
-function notesOn(results: readonly Result[], system: Layout<Entry>['system']): string[] {
+function notesOn(results: readonly GradeRecord[], system: ExportLayout<Entry>['system']): string[] {
   const section = (heading: string, lines: readonly string[]): string[] =>
     lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${line}`)];
   const choices = results.flatMap(({ submission, marks }) =>
@@ -244,7 +251,7 @@ function notesOn(results: readonly Result[], system: Layout<Entry>['system']): s
   ];
 }
 
-function withSavedFeedback(result: Result, output: GradesWriter): Result {
+function withSavedFeedback(result: GradeRecord, output: GradesWriter): GradeRecord {
   try {
     output.saveFeedback(result);
     return result;
@@ -255,7 +262,7 @@ function withSavedFeedback(result: Result, output: GradesWriter): Result {
 }
 
 /** Saves the table for the last time, and names the copies that the run has made. */
-function finish(output: GradesWriter, results: readonly Result[]): Merged {
+function finish(output: GradesWriter, results: readonly GradeRecord[]): Merged {
   try {
     return output.save(results);
   } catch (error) {
@@ -271,7 +278,11 @@ function finish(output: GradesWriter, results: readonly Result[]): Merged {
   }
 }
 
-function summarise({ file, feedback }: GradesWriter, results: readonly Result[], { rows, unmatched }: Merged): void {
+function summarise(
+  { file, feedback }: GradesWriter,
+  results: readonly GradeRecord[],
+  { rows, unmatched }: Merged,
+): void {
   const statuses = results.map(statusOf);
   const counts = [...new Set(statuses)].map((status) => `${statuses.filter((one) => one === status).length} ${status}`);
   console.log(`Wrote ${file}: ${counts.join(', ')}.\nThe feedback is in ${feedback}`);

@@ -12,7 +12,7 @@ import { TIMEOUT_HELP, TIMEOUT_OPTIONS, timeoutsFrom } from './patience.ts';
 const options = { name: { type: 'string' }, ...TIMEOUT_OPTIONS } as const;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-export const play: CliCommand<typeof options> = {
+export const playCommand: CliCommand<typeof options> = {
   usage: '[--name NAME] [--startup SECONDS] [--per-line SECONDS] ADDRESS CODE SEAT -- COMMAND',
   help: ({ name }) => `Seats your acceptor or proposer in a live room, beside people and bots.
 It plays every game in the room until you press Ctrl+C. The program runs only on this machine.

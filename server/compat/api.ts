@@ -27,7 +27,7 @@ import {
 } from '../socket/access.ts';
 import { HANDLERS } from '../socket/handlers/all.ts';
 import { asInstructor } from '../socket/handlers/preconditions.ts';
-import type { Api } from '../socket/session.ts';
+import type { Api } from '../socket/caller.ts';
 import { OLD_CLIENT_HANDLERS } from './older-clients.ts';
 import { OLD_MARKS_HANDLERS, oldUploadsSchema } from './older-marks.ts';
 

@@ -16,7 +16,7 @@ import { sameName, tidyName } from '../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import { DATES_SINCE, GROUPS_SINCE, OWN_MEETING_SINCE, RECORDS_SINCE, WIRE_VERSION } from '../../shared/wire/wire.ts';
-import type { Handlers, SocketSession } from '../socket/session.ts';
+import type { Handlers, Caller } from '../socket/caller.ts';
 import { ASSIGNMENT_HANDLERS } from '../socket/handlers/assignment.ts';
 import { CLASS_HANDLERS } from '../socket/handlers/class.ts';
 import { DEBRIEF_HANDLERS } from '../socket/handlers/debrief.ts';
@@ -33,28 +33,28 @@ import { fitStepsToProtocol, stepsForVersion } from '../../shared/compat/wire/st
 export const OLD_CLIENT_HANDLERS = {
   ...OLD_PROGRAM_HANDLERS,
 
-  teach: (session, request) => {
+  teach: (caller, request) => {
     const { id, command } = request;
-    if (command.type === 'remove' && session.version < RECORDS_SINCE) return removeStudent(session, { id, command });
+    if (command.type === 'remove' && caller.version < RECORDS_SINCE) return removeStudent(caller, { id, command });
     // A version-1 client assigns the built-in lessons that it knows.
-    const script = command.type === 'assign' && 'lesson' in command && scriptLessonFor(session.version, command.lesson);
-    return INSTRUCTOR_HANDLERS.teach(session, script ? { ...request, command: { ...command, script } } : request);
+    const script = command.type === 'assign' && 'lesson' in command && scriptLessonFor(caller.version, command.lesson);
+    return INSTRUCTOR_HANDLERS.teach(caller, script ? { ...request, command: { ...command, script } } : request);
   },
 
-  openClass: (session, request) => {
+  openClass: (caller, request) => {
     const plan =
       request.plan &&
-      fitStepsToProtocol(session.deps.protocols, request.settings?.room ?? {}, request.plan, session.version);
-    return CLASS_HANDLERS.openClass(session, { ...request, ...(plan && { plan: [...plan] }) });
+      fitStepsToProtocol(caller.deps.protocols, request.settings?.room ?? {}, request.plan, caller.version);
+    return CLASS_HANDLERS.openClass(caller, { ...request, ...(plan && { plan: [...plan] }) });
   },
 
-  enterClass: async (session, request) => {
-    const result = await CLASS_HANDLERS.enterClass(session, request);
+  enterClass: async (caller, request) => {
+    const result = await CLASS_HANDLERS.enterClass(caller, request);
     if (typeof result !== 'function') return result;
     return async (respond) => {
       // Entering takes effect before the first `await`.
       const entering = result(respond);
-      const { classroom, subscriber } = session.class ?? {};
+      const { classroom, subscriber } = caller.class ?? {};
       if (
         classroom instanceof MixedClassroom &&
         classroom.code === request.code &&
@@ -66,49 +66,49 @@ export const OLD_CLIENT_HANDLERS = {
     };
   },
 
-  meeting: async (session, request) => {
-    const answer = await INSTRUCTOR_HANDLERS.meeting(session, request);
+  meeting: async (caller, request) => {
+    const answer = await INSTRUCTOR_HANDLERS.meeting(caller, request);
     if (!answer.ok) return answer;
     return {
       ...answer,
       meeting: {
-        ...meetingForVersion(answer.meeting, session.version),
-        steps: stepsForVersion(answer.meeting.steps, session.version),
+        ...meetingForVersion(answer.meeting, caller.version),
+        steps: stepsForVersion(answer.meeting.steps, caller.version),
       },
     };
   },
 
-  material: (session, request) => {
-    const answer = (session.version < DATES_SINCE ? undatedMaterial : INSTRUCTOR_HANDLERS.material)(session, request);
+  material: (caller, request) => {
+    const answer = (caller.version < DATES_SINCE ? undatedMaterial : INSTRUCTOR_HANDLERS.material)(caller, request);
     if (!answer.ok) return answer;
     const meetings = answer.material.meetings.map((one) =>
-      withPackedDays({ ...one, steps: packSteps(session.deps.protocols, one.steps, session.version) }, session.version),
+      withPackedDays({ ...one, steps: packSteps(caller.deps.protocols, one.steps, caller.version) }, caller.version),
     );
-    const homework = answer.material.homework.map((one) => withPackedMastery(one, session.version));
+    const homework = answer.material.homework.map((one) => withPackedMastery(one, caller.version));
     return { ...answer, material: { ...answer.material, meetings, homework } };
   },
 
-  roster: (session, request) => {
+  roster: (caller, request) => {
     const { students, mode = 'correct' } = request;
-    if (session.version >= GROUPS_SINCE || students === undefined || session.class === null)
-      return RECORDS.roster(session, request);
-    const { state, names } = session.class.classroom;
-    return RECORDS.roster(session, {
+    if (caller.version >= GROUPS_SINCE || students === undefined || caller.class === null)
+      return RECORDS.roster(caller, request);
+    const { state, names } = caller.class.classroom;
+    return RECORDS.roster(caller, {
       ...request,
       students: [...legacyRosterUpload(state, names.roster, students, mode)],
     });
   },
 
-  nameStudent: (session, request) =>
-    (session.version < RECORDS_SINCE ? nameStudent : RECORDS.nameStudent)(session, request),
+  nameStudent: (caller, request) =>
+    (caller.version < RECORDS_SINCE ? nameStudent : RECORDS.nameStudent)(caller, request),
 
   /** A version-1 client is shown the built-in lessons that it knows. */
-  assignment: async (session, request) => {
-    const answer = await ASSIGNMENT_HANDLERS.assignment(session, request);
-    if (!answer.ok || session.version >= OWN_MEETING_SINCE) return answer;
-    const classroom = await session.deps.classes.find(request.code);
+  assignment: async (caller, request) => {
+    const answer = await ASSIGNMENT_HANDLERS.assignment(caller, request);
+    if (!answer.ok || caller.version >= OWN_MEETING_SINCE) return answer;
+    const classroom = await caller.deps.classes.find(request.code);
     if (classroom === null) return answer;
-    const script = assignedScriptFor(session.version, assignmentIn(classroom.state, request.assignment));
+    const script = assignedScriptFor(caller.version, assignmentIn(classroom.state, request.assignment));
     const isAnnounced = answer.assignment.name === undefined && isMeetingOn(classroom.state, classroom.now());
     return {
       ...answer,
@@ -116,34 +116,34 @@ export const OLD_CLIENT_HANDLERS = {
     };
   },
 
-  worksheet: async (session, request) => {
-    const answer = await ASSIGNMENT_HANDLERS.worksheet(session, request);
+  worksheet: async (caller, request) => {
+    const answer = await ASSIGNMENT_HANDLERS.worksheet(caller, request);
     if (!answer.ok || answer.worksheet.quiz === null) return answer;
     const picked = request.command?.type === 'pick' ? request.command.question : undefined;
-    const quiz = quizForVersion(answer.worksheet.quiz, session.version, picked);
+    const quiz = quizForVersion(answer.worksheet.quiz, caller.version, picked);
     return { ...answer, worksheet: { ...answer.worksheet, quiz } };
   },
 
-  study: (session, request) => {
-    const place = session.class;
+  study: (caller, request) => {
+    const place = caller.class;
     const latest = () => place && place.classroom.viewFor({ ...place.subscriber, version: WIRE_VERSION });
-    const isTooOld = request.command.type === 'pose' && isStuckAtOwnQuestion(latest, session.version);
-    return isTooOld ? refused('old-version') : CLASS_HANDLERS.study(session, request);
+    const isTooOld = request.command.type === 'pose' && isStuckAtOwnQuestion(latest, caller.version);
+    return isTooOld ? refused('old-version') : CLASS_HANDLERS.study(caller, request);
   },
 
-  evidence: async (session, request) => {
-    const answer = await MARKS_HANDLERS.evidence(session, request);
-    return answer.ok ? { ok: true, ...workForVersion(answer, session.version) } : answer;
+  evidence: async (caller, request) => {
+    const answer = await MARKS_HANDLERS.evidence(caller, request);
+    return answer.ok ? { ok: true, ...workForVersion(answer, caller.version) } : answer;
   },
 
-  attemptEvidence: async (session, request) => {
-    const answer = await MARKS_HANDLERS.attemptEvidence(session, request);
-    return answer.ok ? { ok: true, work: answer.work && workForVersion(answer.work, session.version) } : answer;
+  attemptEvidence: async (caller, request) => {
+    const answer = await MARKS_HANDLERS.attemptEvidence(caller, request);
+    return answer.ok ? { ok: true, work: answer.work && workForVersion(answer.work, caller.version) } : answer;
   },
 
-  debrief: async (session, request) => {
-    const answer = await DEBRIEF_HANDLERS.debrief(session, request);
-    return answer.ok ? { ...answer, asks: await pollsIn(answer.session, session, request.room) } : answer;
+  debrief: async (caller, request) => {
+    const answer = await DEBRIEF_HANDLERS.debrief(caller, request);
+    return answer.ok ? { ...answer, asks: await pollsIn(answer.session, caller, request.room) } : answer;
   },
 } satisfies Partial<Handlers>;
 
@@ -166,12 +166,12 @@ const removeStudent = asInstructor(
 );
 
 /** For older clients, a name belongs to one pseudonym, so changing it leaves the student's other work under its old name. */
-const nameStudent = asInstructor(async ({ names, state }, request: Requests['nameStudent'], session) => {
+const nameStudent = asInstructor(async ({ names, state }, request: Requests['nameStudent'], caller) => {
   const { student: who, name, key } = request;
   // Unlike the `split` command, this signs nobody out.
   const split = (one: string) => names.change((register) => isolatePseudonym(register, one));
   if (name === null) {
-    const answer = await RECORDS.nameStudent(session, request);
+    const answer = await RECORDS.nameStudent(caller, request);
     if (answer.ok) await split(who);
     return answer;
   }
@@ -182,15 +182,15 @@ const nameStudent = asInstructor(async ({ names, state }, request: Requests['nam
     if (names.recordOf(`r${rival}`) !== entry) return refused('name-taken', { name });
     await split(rival);
   }
-  if (sameName(names.of(who) ?? '', name)) return RECORDS.nameStudent(session, request);
+  if (sameName(names.of(who) ?? '', name)) return RECORDS.nameStudent(caller, request);
   await names.change((register) => detachPseudonym(register, who));
-  const answer = await RECORDS.nameStudent(session, request);
+  const answer = await RECORDS.nameStudent(caller, request);
   await names.change((register) => attachPseudonym(register, who, names.of));
   return answer;
 });
 
 /** Whoever may lead the debrief also gets the results that the class was not shown. */
-async function pollsIn(game: string, { class: inClass, places, deps }: SocketSession, code: string | undefined) {
+async function pollsIn(game: string, { class: inClass, places, deps }: Caller, code: string | undefined) {
   if (code === undefined && inClass !== null)
     return questionResults(inClass.classroom.state, game, inClass.subscriber.who === INSTRUCTOR);
   const place = places.in(code);

@@ -13,56 +13,56 @@ import { markSchema, markListSchema, record, uploadShapes } from '../../shared/w
 import { BONUS_SINCE, EXCUSES_SINCE, MARK_DETAILS_SINCE, RECORDS_SINCE } from '../../shared/wire/wire.ts';
 import { MARKS_HANDLERS } from '../socket/handlers/marks.ts';
 import { RECORDS } from '../socket/handlers/records.ts';
-import type { Handlers, SocketSession } from '../socket/session.ts';
+import type { Handlers, Caller } from '../socket/caller.ts';
 
 export const OLD_MARKS_HANDLERS = {
-  gradebook: async (session, request) => {
-    const answer = await MARKS_HANDLERS.gradebook(session, request);
-    return answer.ok ? { ...answer, gradebook: bookFor(session.version, answer.gradebook) } : answer;
+  gradebook: async (caller, request) => {
+    const answer = await MARKS_HANDLERS.gradebook(caller, request);
+    return answer.ok ? { ...answer, gradebook: bookFor(caller.version, answer.gradebook) } : answer;
   },
 
-  ownTerm: async (session) => {
-    const answer = await MARKS_HANDLERS.ownTerm(session);
-    return answer.ok ? { ...answer, gradebook: bookFor(session.version, answer.gradebook) } : answer;
+  ownTerm: async (caller) => {
+    const answer = await MARKS_HANDLERS.ownTerm(caller);
+    return answer.ok ? { ...answer, gradebook: bookFor(caller.version, answer.gradebook) } : answer;
   },
 
   /** A student who is excused from everything is left out, like one who was offered nothing. */
-  marks: async (session, request) => {
-    const answer = await MARKS_HANDLERS.marks(session, request);
-    if (!answer.ok || session.version >= EXCUSES_SINCE) return answer;
+  marks: async (caller, request) => {
+    const answer = await MARKS_HANDLERS.marks(caller, request);
+    if (!answer.ok || caller.version >= EXCUSES_SINCE) return answer;
     const isMarked = (who: string): boolean => answer.marks[who]?.allExcused === undefined;
     const marks = Object.fromEntries(Object.entries(answer.marks).filter(([who]) => isMarked(who)));
     const counted = Object.fromEntries(Object.entries(answer.counted).filter(([, who]) => isMarked(who)));
     return { ...answer, marks, counted };
   },
 
-  records: async (session, { command }) => {
-    const mayRepeat = session.version < EXCUSES_SINCE && (command?.type === 'adjust' || command?.type === 'edit');
-    const meant = mayRepeat ? await withoutStandIns(session, command) : command;
-    const answer = await RECORDS.records(session, meant ? { command: meant } : {});
-    if (!answer.ok || session.version >= BONUS_SINCE) return answer;
+  records: async (caller, { command }) => {
+    const mayRepeat = caller.version < EXCUSES_SINCE && (command?.type === 'adjust' || command?.type === 'edit');
+    const meant = mayRepeat ? await withoutStandIns(caller, command) : command;
+    const answer = await RECORDS.records(caller, meant ? { command: meant } : {});
+    if (!answer.ok || caller.version >= BONUS_SINCE) return answer;
     const records = answer.records.map((one) =>
       one.uploaded ? { ...one, uploaded: mapValues(one.uploaded, withBonus) } : one,
     );
     return { ...answer, records };
   },
 
-  markHistory: (session, request) => {
-    const answer = RECORDS.markHistory(session, request);
-    if (!answer.ok || session.version >= BONUS_SINCE) return answer;
+  markHistory: (caller, request) => {
+    const answer = RECORDS.markHistory(caller, request);
+    if (!answer.ok || caller.version >= BONUS_SINCE) return answer;
     const changes = answer.changes.map((one) => (one.uploaded ? { ...one, uploaded: withBonus(one.uploaded) } : one));
     return { ...answer, changes };
   },
 
-  uploads: (session, request) => {
+  uploads: (caller, request) => {
     const { command } = request;
-    if (session.version >= BONUS_SINCE || session.class === null || command.type !== 'update')
-      return MARKS_HANDLERS.uploads(session, request);
-    const { names, state } = session.class.classroom;
+    if (caller.version >= BONUS_SINCE || caller.class === null || command.type !== 'update')
+      return MARKS_HANDLERS.uploads(caller, request);
+    const { names, state } = caller.class.classroom;
     const { outOf = 100 } = state.marking.uploads?.find(({ id }) => id === command.column) ?? {};
     const isSameScale = (command.outOf ?? outOf) === outOf;
     const marks = command.marks.map((given) => asStored(names.register, command.column, given, isSameScale));
-    return MARKS_HANDLERS.uploads(session, { command: { ...command, marks } });
+    return MARKS_HANDLERS.uploads(caller, { command: { ...command, marks } });
   },
 } satisfies Partial<Handlers>;
 
@@ -120,14 +120,14 @@ function withKnownBlanks(version: number, book: Gradebook, whole: GradebookRow):
 
 /** Removes the stand-ins of `standInsFor` that a client sends back, so that they aren't stored as real overrides. */
 async function withoutStandIns(
-  session: SocketSession,
+  caller: Caller,
   command: Extract<RecordCommand, { type: 'adjust' | 'edit' }>,
 ): Promise<RecordCommand> {
-  const answer = await MARKS_HANDLERS.gradebook(session, {});
+  const answer = await MARKS_HANDLERS.gradebook(caller, {});
   const book = answer.ok ? answer.gradebook : null;
   const row = book?.rows.find(({ record: id }) => id === command.record);
   if (!book || !row) return command;
-  const shown = new Map(book.columns.map(({ id }, i) => [id, standInsFor(session.version, book, row, i)]));
+  const shown = new Map(book.columns.map(({ id }, i) => [id, standInsFor(caller.version, book, row, i)]));
   function own<Fields extends AdjustmentChanges>(fields: Fields, ...columns: readonly string[]): Fields {
     const isStandIn = (field: string, value: unknown): boolean =>
       columns.every((id) => shown.get(id)?.[field as keyof Adjustment] === value);

@@ -17,7 +17,7 @@ import type {
   ClassGame,
   ClassGames,
   GameSearchFacts,
-  GameView,
+  SharedLog,
   ListedGame,
   ShareRequests,
 } from '../../shared/wire/shares.ts';
@@ -30,7 +30,7 @@ import { gameAccessFor, finishedGameView, type ShareDeps } from './replay-links.
  */
 const MOST_READ = 200;
 
-const textOf = (view: GameView): string => ('text' in view ? view.text : JSON.stringify(view.log.events));
+const textOf = (view: SharedLog): string => ('text' in view ? view.text : JSON.stringify(view.log.events));
 
 export async function listGames(
   { code, token, describe }: ShareRequests['shares/games'],
@@ -45,7 +45,7 @@ export async function listGames(
     teacher ? team.seesGamesIn(teacher, room) : [...(state.members.get(room)?.values() ?? [])].includes(who);
 
   /** Null if it can't be opened, or nobody moved in it. */
-  async function read({ session }: PlayedGame): Promise<GameView | null> {
+  async function read({ session }: PlayedGame): Promise<SharedLog | null> {
     await new Promise<void>((resolve) => sharing.clock.soon(resolve));
     if (teacher === null) {
       const game = await openGame({ code, token, session }, sharing);

@@ -9,7 +9,7 @@ import { memberWith } from '../../shared/engine/room/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import {
   SHARE_DAYS,
-  type GameView,
+  type SharedLog,
   type ShareLink,
   type ShareOptions,
   type OpenedShare,
@@ -108,7 +108,7 @@ export async function finishedGameView(
   session: string,
   seat: Seat | null,
   sharing: ShareDeps,
-): Promise<GameView | Refused> {
+): Promise<SharedLog | Refused> {
   const { protocols, clock } = sharing;
   const [head, ...lines] = await linesOf(session, sharing);
   if (head === undefined) return refused('session-gone');

@@ -1,5 +1,5 @@
 /** Reads a person's identity and rights from a provider's claims, under the operator's settings. */
-import type { Account } from '../../shared/class/model/people.ts';
+import type { CampusUser } from '../../shared/class/model/people.ts';
 import { sameIdentifier } from '../../shared/class/students/accounts.ts';
 import { tidyText } from '../../shared/engine/room/names.ts';
 import type { ClaimCondition, ProviderSettings } from './settings.ts';
@@ -55,7 +55,7 @@ export function isInTenant(claims: Claims, { tenant }: Rules): boolean {
   return tenant === null || holds(claims, tenant);
 }
 
-export function accountIn(claims: Claims, person: string, { matchClaim, matchField }: Rules): Account {
+export function accountIn(claims: Claims, person: string, { matchClaim, matchField }: Rules): CampusUser {
   const vouched = matchClaim === null ? [] : valuesOf(claims, matchClaim);
   const identifiers = [
     // A roster may have addresses as its usernames, but an `email` without an @ must not pass for an id.
@@ -72,7 +72,7 @@ export function accountIn(claims: Claims, person: string, { matchClaim, matchFie
   return { person, name: name ?? label, label, identifiers };
 }
 
-export function mayStartClass(claims: Claims, { identifiers }: Account, { instructors }: Rules): boolean {
+export function mayStartClass(claims: Claims, { identifiers }: CampusUser, { instructors }: Rules): boolean {
   const isListed = (entry: string): boolean =>
     identifiers.some(({ value }) => sameIdentifier(entry.startsWith('@') ? value.replace(/.*@/s, '@') : value, entry));
   return instructors?.some((entry) => (typeof entry === 'string' ? isListed(entry) : holds(claims, entry))) ?? true;

@@ -4,7 +4,7 @@
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto';
 import type { Logger } from 'pino';
-import type { Account } from '../../shared/class/model/people.ts';
+import type { CampusUser } from '../../shared/class/model/people.ts';
 import { SIGN_IN_PAGE } from '../../shared/wire/page-addresses.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
@@ -14,7 +14,7 @@ import { classifySignInError, OidcProvider, type AuthFlowChecks } from './provid
 import type { ProviderSettings, SignInSettings } from './settings.ts';
 
 export interface SignedInUser {
-  readonly account: Account;
+  readonly account: CampusUser;
   /** Derived from the issuer and the `sub`, and never stored. `account.person` is its hash. */
   readonly secret: string;
   readonly mayStartClass: boolean;

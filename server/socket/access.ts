@@ -1,6 +1,6 @@
 /**
- * Who may send each request (ADR 44). A session checks these tables before it calls a handler, and a new request or
- * command doesn't compile without a row. A handler that answers an assistant with students filters them by `session.sees`.
+ * Who may send each request (ADR 44). `Caller` checks these tables before it calls a handler, and a new request or
+ * command doesn't compile without a row. A handler that answers an assistant with students filters them by `caller.sees`.
  */
 import { hasRole, type TeamRole } from '../../shared/class/model/team.ts';
 import type { Classroom } from '../../shared/host/class/classroom.ts';

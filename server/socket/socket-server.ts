@@ -7,9 +7,9 @@ import { peerOf } from '../system/client-address.ts';
 import { BatchingServer } from './batching-websocket.ts';
 import { parser } from './packet-encoder.ts';
 import { ConnectionsByAddress, type EngineIoConnection } from './connections-per-address.ts';
-import { SocketSession, type SessionDeps } from './session.ts';
+import { Caller, type CallerDeps } from './caller.ts';
 
-export interface SocketsOptions extends SessionDeps {
+export interface SocketsOptions extends CallerDeps {
   /** Further origins that pages may come from, where a proxy changes the host: "https://play.example.org". */
   readonly origins: readonly string[];
   /** True if other servers use the same store. */
@@ -84,8 +84,8 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     // A client that reconnects names its dead connection, often before the server notices. Only that client knows the id.
     const replaced: unknown = socket.handshake.auth['replaces'];
     if (typeof replaced === 'string') sockets.sockets.sockets.get(replaced)?.disconnect(true);
-    const session = new SocketSession(socket, options);
-    connections.attach(session.throttle.address, socket.conn, session);
+    const caller = new Caller(socket, options);
+    connections.attach(caller.throttle.address, socket.conn, caller);
   });
   return sockets;
 }

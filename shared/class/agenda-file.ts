@@ -75,7 +75,7 @@ export const fault = (code: AgendaFault['code'], number = 0, path: AgendaFault['
   path,
   number,
 });
-export const refuse = (found: AgendaFault | FileFault) => ({ ok: false, fault: found }) as const;
+export const refuseFile = (found: AgendaFault | FileFault) => ({ ok: false, fault: found }) as const;
 
 export const withoutId = <One extends object>(step: One) =>
   Object.fromEntries(Object.entries(step).filter(([key]) => key !== 'id')) as One;
@@ -103,21 +103,22 @@ export function readAgendaFile(protocols: AgendaProtocols, bytes: Uint8Array): A
 
 export function readJson(kind: 'plan' | 'class', bytes: Uint8Array) {
   const tooLarge = sizeFault(kind, bytes.length);
-  if (tooLarge !== null) return refuse(tooLarge);
+  if (tooLarge !== null) return refuseFile(tooLarge);
   // A truncated download can end in the middle of a character. Don't report that as an encoding error.
   const isSplit = unicodeOf(bytes) === 'utf-8' && (bytes.at(-1) ?? 0) >= 0x80;
   const decoded = decodeFile(
     isSplit ? bytes.subarray(0, bytes.findLastIndex((byte) => byte < 0x80) + 1 || undefined) : bytes,
   );
   // Report an encoding error only if the file looks like JSON. Saving a PDF or a spreadsheet as UTF-8 wouldn't help.
-  if (!decoded.ok) return refuse(bytes.subarray(0, 12).includes('{'.charCodeAt(0)) ? decoded.flaw : fault('not-plan'));
+  if (!decoded.ok)
+    return refuseFile(bytes.subarray(0, 12).includes('{'.charCodeAt(0)) ? decoded.flaw : fault('not-plan'));
   let value: unknown;
   try {
     value = JSON.parse(decoded.text);
   } catch {
-    return refuse(syntaxFault(decoded.text.trimEnd()));
+    return refuseFile(syntaxFault(decoded.text.trimEnd()));
   }
-  return isObject(value) ? ({ ok: true, file: value } as const) : refuse(fault('not-plan'));
+  return isObject(value) ? ({ ok: true, file: value } as const) : refuseFile(fault('not-plan'));
 }
 
 function syntaxFault(text: string): AgendaFault {
@@ -130,24 +131,24 @@ function syntaxFault(text: string): AgendaFault {
 }
 
 export function parseAgenda(protocols: AgendaProtocols, file: Readonly<Record<string, unknown>>): AgendaReadResult {
-  if (file['format'] !== FORMAT) return refuse(fault(file['format'] === CLASS_FORMAT ? 'whole-class' : 'not-plan'));
+  if (file['format'] !== FORMAT) return refuseFile(fault(file['format'] === CLASS_FORMAT ? 'whole-class' : 'not-plan'));
   const { version, protocol = protocolIdOf({}), steps: given, lessons: included = [], pictures = {} } = file;
-  if (typeof version === 'number' && version > VERSION) return refuse(fault('newer'));
+  if (typeof version === 'number' && version > VERSION) return refuseFile(fault('newer'));
   if (version !== 1 && version !== VERSION)
-    return refuse(fault(version === undefined ? 'missing' : 'invalid', 0, ['version']));
+    return refuseFile(fault(version === undefined ? 'missing' : 'invalid', 0, ['version']));
   if (typeof protocol !== 'string' || findProtocol(protocols, { protocol }) === undefined)
-    return refuse(fault('unknown-protocol'));
-  if (!Array.isArray(given)) return refuse(fault('no-steps'));
-  if (!Array.isArray(included)) return refuse(fault('invalid', 0, ['lessons']));
+    return refuseFile(fault('unknown-protocol'));
+  if (!Array.isArray(given)) return refuseFile(fault('no-steps'));
+  if (!Array.isArray(included)) return refuseFile(fault('invalid', 0, ['lessons']));
 
   const own = included.map((value) => customLessonIn(protocols, value));
-  if (own.includes(null)) return refuse(fault('bad-lesson', own.indexOf(null) + 1));
+  if (own.includes(null)) return refuseFile(fault('bad-lesson', own.indexOf(null) + 1));
   const lessons = own.filter((lesson) => lesson !== null);
   const steps = given.map((step: unknown) =>
     isObject(step) ? { minutes: null, ...withoutId(step) } : step,
   ) as MeetingStep[];
   const found = faultInAgenda(protocols, steps, protocol, lessons);
-  if (found !== null) return refuse(found);
+  if (found !== null) return refuseFile(found);
   const converted = version === 1 ? steps : steps.map((step) => withDefaultMarkup(step, false));
   const shown = picturesFor(converted, pictures);
   return shown.ok ? { ...shown, plan: { protocol, steps: converted, lessons: lessonsIn(steps, lessons) } } : shown;
@@ -155,13 +156,13 @@ export function parseAgenda(protocols: AgendaProtocols, file: Readonly<Record<st
 
 /** Takes only the pictures that the material shows. One that the file lacks appears as its description. */
 export function picturesFor(material: object, included: unknown) {
-  if (!isObject(included)) return refuse(fault('invalid', 0, ['pictures']));
+  if (!isObject(included)) return refuseFile(fault('invalid', 0, ['pictures']));
   const pictures: Record<string, string> = {};
   for (const [i, id] of picturesIn(material).entries()) {
     const data = included[id];
     if (data === undefined) continue;
     const picture = readPicture(typeof data === 'string' ? data : '');
-    if (typeof picture === 'string' || picture.id !== id) return refuse(fault('bad-picture', i + 1));
+    if (typeof picture === 'string' || picture.id !== id) return refuseFile(fault('bad-picture', i + 1));
     pictures[id] = picture.data;
   }
   return { ok: true, pictures } as const;

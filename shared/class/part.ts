@@ -12,7 +12,7 @@ import type { Lesson } from '../learning/lessons/lesson.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
 import type { Question } from '../learning/questions/question.ts';
 import type { HelpReceived, LessonAnswer } from '../engine/room/events.ts';
-import type { Role } from '../learning/lessons/goals.ts';
+import type { LessonRole } from '../learning/lessons/goals.ts';
 import type { AnswerMark } from '../learning/lessons/result.ts';
 import type { Evidence } from './model/evidence.ts';
 
@@ -50,7 +50,7 @@ export interface MoveMarker<View = PlayerView, Command = Move, Event = GameEvent
   /** Marks the replies to a lesson's fixed `questions`, which are in the room's log. A scene's answers are in the record. */
   readonly repliesIn?: (
     record: SessionRecord,
-    role: Role,
+    role: LessonRole,
     lesson: Lesson,
     replies: readonly LessonAnswer[],
   ) => { readonly marks: readonly AnswerMark[]; readonly evidence: readonly Evidence[] };

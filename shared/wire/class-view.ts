@@ -12,9 +12,9 @@ import type { DashboardDiscussion, StudentDiscussion } from '../class/questions/
 import type { GradebookState, Marks } from '../class/model/marks.ts';
 import type { RosterEntry, StudentKey } from '../class/students/roster.ts';
 import type { LessonForPlayers } from '../learning/lessons/for-players.ts';
-import type { Role } from '../learning/lessons/goals.ts';
+import type { LessonRole } from '../learning/lessons/goals.ts';
 import type { Lesson } from '../learning/lessons/lesson.ts';
-import type { Result } from '../learning/lessons/result.ts';
+import type { LessonResult } from '../learning/lessons/result.ts';
 import type { StepView, AgendaView } from '../class/model/agenda.ts';
 import type { RuleId, Warning } from '../engine/game/verdict.ts';
 import type { Concept } from '../learning/questions/concepts.ts';
@@ -181,7 +181,7 @@ export interface AttemptView {
   /** The key of the person's roster entry, or `none`. Missing if there is no roster. */
   readonly key?: StudentKey;
   readonly number: number;
-  readonly role: Role;
+  readonly role: LessonRole;
   readonly room: string;
   /** Null until its game has begun. */
   readonly session: string | null;
@@ -190,7 +190,7 @@ export interface AttemptView {
   /** Milliseconds since 1970. */
   readonly begun: number;
   /** Null while it is not over. */
-  readonly result: Result | null;
+  readonly result: LessonResult | null;
   /** The lesson that was played, if a version-1 client got an earlier one than the assignment's. */
   readonly lesson?: LessonAssignmentView['lesson'];
 }

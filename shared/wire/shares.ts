@@ -44,8 +44,8 @@ export interface ShareLink {
 }
 
 /** Either a whole record with players replaced by their seats, or one seat's log. */
-export type GameView = { readonly text: string } | { readonly log: PlayerLog };
-export type OpenedShare = { readonly until: number } & GameView;
+export type SharedLog = { readonly text: string } | { readonly log: PlayerLog };
+export type OpenedShare = { readonly until: number } & SharedLog;
 
 /** The facts by which a game can be searched for. They reveal no more than the asker would learn by opening the game. */
 export interface GameSearchFacts extends GameLabel {
@@ -68,7 +68,7 @@ export interface ClassGames {
 }
 
 /** `place`: where the asker played. */
-export type ClassGame = GameView & Pick<PlayedGame, 'room' | 'lesson'> & { readonly place: Seat | 'red' | null };
+export type ClassGame = SharedLog & Pick<PlayedGame, 'room' | 'lesson'> & { readonly place: Seat | 'red' | null };
 
 export interface ShareAnswers {
   readonly 'shares/offer': ShareOptions;

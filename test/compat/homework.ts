@@ -11,7 +11,7 @@ import type { PlayerEvent } from '../../shared/protocols/paxos/play/redact.ts';
 import type { PlayerHeader } from '../../shared/protocols/paxos/play/header.ts';
 import type { ScriptCue } from '../../shared/compat/lessons/script.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/protocols/paxos/play/view.ts';
-import type { Result } from '../../shared/learning/lessons/result.ts';
+import type { LessonResult } from '../../shared/learning/lessons/result.ts';
 import type { AttemptView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { Driver } from './driver.ts';
@@ -25,7 +25,7 @@ export interface Card {
 /** What a release showed for a lesson, and the result of each role. */
 export interface Homework {
   readonly card: Card;
-  readonly results: Readonly<Record<string, Pick<Result, 'outcome' | 'goals' | 'answers' | 'broken'>>>;
+  readonly results: Readonly<Record<string, Pick<LessonResult, 'outcome' | 'goals' | 'answers' | 'broken'>>>;
 }
 
 interface Log {

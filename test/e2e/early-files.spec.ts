@@ -6,7 +6,7 @@ test.use({ locale: 'zh-CN' });
 
 for (const [address, part, shared] of [
   ['/', 'start', 'index.js'],
-  ['/lessons/crossing', 'LessonPage', 'paxos-table.js'],
+  ['/lessons/crossing', 'LessonPage', 'paxos-live.js'],
   ['/puzzles/accept-everything', 'PuzzlePage', 'paxos-puzzles.js'],
   ['/replay/some-game', 'ReplayPage', 'paxos-viewer.js'],
 ] as const) {

@@ -70,7 +70,7 @@ const nameField = (page: Page) => page.locator('input#name');
 
 for (const how of ['cut', 'stall'] as const) {
   test(`the game’s code loads behind the join form, through a ${how}`, async ({ page, line, classLink }) => {
-    const failed = line.failAt(/\/(game|paxos-table|InRoom|InClass)-/, how);
+    const failed = line.failAt(/\/(game|paxos-live|InRoom|InClass)-/, how);
     await page.goto(classLink, { waitUntil: 'commit' });
     await nameField(page).fill('Mei');
     await failed;

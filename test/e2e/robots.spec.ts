@@ -5,7 +5,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LESSONS } from '../support/built-in-lessons.ts';
 import { isLong } from '../support/seeds.ts';
-import type { Role } from '../../shared/learning/lessons/goals.ts';
+import type { LessonRole } from '../../shared/learning/lessons/goals.ts';
 import { expect, test } from './fixtures.ts';
 import { endNow, optionsOn, recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
 import { Person } from './table/person.ts';
@@ -81,7 +81,7 @@ const MOST_PRESSES = 600;
 const LOOK_MS = 100;
 
 /** Presses the most prominent control until the lesson ends or nothing changes any more. Returns what it pressed. */
-async function mash(page: Page, role: Role, isLucky: boolean): Promise<readonly string[]> {
+async function mash(page: Page, role: LessonRole, isLucky: boolean): Promise<readonly string[]> {
   const pressed: string[] = [];
   const screens: string[] = [];
   const desk = role === 'red' ? ':has(> #picked-messenger)' : '.seat :is(.controls:not(.isWarning), .choice)';

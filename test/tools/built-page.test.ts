@@ -107,14 +107,14 @@ test('the first script begins with the hint that lets Chromium compile it while 
 });
 
 test.each([
-  ['start', ['game', 'paxos-table', 'InRoom']],
-  ['PuzzlePage', ['paxos-table', 'InRoom', 'StudentPages']],
-  ['paxos-puzzles', ['paxos-table', 'InRoom', 'StudentPages', 'paxos-viewer', 'paxos-index']],
-  ['ReplayPage', ['start', 'paxos-table', 'paxos-index']],
-  ['paxos-viewer', ['start', 'paxos-table', 'paxos-index']],
-  ['viewer', ['start', 'table', 'paxos-table', 'paxos-index']],
+  ['start', ['game', 'paxos-live', 'InRoom']],
+  ['PuzzlePage', ['paxos-live', 'InRoom', 'StudentPages']],
+  ['paxos-puzzles', ['paxos-live', 'InRoom', 'StudentPages', 'paxos-viewer', 'paxos-index']],
+  ['ReplayPage', ['start', 'paxos-live', 'paxos-index']],
+  ['paxos-viewer', ['start', 'paxos-live', 'paxos-index']],
+  ['viewer', ['start', 'table', 'paxos-live', 'paxos-index']],
   ['table', ['InClass', 'PuzzlePage', 'paxos-viewer', 'paxos-index']],
-  ['join', ['start', 'game', 'paxos-table', 'InRoom', 'InClass']],
+  ['join', ['start', 'game', 'paxos-live', 'InRoom', 'InClass']],
   ['LessonPage', ['join', 'InRoom', 'paxos-index']],
   ['InRoom', ['InClass', 'paxos-index']],
   ['StudentPages', ['paxos-index', 'DashboardPage']],

@@ -4,7 +4,7 @@
   import { formatCode } from '../../platform/net/credentials.ts';
   import { adoptLink, recallOwnClass } from '../../platform/net/instructor-credentials.ts';
   import { forgetOpenedLink, takeOpenedLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
-  import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
   import Page from '../../ui/parts/Page.svelte';
   import RoomNote from '../../ui/parts/RoomNote.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -18,7 +18,7 @@
   }
   let { code, onadopted, children }: Props = $props();
 
-  let link = $state.raw<(OpenedLink & { readonly refusal?: Refusal }) | null>(null);
+  let link = $state.raw<(OpenedLink & { readonly refusal?: Failure }) | null>(null);
   let isBusy = $state(false);
 
   function close(): void {

@@ -5,7 +5,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Fold from '../../ui/parts/Fold.svelte';
   import { conceptWords } from '../../ui/words/by-id.ts';
-  import { classProtocols, type ClassProtocol } from '../model/class-protocols.ts';
+  import { classProtocols, type ClassPageProtocol } from '../model/class-protocols.ts';
 
   interface Props {
     /** The only concepts on offer. */
@@ -27,7 +27,7 @@
   const folded = $derived(offering.filter((one) => !shown.includes(one)));
 </script>
 
-{#snippet boxes(some: readonly ClassProtocol[], isTitled: boolean)}
+{#snippet boxes(some: readonly ClassPageProtocol[], isTitled: boolean)}
   {#each some as { outline, cast } (outline.id)}
     {@const title = cast.title()}
     {#if isTitled}<p class="small muted" aria-hidden="true">{title}</p>{/if}

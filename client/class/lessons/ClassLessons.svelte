@@ -9,7 +9,7 @@
   import { localized } from '../../ui/words/lesson-texts.ts';
   import SureButton from '../../ui/parts/SureButton.svelte';
   import { goToOwnLesson } from '../../platform/browser/navigation.ts';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
   let { model, view }: DashboardProps = $props();
@@ -21,7 +21,7 @@
   const drafts = $derived(ownLessons.all.flatMap(({ text }) => lessonIn(text) ?? []));
 
   let said = $state.raw<() => string>(() => '');
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   async function withWhole(id: string, use: (text: string) => void): Promise<void> {
     const reply = await model.request('lesson', { lesson: id });

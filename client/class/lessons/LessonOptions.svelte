@@ -1,8 +1,8 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Choice } from './lesson-choices.ts';
+  import type { LessonOption } from './lesson-choices.ts';
 
-  let { choices }: { choices: readonly Choice[] } = $props();
+  let { choices }: { choices: readonly LessonOption[] } = $props();
 
   const GROUPS = [
     ['ladder', m.desk_lesson_ladder],

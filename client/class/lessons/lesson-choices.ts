@@ -5,7 +5,7 @@ import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { ClassPageProtocols } from '../model/class-protocols.ts';
 import { localized } from '../../ui/words/lesson-texts.ts';
 
-export interface Choice {
+export interface LessonOption {
   /** The form value, such as `ladder/crossing`. */
   readonly value: string;
   readonly from: 'ladder' | 'class';
@@ -22,7 +22,7 @@ export function builtInLesson(protocols: ClassPageProtocols, id: string | null):
 }
 
 /** The lessons of these protocols. The class's own are among them if one of the protocols has custom lessons. */
-export function choicesOf(protocols: ClassPageProtocols, ofClass: DashboardView['lessons']): readonly Choice[] {
+export function choicesOf(protocols: ClassPageProtocols, ofClass: DashboardView['lessons']): readonly LessonOption[] {
   const own = protocols.some(({ lessonFiles }) => lessonFiles !== undefined) ? ofClass : [];
   return [
     ...inCourseOrder(builtInLessons(protocols)).map((lesson) => choice('ladder', lesson, lesson)),
@@ -30,7 +30,11 @@ export function choicesOf(protocols: ClassPageProtocols, ofClass: DashboardView[
   ];
 }
 
-function choice(from: Choice['from'], { id, title }: Pick<Lesson, 'id' | 'title'>, lesson: Lesson | null): Choice {
+function choice(
+  from: LessonOption['from'],
+  { id, title }: Pick<Lesson, 'id' | 'title'>,
+  lesson: Lesson | null,
+): LessonOption {
   return { value: `${from}/${id}`, from, id, title: localized(title), lesson };
 }
 

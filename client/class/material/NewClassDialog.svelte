@@ -10,7 +10,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { recallClassNote } from '../../platform/net/class-notes.ts';
   import { ownClasses } from '../../platform/net/instructor-credentials.ts';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import Dialog from '../../ui/parts/Dialog.svelte';
   import TextField from '../../ui/parts/TextField.svelte';
   import { dayWords, deadlineWords, fullDayWords } from '../../ui/words/dates.ts';
@@ -59,7 +59,7 @@
   /** The server's password. Null until the server has asked for it. */
   let password = $state<string | null>(null);
   let progress = $state<number | null>(null);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
   let isChecked = $state(false);
 
   const moved = $derived(shiftDatesTo(material, isDay(day) ? day : null));

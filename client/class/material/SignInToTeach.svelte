@@ -1,11 +1,11 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
   import { allowUntiedClass } from '../../platform/net/campus-account.ts';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import SignInButton from '../../ui/parts/SignInButton.svelte';
 
   /** Offers sign-in if a new class was refused for lack of it. Place it in the form, after the first button. */
-  let { refusal }: { refusal: Refusal | null } = $props();
+  let { refusal }: { refusal: Failure | null } = $props();
 </script>
 
 {#if refusal?.code === 'sign-in-required' || refusal?.code === 'not-a-teacher'}

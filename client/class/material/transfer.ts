@@ -6,13 +6,13 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import type { Connection } from '../../platform/net/connection.svelte.ts';
 import type { Credential } from '../../platform/net/credentials.ts';
 import { newId } from '../../platform/net/new-id.ts';
-import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
 
-type Ask = () => Promise<{ readonly ok: true } | Refusal>;
+type Ask = () => Promise<{ readonly ok: true } | Failure>;
 
 export async function fetchMaterial(
   request: Connection['request'],
-): Promise<{ readonly ok: true; readonly material: Material } | Refusal> {
+): Promise<{ readonly ok: true; readonly material: Material } | Failure> {
   let material: Material = NO_MATERIAL;
   let digest: string | undefined;
   for (let part = 0; ; part += 1) {
@@ -38,7 +38,7 @@ export async function fillClass(
   material: Material,
   pictures: Pictures,
   onprogress: (share: number) => void,
-): Promise<Refusal | null> {
+): Promise<Failure | null> {
   const enter: Ask = () => withRetry(() => request('enterClass', place));
 
   /** Sends a request, retrying after a reconnect. That is safe because each part keeps its id and takes effect only once. */

@@ -12,10 +12,12 @@ import {
 } from '../../protocol.ts';
 
 /** A protocol as a class's pages see it. Its optional parts are missing until it has loaded. */
-export type ClassProtocol = BasePageProtocol & Pick<Offered, 'cast' | 'full'>;
-export type ClassPageProtocols = readonly ClassProtocol[];
+export type ClassPageProtocol = BasePageProtocol & Pick<Offered, 'cast' | 'full'>;
+export type ClassPageProtocols = readonly ClassPageProtocol[];
 
-export type DashboardProtocol = ClassProtocol & PageProtocol & Required<Pick<PageProtocol, 'teaching' | 'dashboard'>>;
+export type DashboardProtocol = ClassPageProtocol &
+  PageProtocol &
+  Required<Pick<PageProtocol, 'teaching' | 'dashboard'>>;
 export type DashboardProtocols = readonly DashboardProtocol[];
 
 /** The protocols that a meeting or homework can be about. */
@@ -27,7 +29,7 @@ export function classProtocols(): ClassPageProtocols {
 }
 
 /** Reactive. If the protocol hasn't loaded yet, this starts loading it, and `WithAnyProtocol` reports a failure. */
-export function loadedProtocolOf(protocols: ClassPageProtocols, meeting: Named): ClassProtocol {
+export function loadedProtocolOf(protocols: ClassPageProtocols, meeting: Named): ClassPageProtocol {
   const protocol = protocolIn(protocols, meeting);
   protocol.full.prefetch();
   return { ...protocol, ...protocol.full.value };

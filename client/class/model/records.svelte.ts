@@ -1,7 +1,7 @@
 /** The class's student records. They are large, so they are fetched only while a component shows them. */
 import type { RecordCommand, RecordView } from '../../../shared/class/students/records.ts';
 import type { ClassModel } from './class-model.svelte.ts';
-import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
 import { LiveQuery } from '../../platform/net/fetched.svelte.ts';
 
 /** Every arrival changes the records, and a whole class arrives at once. */
@@ -10,8 +10,8 @@ const PAUSE_MS = 1000;
 interface Records {
   /** Null until they have arrived. */
   readonly all: readonly RecordView[] | null;
-  readonly refusal: Refusal | null;
-  readonly run: (command: RecordCommand) => Promise<Refusal | null>;
+  readonly refusal: Failure | null;
+  readonly run: (command: RecordCommand) => Promise<Failure | null>;
 }
 
 export function watchRecords(

@@ -9,7 +9,7 @@
   import { STARS_A_NIGHT } from '../../game/room/campaign/score.ts';
   import { roomRanksOf, type RoomProgress } from '../rooms/mission-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
-  import { nameWords, waitingIn } from '../rooms/seat-options.ts';
+  import { nameWords, waitingStudents } from '../rooms/seat-options.ts';
   import { tileGridFor } from './name-size.ts';
   import WallName from './WallName.svelte';
 
@@ -50,7 +50,7 @@
   const tileWidth = $derived(Math.min((width - 1) / columns, size * 14));
   /** Spare height lets long names take two lines. */
   const namesHeight = $derived(Math.min(height / rows - size * need.heading, size * 4));
-  const waiting = $derived(waitingIn(view));
+  const waiting = $derived(waitingStudents(view));
 
   const starsOf = ({ stars }: NightView) =>
     '★'.repeat(stars === null ? 0 : countStars(stars)).padEnd(STARS_A_NIGHT, '☆');

@@ -6,7 +6,7 @@
   import { formatGameTime } from '../../ui/words/events.ts';
   import { hidden } from '../model/hidden.svelte.ts';
   import NeedChip from './NeedChip.svelte';
-  import { helpNeedOf, type Person } from './people.ts';
+  import { helpNeedOf, type PersonInRoom } from './people.ts';
   import { NEED_WORDS } from './people-words.ts';
   import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
   import { seatWords } from './seat-options.ts';
@@ -15,7 +15,7 @@
     card: RoomCardModel;
     place: SeatView;
     /** Undefined for a bot's seat, and for a student whom this teacher may not see. */
-    person: Person | undefined;
+    person: PersonInRoom | undefined;
     size: CardSize;
     onpick: (student: string) => void;
   }

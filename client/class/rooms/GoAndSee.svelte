@@ -7,7 +7,7 @@
   import { listed } from '../../ui/words/text.ts';
   import type { DashboardProps } from '../model/class-model.svelte.ts';
   import { hidden } from '../model/hidden.svelte.ts';
-  import { sortedHelpQueue, studentStatuses, withoutOutcomes, type Person } from './people.ts';
+  import { sortedHelpQueue, studentStatuses, withoutOutcomes, type PersonInRoom } from './people.ts';
   import { shownName } from './people-words.ts';
   import PeopleList from './PeopleList.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
@@ -17,12 +17,12 @@
   interface Props extends DashboardProps {
     onroom: (code: string) => void;
     /** Overrides the list of students, for a step that knows more about them than the class's view does. */
-    people?: readonly Person[];
+    people?: readonly PersonInRoom[];
     /** Given while the rooms play. */
     cards?: readonly RoomCardModel[];
     picked?: string | null;
     /** Given in a puzzle: draws a student's board. */
-    board?: Snippet<[Person]>;
+    board?: Snippet<[PersonInRoom]>;
     /** Leaves out who has erred, even if outcomes aren't hidden. */
     isDiscreet?: boolean;
   }

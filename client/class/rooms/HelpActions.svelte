@@ -1,18 +1,18 @@
 <script lang="ts">
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
   import { capitalised, sentenceGap } from '../../ui/words/text.ts';
   import type { ClassModel } from '../model/class-model.svelte.ts';
-  import type { Person } from './people.ts';
+  import type { PersonInRoom } from './people.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import { HINT_NOTE_LENGTH } from '../../../shared/wire/class-view.ts';
 
   /** What the instructor can do for one student. The most useful action comes first, and the rest are folded away. */
   interface Props {
     model: ClassModel;
-    one: Person;
+    one: PersonInRoom;
     name: string;
     /** What to ask them. Empty if there is nothing to ask. */
     question: string;
@@ -55,7 +55,7 @@
     return () => clearTimeout(timer);
   });
 
-  async function send(action: Action): Promise<Refusal | null> {
+  async function send(action: Action): Promise<Failure | null> {
     const { student, seat } = one;
     if (action === 'bot' || action === 'unbot')
       return card && seat ? card.model.arrange({ type: 'bot', seat, on: action === 'bot' }) : null;

@@ -3,12 +3,12 @@
   import { offeredProtocols } from '../../protocol.ts';
   import Badge from '../../ui/parts/Badge.svelte';
   import NeedChip from './NeedChip.svelte';
-  import { helpNeedOf, type Person } from './people.ts';
+  import { helpNeedOf, type PersonInRoom } from './people.ts';
   import { shownName, statusWords } from './people-words.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
 
   interface Props {
-    people: readonly Person[];
+    people: readonly PersonInRoom[];
     /** Their rooms, while those play. */
     cards: readonly RoomCardModel[];
     /** True if the students are all in one room, so their seats are shown instead of its number. */

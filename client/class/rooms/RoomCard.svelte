@@ -15,7 +15,7 @@
   import GoalMark from './GoalMark.svelte';
   import type { RoomProgress } from './mission-progress.ts';
   import OutcomeChip from './OutcomeChip.svelte';
-  import type { Person } from './people.ts';
+  import type { PersonInRoom } from './people.ts';
   import type { CardSize, RoomCardModel } from './room-card-model.svelte.ts';
   import RoomStars from './RoomStars.svelte';
 
@@ -24,7 +24,7 @@
     size: CardSize;
     /** True if the cards fit in one row, so the valley can be taller. */
     isTall: boolean;
-    people: readonly Person[];
+    people: readonly PersonInRoom[];
     /** Undefined outside missions. */
     progress: RoomProgress | undefined;
     onopen: () => void;

@@ -14,7 +14,7 @@
   import { watchRooms, type CardSize, type RoomCardModel } from './room-card-model.svelte.ts';
   import RoomCard from './RoomCard.svelte';
   import RunControls from './RunControls.svelte';
-  import { waitingIn } from './seat-options.ts';
+  import { waitingStudents } from './seat-options.ts';
   import StepLayout from './StepLayout.svelte';
 
   interface Props extends DashboardProps {
@@ -47,7 +47,9 @@
     grouped(hidden.outcomes ? people.map(withoutOutcomes) : people, ({ room }) => (room === null ? [] : [room.code])),
   );
   /** In battles, offline students don't count as waiting, because they are seated as soon as they connect. */
-  const waiting = $derived(waitingIn(view).filter(({ is }) => is === 'here' || !goesOn || progress !== undefined));
+  const waiting = $derived(
+    waitingStudents(view).filter(({ is }) => is === 'here' || !goesOn || progress !== undefined),
+  );
   const { at, games, elapsed } = $derived(view.agenda);
   const nights = $derived(
     goesOn

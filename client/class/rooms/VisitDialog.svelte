@@ -7,7 +7,7 @@
   import { hidden } from '../model/hidden.svelte.ts';
   import HelpActions from './HelpActions.svelte';
   import NeedChip from './NeedChip.svelte';
-  import { helpNeedOf, type Person } from './people.ts';
+  import { helpNeedOf, type PersonInRoom } from './people.ts';
   import {
     missedWords,
     mistakeWords,
@@ -21,11 +21,11 @@
 
   interface Props {
     model: ClassModel;
-    one: Person;
+    one: PersonInRoom;
     /** Their room, while it plays. */
     card: RoomCardModel | undefined;
     /** Given in a puzzle: draws a student's board. */
-    board?: Snippet<[Person]> | undefined;
+    board?: Snippet<[PersonInRoom]> | undefined;
     /** Omitted if the student's room is already open. */
     onroom?: (code: string) => void;
     onclose: () => void;

@@ -1,9 +1,9 @@
 /** Texts for a student's activity or trouble. Each call reads the current language. */
 import type { Struggle } from '../../../shared/class/marks/diagnosis.ts';
 import { hidden } from '../model/hidden.svelte.ts';
-import type { ClassProtocol } from '../model/class-protocols.ts';
+import type { ClassPageProtocol } from '../model/class-protocols.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
-import { helpNeedOf, type SeatActivity, type HelpNeed, type Person, type StudentTrouble } from './people.ts';
+import { helpNeedOf, type SeatActivity, type HelpNeed, type PersonInRoom, type StudentTrouble } from './people.ts';
 import type { Offered } from '../../protocol.ts';
 import { misconceptionWords } from '../../learning/questions/words.ts';
 import { conceptWords, ruleWords } from '../../ui/words/by-id.ts';
@@ -26,7 +26,7 @@ export const NEED_WORDS: Readonly<Record<HelpNeed, () => string>> = {
   weak: m.people_need_weak,
 };
 
-export function shownName({ name }: Pick<Person, 'name'>): string {
+export function shownName({ name }: Pick<PersonInRoom, 'name'>): string {
   return hidden.names ? m.people_anonymous() : (name ?? m.room_nameless());
 }
 
@@ -39,7 +39,7 @@ const IN_PUZZLE = {
 
 const OFFLINE = { awaited: m.people_stuck_missed, empty: m.people_stuck_away, covered: m.people_offline_covered };
 
-function troubleWords(protocol: ClassProtocol | undefined, trouble: StudentTrouble): string {
+function troubleWords(protocol: ClassPageProtocol | undefined, trouble: StudentTrouble): string {
   switch (trouble.kind) {
     case 'puzzle':
       return IN_PUZZLE[trouble.why]();
@@ -80,7 +80,7 @@ export function weakSpotWords(protocols: readonly Offered[], { concept, misconce
 }
 
 /** What the student last did wrong. Empty if their misconception says it already. */
-export function mistakeWords({ trouble, broken, struggle }: Person): string {
+export function mistakeWords({ trouble, broken, struggle }: PersonInRoom): string {
   if (trouble?.kind === 'errs') return hidden.outcomes ? '' : ruleWords(trouble.rule, 'done');
   const latest = broken.at(-1);
   if (latest !== undefined) return ruleWords(latest, 'done');
@@ -99,7 +99,7 @@ export function missedWords({ attempts, skipped, failedTicket }: Struggle): stri
   return [...ticket, ...wrong, ...skipped.map((kind) => SKIPPED[kind]())].join(' · ');
 }
 
-export function studentActivityWords({ dashboard, cast }: ClassProtocol, { doing, trouble }: Person): string {
+export function studentActivityWords({ dashboard, cast }: ClassPageProtocol, { doing, trouble }: PersonInRoom): string {
   switch (trouble?.kind) {
     case 'task':
       return dashboard?.rooms.undone[trouble.todo]?.[0]() ?? '';
@@ -116,7 +116,11 @@ export function studentActivityWords({ dashboard, cast }: ClassProtocol, { doing
 }
 
 /** The one line that says how a student is doing. Only a student in a room has a `protocol`. */
-export function statusWords(protocols: readonly Offered[], protocol: ClassProtocol | undefined, one: Person): string {
+export function statusWords(
+  protocols: readonly Offered[],
+  protocol: ClassPageProtocol | undefined,
+  one: PersonInRoom,
+): string {
   const { trouble, struggle, isHere } = one;
   if (trouble !== null) return troubleWords(protocol, trouble);
   if (!isHere) return m.people_offline();
@@ -130,8 +134,8 @@ export function statusWords(protocols: readonly Offered[], protocol: ClassProtoc
  * priority over their current task.
  */
 export function hintQuestionWords(
-  { dashboard }: ClassProtocol,
-  { trouble, broken, hasRecovered }: Person,
+  { dashboard }: ClassPageProtocol,
+  { trouble, broken, hasRecovered }: PersonInRoom,
   todo: string | undefined,
 ): string {
   const topics = [

@@ -40,7 +40,7 @@ export type StudentTrouble = { readonly ms: number } &
     | { readonly kind: 'errs'; readonly rule: RuleId }
   );
 
-export interface Person {
+export interface PersonInRoom {
   readonly student: string;
   readonly name: string | null;
   readonly isHere: boolean;
@@ -73,7 +73,7 @@ export interface Person {
 export function studentStatuses(
   { students, claims }: Pick<DashboardView, 'students' | 'claims'>,
   rooms: readonly RoomSnapshot[],
-): readonly Person[] {
+): readonly PersonInRoom[] {
   return students.map((one) => {
     const { student, name, place, struggle = null, hinted: hasHadHint = false } = one;
     const room = rooms.find(({ code }) => code === place?.room) ?? null;
@@ -163,7 +163,7 @@ function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
 export type HelpNeed = 'stuck' | 'idle' | 'offline' | 'mistaken' | 'weak';
 
 /** Null for a student who needs no help. */
-export function helpNeedOf({ trouble, struggle, breaking, isHere }: Person): HelpNeed | null {
+export function helpNeedOf({ trouble, struggle, breaking, isHere }: PersonInRoom): HelpNeed | null {
   switch (trouble?.kind) {
     case 'task':
       return trouble.hasMoved ? 'stuck' : 'idle';
@@ -184,12 +184,12 @@ export function helpNeedOf({ trouble, struggle, breaking, isHere }: Person): Hel
   }
 }
 
-export function needsHelp(one: Person): boolean {
+export function needsHelp(one: PersonInRoom): boolean {
   return helpNeedOf(one) !== null;
 }
 
 /** Higher is more urgent. Students whom a visit would help now rank first, and then others for whom a room is waiting. */
-function urgencyOf(one: Person): number {
+function urgencyOf(one: PersonInRoom): number {
   const { trouble } = one;
   const need = helpNeedOf(one);
   if (need === 'stuck') return 4;
@@ -202,8 +202,11 @@ function urgencyOf(one: Person): number {
  * Sorts by urgency, then weakest first, then by longest wait. Tied students who are listed in `before` keep their order,
  * because the rooms' clocks differ slightly.
  */
-export function sortedHelpQueue(people: readonly Person[], before: readonly string[] = []): readonly Person[] {
-  const wait = ({ trouble }: Person): number => trouble?.ms ?? 0;
+export function sortedHelpQueue(
+  people: readonly PersonInRoom[],
+  before: readonly string[] = [],
+): readonly PersonInRoom[] {
+  const wait = ({ trouble }: PersonInRoom): number => trouble?.ms ?? 0;
   const all = people.filter(needsHelp).sort((a, b) => wait(b) - wait(a));
   const listed = before.flatMap((student) => all.find((one) => one.student === student) ?? []);
   for (const one of all) {
@@ -215,6 +218,6 @@ export function sortedHelpQueue(people: readonly Person[], before: readonly stri
 }
 
 /** Removes a student's mistakes and weaknesses, for a screen that the class can see. */
-export function withoutOutcomes(one: Person): Person {
+export function withoutOutcomes(one: PersonInRoom): PersonInRoom {
   return { ...one, struggle: null, broken: [], breaking: [] };
 }

@@ -11,7 +11,7 @@ interface OptionGroup {
   readonly options: readonly { readonly label: string; readonly value: ClassCommand }[];
 }
 
-export function waitingIn({ students }: DashboardView): readonly StudentOfClass[] {
+export function waitingStudents({ students }: DashboardView): readonly StudentOfClass[] {
   return students.filter(({ place }) => place === null);
 }
 
@@ -26,10 +26,10 @@ export function roomWords({ rooms }: DashboardView, room: string): string {
 
 export function placeWords(cast: Cast, view: DashboardView, place: SeatPlace | null): string {
   if (place === null) return m.desk_waiting_room();
-  return m.desk_place({ room: roomWords(view, place.room), as: roleWords(cast, place) });
+  return m.desk_place({ room: roomWords(view, place.room), as: seatPlaceWords(cast, place) });
 }
 
-export function roleWords(cast: Cast, { role, seat }: SeatPlace): string {
+export function seatPlaceWords(cast: Cast, { role, seat }: SeatPlace): string {
   const who = seat === null ? '' : cast.label(seat);
   switch (role) {
     case 'player':
@@ -82,7 +82,9 @@ export function swapsFor(
     options: view.students
       .filter((other) => other.student !== student && other.place?.room === room)
       .map(({ place, ...other }) => ({
-        label: place ? m.desk_swap_with({ name: nameWords(other), place: roleWords(cast, place) }) : nameWords(other),
+        label: place
+          ? m.desk_swap_with({ name: nameWords(other), place: seatPlaceWords(cast, place) })
+          : nameWords(other),
         value: { type: 'swap', students: [student, other.student] },
       })),
   }));

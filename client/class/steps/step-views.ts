@@ -4,14 +4,14 @@ import type { ClassCommand } from '../../../shared/class/model/class.ts';
 import type { StepKind, StepOf } from '../../../shared/class/model/agenda.ts';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { DashboardProps } from '../model/class-model.svelte.ts';
-import type { ClassProtocol } from '../model/class-protocols.ts';
+import type { ClassPageProtocol } from '../model/class-protocols.ts';
 import type { Lecture, TeachingNotes } from '../model/protocol-parts.ts';
 import type { OwnQuestion } from '../../../shared/class/model/questions.ts';
 import type { StepNotes } from './step-notes.ts';
 
 /** The class at this step, as the dashboard and the projector know it. */
 export interface StepContext<Kind extends StepKind> extends DashboardProps {
-  readonly protocol: ClassProtocol;
+  readonly protocol: ClassPageProtocol;
   readonly step: StepOf<Kind>;
 }
 
@@ -50,7 +50,7 @@ export interface StepInfo<Kind extends StepKind> {
   /** What this kind of step is for, where the editor offers it. */
   readonly about: () => string;
   /** A line about this step, shown below its name. */
-  readonly summary?: (step: StepOf<Kind>, view: DashboardView, protocol: ClassProtocol) => string;
+  readonly summary?: (step: StepOf<Kind>, view: DashboardView, protocol: ClassPageProtocol) => string;
   /** The instructor's own slides and questions. */
   readonly material?: (step: StepOf<Kind>) => readonly QuestionOrSlide[];
   /** The instructor's own material on the printed plan, a line for each slide or question. */

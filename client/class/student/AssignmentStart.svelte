@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { Role } from '../../../shared/learning/lessons/goals.ts';
+  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
   import { sameName } from '../../../shared/engine/room/names.ts';
   import type { AssignmentCard } from '../../../shared/wire/class-view.ts';
   import { deadlineWords } from '../../ui/words/dates.ts';
@@ -46,7 +46,7 @@
   const title = $derived(homeworkTitle(card));
 
   // A different assignment creates a new component.
-  let role = $state.raw<Role | null>(untrack(() => ('seats' in card ? (card.seats[0] ?? null) : null)));
+  let role = $state.raw<LessonRole | null>(untrack(() => ('seats' in card ? (card.seats[0] ?? null) : null)));
   const sheetKey = untrack(() => `worksheet/${code}/${card.assignment}${as === null ? '' : `/${as}`}`);
   /** The token of the open worksheet. It survives a reload, but not the tab, because computers are shared. */
   let token = $state(tabStorage.recall(sheetKey));

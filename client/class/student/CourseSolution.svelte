@@ -4,20 +4,20 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { solutionTo } from '../../learning/progress/solutions.ts';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import Fault from '../../ui/parts/Fault.svelte';
 
   /** Offers to hand in what was solved in the course. It asks first, because a browser may be shared. */
   interface Props {
     id: string;
     title: string;
-    send: (command: WorksheetCommand) => Promise<Refusal | null>;
+    send: (command: WorksheetCommand) => Promise<Failure | null>;
   }
   let { id, title, send }: Props = $props();
 
   const kind = $derived(findItem(id)?.kind);
   let solution = $derived(solutionTo(id));
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   async function handIn(text: string, { currentTarget }: { currentTarget: HTMLElement }): Promise<void> {
     const task = currentTarget.closest('li')?.querySelector('button');

@@ -3,7 +3,7 @@
   import type { SubmitDesign } from '../../../shared/class/model/homework.ts';
   import type { Item } from '../../../shared/learning/course/course.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import Later from '../../ui/parts/Later.svelte';
   import type { BasePageProtocol } from '../../protocol.ts';
   import { itemTitle } from '../../ui/words/course.ts';
@@ -15,12 +15,12 @@
     workshopScreen: BasePageProtocol['workshopScreen'];
     owner: string;
     solved: boolean;
-    send: (command: SubmitDesign) => Promise<Refusal | null>;
+    send: (command: SubmitDesign) => Promise<Failure | null>;
     leave: Snippet;
   }
   let { item, workshopScreen, owner, solved, send, leave }: Props = $props();
 
-  let sent = $state.raw<{ readonly design: string; readonly refusal: Refusal | null } | null>(null);
+  let sent = $state.raw<{ readonly design: string; readonly refusal: Failure | null } | null>(null);
 
   async function handIn(design: string): Promise<void> {
     if (solved) return;

@@ -22,7 +22,7 @@
 
   const protocols = playableProtocols();
 
-  const { cast, table } = $derived(protocolIn(protocols, of));
+  const { cast, live } = $derived(protocolIn(protocols, of));
   provideCast(() => of);
 </script>
 
@@ -30,7 +30,7 @@
   <p class="line-2">
     <Badge {seat} />
     <b class="heading-5">{m.class_now_player({ who: cast.label(seat) })}</b>{sentenceGap()}<span>
-      {table.value?.classWords?.job(seat)}
+      {live.value?.classWords?.job(seat)}
     </span>{sentenceGap()}{#if taken}<span>{m.class_now_taken()}</span>{/if}
   </p>
   <button class="button plain square" aria-label={m.room_refusal_close()} onclick={onclose}>

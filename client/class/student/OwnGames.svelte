@@ -2,7 +2,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { playableProtocols } from '../../protocol.ts';
   import { fetchAwaited } from '../../replay/library/fetch-game.ts';
-  import type { Game } from '../../replay/library/games.ts';
+  import type { PastGame } from '../../replay/library/games.ts';
   import { storedGames } from '../../replay/library/past-games.ts';
   import SessionCard from '../../replay/viewer/SessionCard.svelte';
 
@@ -11,7 +11,7 @@
 
   const protocols = playableProtocols();
   const uid = $props.id();
-  let games = $state.raw<readonly Game[]>([]);
+  let games = $state.raw<readonly PastGame[]>([]);
 
   async function load(): Promise<void> {
     const stored = await storedGames(protocols);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import {
     cellOf,
-    traitsOf,
+    columnTraits,
     type Cell,
     type Gradebook,
     type GradebookColumn,
@@ -30,7 +30,7 @@
   }
   let { model, view, book, row, column, index }: Props = $props();
 
-  const { scope, hasOneMark, isLeftOut, part } = $derived(traitsOf(column));
+  const { scope, hasOneMark, isLeftOut, part } = $derived(columnTraits(column));
   const kinds = $derived([book.gradeBy, book.gradeBy === 'understanding' ? 'participation' : 'understanding'] as const);
   const cells = $derived(
     kinds.slice(0, hasOneMark ? 1 : 2).map((kind) => ({ kind, ...cellOf(book, row, index, kind) })),

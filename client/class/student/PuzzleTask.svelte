@@ -4,7 +4,7 @@
   import type { PuzzleId } from '../../../shared/learning/puzzles/puzzles.ts';
   import { tabStorage } from '../../platform/browser/storage.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import AttackScreen from '../../learning/puzzles/AttackScreen.svelte';
   import { PuzzleAttack } from '../../learning/puzzles/attempt.svelte.ts';
   import { attackedLineOf, type PuzzleKit } from '../../learning/puzzles/kit.ts';
@@ -28,9 +28,9 @@
     eyebrow: string;
     /** True if the server has already accepted a solution. */
     solved: boolean;
-    send: (command: SolveCommand) => Promise<Refusal | null>;
+    send: (command: SolveCommand) => Promise<Failure | null>;
     /** Reports the first move. It is given only where attempting the puzzle earns participation. */
-    report?: (command: TryCommand) => Promise<Refusal | null>;
+    report?: (command: TryCommand) => Promise<Failure | null>;
     /** Lets the instructor follow the attempt. */
     share?: SendProgress;
     leave?: Snippet;
@@ -44,7 +44,7 @@
   const search = new PuzzleSearch(attempt.kit);
 
   let begun = $state(attempt.moves.length > 0);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   const sentHint = useSentHint();
   $effect(() => {

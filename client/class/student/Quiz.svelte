@@ -3,7 +3,7 @@
   import { unansweredSkips, type QuizCommand } from '../../../shared/class/model/questions.ts';
   import type { QuizView } from '../../../shared/class/questions/quiz.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import { offeredProtocols } from '../../protocol.ts';
   import AnswersInView from '../../learning/questions/AnswersInView.svelte';
   import QuestionCard from '../../learning/questions/QuestionCard.svelte';
@@ -17,14 +17,14 @@
   /** Questions that the server poses and marks one at a time: an exit ticket or homework. */
   interface Props {
     quiz: QuizView;
-    send: (command: QuizCommand) => Promise<Refusal | null>;
+    send: (command: QuizCommand) => Promise<Failure | null>;
     children?: Snippet;
   }
   let { quiz, send, children }: Props = $props();
 
   const protocols = offeredProtocols();
   let busy = $state(false);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
   /** The option that is on its way to the server, so that a second tap can't send another. */
   let picked = $state.raw<{ readonly question: string; readonly option: string } | null>(null);
   /** The number of the skipped question to which the student has gone back, or a higher one after the last of them. */

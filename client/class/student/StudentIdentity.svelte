@@ -21,7 +21,7 @@
   import { previewLink, signIn } from '../../platform/net/student-requests.ts';
   import { forgetOpenedLink, takeOpenedLink, type OpenedLink } from '../../platform/net/link-secrets.ts';
   import { tellOtherTabs } from '../../platform/net/other-tabs.ts';
-  import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
   import {
     classCredentials,
     isPersonalLink,
@@ -42,7 +42,7 @@
 
   let place = $state.raw(untrack(() => classCredentials.recall(code)));
   /** The link that was opened. With neither `name` nor `refusal`, the server is being asked about it. */
-  let link = $state.raw<(OpenedLink & { readonly name?: string; readonly refusal?: Refusal }) | null>(null);
+  let link = $state.raw<(OpenedLink & { readonly name?: string; readonly refusal?: Failure }) | null>(null);
 
   function refresh(): void {
     place = classCredentials.recall(code);

@@ -20,8 +20,8 @@
 
   /** Undefined if the meeting has no games. */
   const played = $derived(findProtocol(protocols, view));
-  const words = $derived(played?.table.value?.classWords);
-  $effect(() => played?.table.prefetch());
+  const words = $derived(played?.live.value?.classWords);
+  $effect(() => played?.live.prefetch());
 </script>
 
 <section class="page-body narrow stack-3">

@@ -9,7 +9,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import { rememberHomeworkName } from '../../platform/net/credentials.ts';
   import { connectTo } from '../../platform/net/kept-connections.ts';
-  import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
   import { beginAttempt } from '../../platform/net/student-requests.ts';
   import Icon from '../../ui/parts/Icon.svelte';
   import RoomNote from '../../ui/parts/RoomNote.svelte';
@@ -41,7 +41,7 @@
   onDestroy(() => connection.close());
 
   let sheet = $state.raw<WorksheetView | null>(null);
-  let trouble = $state.raw<Refusal | null>(null);
+  let trouble = $state.raw<Failure | null>(null);
   let wasClosed = $state(false);
   let opened = $state<string | null>(null);
   let isInExam = $state(false);
@@ -49,7 +49,7 @@
 
   const { items } = $derived(contentsOf(task));
 
-  async function send(command?: WorksheetCommand): Promise<Refusal | null> {
+  async function send(command?: WorksheetCommand): Promise<Failure | null> {
     const request = { code, assignment, token, ...(command && { command }) };
     const reply = await withRetry(() => connection.request('worksheet', request));
     if (reply.ok) sheet = reply.worksheet;

@@ -8,7 +8,7 @@ import type { OldDashboardView } from '../../../shared/compat/wire/views.ts';
 import type { DashboardView } from '../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
 import type { Connection } from '../../platform/net/connection.svelte.ts';
-import { withRetry, type Refusal } from '../../platform/net/retry-when-busy.ts';
+import { withRetry, type Failure } from '../../platform/net/retry-when-busy.ts';
 import { bestAttempts } from '../../class/dashboard/gradebook/best-attempts.ts';
 import type { DetailColumns } from '../../class/dashboard/gradebook/grade-files.ts';
 
@@ -37,7 +37,7 @@ export async function fetchGradeColumns(
   desk: Desk,
   column: WorkColumn,
   view: MarksView,
-): Promise<(DetailColumns & { readonly ok: true }) | Refusal> {
+): Promise<(DetailColumns & { readonly ok: true }) | Failure> {
   const breakdown = await (column.kind === 'homework'
     ? homeworkBreakdown(request, desk, column.assignment)
     : meetingBreakdown(request, desk, column.meeting, view));
@@ -63,7 +63,7 @@ async function meetingBreakdown(
   desk: Desk,
   meeting: number,
   { sessions, marks, grades = {} }: MarksView,
-): Promise<Breakdown | Refusal> {
+): Promise<Breakdown | Failure> {
   const games: GradedGame[] = [];
   for (let i = 0; i < sessions.length; i += SESSIONS_AT_ONCE) {
     const reply = await withRetry(() => request('deeds', { sessions: sessions.slice(i, i + SESSIONS_AT_ONCE) }));
@@ -84,7 +84,7 @@ async function meetingBreakdown(
   };
 }
 
-async function homeworkBreakdown(request: Request, desk: Desk, number: number): Promise<Breakdown | Refusal> {
+async function homeworkBreakdown(request: Request, desk: Desk, number: number): Promise<Breakdown | Failure> {
   const reply = await withRetry(() => request('results', { assignment: number }));
   if (!reply.ok) return reply;
   const assignment = desk.assignments.find((one) => one.assignment === number);

@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { FixedQuestionKind } from '../../../shared/compat/lessons/format.ts';
-  import type { Answer } from '../../../shared/compat/lessons/questions.ts';
+  import type { OldAnswer } from '../../../shared/compat/lessons/questions.ts';
   import { seatsOf, type Seat } from '../../../shared/engine/game/seats.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import SeatName from '../../ui/parts/SeatName.svelte';
   import { scriptAnswerWords, askWords } from './script-words.ts';
 
   /** The answer buttons for a question. One press answers, except for the question of who knows a time. */
-  let { ask, armies, onanswer }: { ask: FixedQuestionKind; armies: number; onanswer: (answer: Answer) => void } =
+  let { ask, armies, onanswer }: { ask: FixedQuestionKind; armies: number; onanswer: (answer: OldAnswer) => void } =
     $props();
 
   let known = $state.raw<readonly Seat[]>([]);

@@ -8,7 +8,12 @@
   import AskSheet from '../../ui/parts/AskSheet.svelte';
   import Icon from '../../ui/parts/Icon.svelte';
   import type { RoomModel } from '../../game/model/room-model.svelte.ts';
-  import { isRightReply, hasSeenEvent, fixedAnswerKey, type Answer } from '../../../shared/compat/lessons/questions.ts';
+  import {
+    isRightReply,
+    hasSeenEvent,
+    fixedAnswerKey,
+    type OldAnswer,
+  } from '../../../shared/compat/lessons/questions.ts';
   import { scriptAnswers, type ScriptAnswer } from './answers.ts';
   import AskForm from './AskForm.svelte';
   import { isOnlyPlayer, lessonFromView } from '../../game/model/room-view.ts';
@@ -70,7 +75,7 @@
   }
 
   /** The grade uses only the letters that this player has read. */
-  function answer(given: Answer): void {
+  function answer(given: OldAnswer): void {
     if (question === null || game === null) return;
     const right = isRightReply(game.view, question.ask, given);
     const one: ScriptAnswer = { index, ask: question.ask, answer: given, right };

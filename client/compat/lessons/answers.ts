@@ -1,11 +1,11 @@
 /** Stores a learner's answers to a version-1 lesson's questions, and whether each was right given the letters read. */
 import { FIXED_QUESTION_KINDS, type FixedQuestionKind } from '../../../shared/compat/lessons/format.ts';
-import type { Answer } from '../../../shared/compat/lessons/questions.ts';
+import type { OldAnswer } from '../../../shared/compat/lessons/questions.ts';
 import { GameNotes, type ResultNote } from '../../learning/lessons/game-notes.ts';
 
 export interface ScriptAnswer extends ResultNote {
   readonly ask: FixedQuestionKind;
-  readonly answer: Answer;
+  readonly answer: OldAnswer;
 }
 
 export const scriptAnswers = new GameNotes<ScriptAnswer>(

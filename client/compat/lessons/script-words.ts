@@ -1,6 +1,6 @@
 import { armyOf, isAcceptor, type Seat } from '../../../shared/engine/game/seats.ts';
 import type { FixedQuestionKind } from '../../../shared/compat/lessons/format.ts';
-import type { Answer } from '../../../shared/compat/lessons/questions.ts';
+import type { OldAnswer } from '../../../shared/compat/lessons/questions.ts';
 import type { LetterKind } from '../../../shared/protocols/paxos/letters.ts';
 import type { NotebookChange } from '../../../shared/protocols/paxos/play/commands.ts';
 import type { AnswerTarget, CueAction } from '../../../shared/compat/lessons/script.ts';
@@ -19,14 +19,17 @@ const QUESTIONS = {
 
 export const askWords = (ask: FixedQuestionKind): string => QUESTIONS[ask]();
 
-export function scriptAnswerWords(answer: Answer): string {
+export function scriptAnswerWords(answer: OldAnswer): string {
   if (answer === null) return m.question_unknown();
   if (typeof answer === 'boolean') return answer ? m.class_yes() : m.class_no();
   return answer.length === 0 ? m.class_nobody() : answer.map(seatLabel).join(m.list_comma());
 }
 
 /** `key` is the right answer. For the question of who knows the time, it says whether this player knows. */
-export function answerFeedbackWords({ ask, right }: { ask: FixedQuestionKind; right: boolean }, key: Answer): string {
+export function answerFeedbackWords(
+  { ask, right }: { ask: FixedQuestionKind; right: boolean },
+  key: OldAnswer,
+): string {
   if (right) return m.question_right();
   if (ask === 'known') return key === true ? m.lesson_ask_add_yourself() : m.lesson_ask_omit_yourself();
   return m.question_wrong({ answer: capitalised(scriptAnswerWords(key)) });

@@ -145,7 +145,7 @@ export class RoomModel {
 
   /** The lesson that the room is set to. Null without one, and until its protocol has loaded. */
   get lesson(): LessonForPlayers | null {
-    return this.view && lessonFromView(protocolIn(this.protocols, this.view).table.value?.lessons, this.view.lesson);
+    return this.view && lessonFromView(protocolIn(this.protocols, this.view).live.value?.lessons, this.view.lesson);
   }
 
   /** The game state for a member with a seat. */
@@ -332,10 +332,10 @@ export class RoomModel {
     return isNew;
   }
 
-  #load(named: Named): RoomProtocols[number]['table'] {
-    const { table } = protocolIn(this.protocols, named);
-    table.prefetch();
-    return table;
+  #load(named: Named): RoomProtocols[number]['live'] {
+    const { live } = protocolIn(this.protocols, named);
+    live.prefetch();
+    return live;
   }
 
   /**

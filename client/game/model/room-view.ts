@@ -3,7 +3,7 @@ import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
 import type { Lessons } from '../../../shared/learning/lessons/part.ts';
 import type { LessonView, CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
-import type { Role } from '../../../shared/learning/lessons/goals.ts';
+import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 
 /** A built-in lesson, or the host's own. Null if the room plays none, or one that isn't among `lessons`. */
@@ -39,7 +39,7 @@ export function hasOtherPlayers({ you, seats }: RoomView, counts: (seat: Seat) =
 }
 
 /** The user's role in the lesson; null for a spectator. A lone host without a seat plays the red army. */
-export function lessonRoleIn({ you, class: ofClass }: RoomView): Role | null {
+export function lessonRoleIn({ you, class: ofClass }: RoomView): LessonRole | null {
   if (you.role === 'player') return you.seat;
   if (you.role === 'red') return 'red';
   return you.role === 'instructor' && ofClass === null ? 'red' : null;

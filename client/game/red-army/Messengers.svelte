@@ -1,8 +1,8 @@
 <script lang="ts" module>
-  import type { Flight } from '../../ui/board/layout.ts';
+  import type { BoardFlight } from '../../ui/board/layout.ts';
   import type { LetterFace } from '../../ui/words/protocol-words.ts';
 
-  export interface MessengerInFlight extends Flight {
+  export interface MessengerInFlight extends BoardFlight {
     readonly letter: string;
     readonly copy: number;
     readonly held: boolean;

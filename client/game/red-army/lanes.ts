@@ -1,6 +1,6 @@
 /** Keeps messengers apart, so that each can be tapped. The valley is cut into cells, and a cell holds one messenger. */
 import type { Point } from '../../ui/board/hill.ts';
-import { pointOnRoad, type Flight, type Layout } from '../../ui/board/layout.ts';
+import { pointOnRoad, type BoardFlight, type Layout } from '../../ui/board/layout.ts';
 
 /** The room that a messenger needs, in pixels. */
 interface Size {
@@ -27,7 +27,7 @@ export interface LanePlacement {
 export function placeInLanes(
   layout: Layout,
   size: Size,
-  flights: readonly Flight[],
+  flights: readonly BoardFlight[],
   before?: LanePlacement,
 ): LanePlacement {
   let scale = 1;

@@ -7,7 +7,7 @@
   import type { RoomProps } from '../model/room-model.svelte.ts';
   import { firstNightOf } from '../model/room-view.ts';
   import { openNight } from './open-replay.ts';
-  import { isFirstEdition, nightName } from '../../ui/words/nights.ts';
+  import { isOldMarchNight, nightName } from '../../ui/words/nights.ts';
 
   /** A campaign's nights in a row. A finished night shows its stars and forts, and opens its replay. */
   let { model, view, campaign }: RoomProps & { campaign: CampaignView } = $props();
@@ -33,7 +33,7 @@
         {#if night?.stars}<NightStars stars={night.stars} />
         {:else}<span class="number">{number}</span>{/if}
       </span>
-      <span class="name small">{nightName(cast, number, night ? isFirstEdition(night) : campaign.firstEdition)}</span>
+      <span class="name small">{nightName(cast, number, night ? isOldMarchNight(night) : campaign.firstEdition)}</span>
       {#if night?.progress}
         <b role="img" aria-label={m.fort_progress(night.progress)}>{night.progress.taken}/{night.progress.of}</b>
       {/if}

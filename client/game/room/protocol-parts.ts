@@ -1,4 +1,4 @@
-/** What a protocol supplies to a room's pages, besides its table. */
+/** What a protocol supplies to a room's pages, besides its live bundle. */
 import type { Component, Snippet } from 'svelte';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Referee } from '../../../shared/engine/game/state.ts';

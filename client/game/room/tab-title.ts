@@ -10,8 +10,8 @@ export function tabTitle(
 ): string {
   if (!room?.view?.you.seat) return page;
   const { view, play } = room;
-  const { cast, table } = protocolIn(protocols, view);
-  const waiting = view.phase === 'playing' && play !== null ? (table.value?.lettersWaiting?.(play.view) ?? 0) : 0;
+  const { cast, live } = protocolIn(protocols, view);
+  const waiting = view.phase === 'playing' && play !== null ? (live.value?.lettersWaiting?.(play.view) ?? 0) : 0;
   const seat = cast.label(room.view.you.seat).replace(/^./, (first) => first.toUpperCase());
   return `${waiting > 0 ? `(${waiting}) ` : ''}${seat} · ${page}`;
 }

@@ -17,7 +17,7 @@
   let { item, isNext }: { item: Item; isNext: boolean } = $props();
 
   const protocols = playableProtocols();
-  const { cast, table } = $derived(protocolIn(protocols, protocolOfLesson(item.id)));
+  const { cast, live } = $derived(protocolIn(protocols, protocolOfLesson(item.id)));
 
   const ICONS = { lesson: 'letters', puzzle: 'duel', page: 'notes', workshop: 'attack', sandbox: 'fork' } as const;
 
@@ -26,9 +26,9 @@
   const done = $derived(progress.isDone(item.id));
   /** Before the lesson is done, its idea would reveal the answer. */
   const showsIdea = $derived(item.kind === 'lesson' && done);
-  const idea = $derived(showsIdea ? table.value?.lessons?.builtIn.find(({ id }) => id === item.id)?.idea : undefined);
+  const idea = $derived(showsIdea ? live.value?.lessons?.builtIn.find(({ id }) => id === item.id)?.idea : undefined);
   $effect(() => {
-    if (showsIdea) table.prefetch();
+    if (showsIdea) live.prefetch();
   });
 
   const climbed = $derived(item.kind === 'lesson' ? progress.climbed(item.id) : null);

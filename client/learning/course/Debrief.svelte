@@ -11,7 +11,7 @@
     ownMistakes,
     type OwnContribution,
     type GoalResult,
-    type Role,
+    type LessonRole,
   } from '../../../shared/learning/lessons/goals.ts';
   import type { GameTimes } from '../../../shared/learning/lessons/part.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
@@ -45,7 +45,7 @@
     verdict: Verdict;
     session: string;
     /** Null for a reader whom the lesson gives no goals. */
-    role: Role | null;
+    role: LessonRole | null;
     /** `acted`: the player made at least one move. */
     headlineOf: (goals: readonly GoalResult[], acted: boolean) => Headline;
     /** Lays out the protocol's account of the game around the result and the story. */

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
   import type { LessonForPlayers } from '../../../shared/learning/lessons/for-players.ts';
-  import type { Role } from '../../../shared/learning/lessons/goals.ts';
+  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { terms } from '../../platform/i18n/terms.svelte.ts';
   import { offeredProtocols } from '../../protocol.ts';
@@ -12,7 +12,7 @@
   /** Introduces a lesson's starting situation, without revealing the outcome. */
   interface Props {
     lesson: LessonForPlayers;
-    role: Role | null;
+    role: LessonRole | null;
     heading: Snippet;
     /** Shown beside the lesson's duration. */
     chips?: Snippet;

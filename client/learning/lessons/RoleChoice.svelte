@@ -1,12 +1,16 @@
 <script lang="ts">
-  import type { Role } from '../../../shared/learning/lessons/goals.ts';
+  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
   import { protocolIn, type Named } from '../../../shared/engine/game/protocol-id.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Term from '../../ui/parts/Term.svelte';
   import { offeredProtocols } from '../../protocol.ts';
   import { roleWords } from '../../ui/words/lessons.ts';
 
-  let { seats, of, role = $bindable() }: { seats: readonly Role[]; of: Named; role: Role | null } = $props();
+  let {
+    seats,
+    of,
+    role = $bindable(),
+  }: { seats: readonly LessonRole[]; of: Named; role: LessonRole | null } = $props();
 
   const protocols = offeredProtocols();
   const { cast } = $derived(protocolIn(protocols, of));

@@ -1,12 +1,12 @@
 <script lang="ts">
   import type { Setting } from '../../../shared/engine/game/header.ts';
   import { isAcceptor } from '../../../shared/engine/game/seats.ts';
-  import type { Role } from '../../../shared/learning/lessons/goals.ts';
+  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
   import Board from '../../ui/board/Board.svelte';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { provideCast, useCast } from '../../ui/parts/cast.ts';
 
-  let { setting, role }: { setting: Setting; role: Role | null } = $props();
+  let { setting, role }: { setting: Setting; role: LessonRole | null } = $props();
 
   provideCast(() => setting);
   const cast = useCast();

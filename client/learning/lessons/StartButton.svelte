@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
-  import type { Role } from '../../../shared/learning/lessons/goals.ts';
+  import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
   import type { Lesson } from '../../../shared/learning/lessons/lesson.ts';
   import { lessonRoomSettings } from '../../../shared/learning/lessons/settings-of.ts';
   import { loadWithRetry } from '../../platform/browser/late-page.svelte.ts';
@@ -11,7 +11,7 @@
   interface Props {
     lesson: Lesson;
     /** Null selects the recommended role. */
-    role?: Role | null;
+    role?: LessonRole | null;
     own?: boolean;
     children: Snippet;
   }
@@ -21,7 +21,7 @@
   const seat = $derived(role ?? lesson.seats[0] ?? 'red');
 
   async function settings() {
-    return lessonRoomSettings(await loadWithRetry(() => protocolIn(protocols, lesson).table.load()), lesson, own);
+    return lessonRoomSettings(await loadWithRetry(() => protocolIn(protocols, lesson).live.load()), lesson, own);
   }
 </script>
 

@@ -2,7 +2,7 @@
 import type { Move } from '../../../shared/engine/game/commands.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 import { decisionAt } from '../../../shared/learning/lessons/decisions.ts';
-import type { Decision } from '../../../shared/learning/lessons/lesson.ts';
+import type { KeyDecision } from '../../../shared/learning/lessons/lesson.ts';
 import type { Lessons } from '../../../shared/learning/lessons/part.ts';
 import type { Concept } from '../../../shared/learning/questions/concepts.ts';
 import { GameNotes, type ResultNote } from './game-notes.ts';
@@ -23,7 +23,7 @@ const choices = new GameNotes('choices');
 /** Records a command that is about to be sent, if it is one of the lesson's decisions. */
 export function noteChoice(
   lessons: Lessons,
-  decisions: readonly Decision[],
+  decisions: readonly KeyDecision[],
   session: string,
   view: PlayerView,
   command: Move,
@@ -32,7 +32,7 @@ export function noteChoice(
   if (index !== -1) note(lessons, session, view, index, lessons.isSound(command, view));
 }
 
-function indexOf(lessons: Lessons, decisions: readonly Decision[], view: PlayerView, move: Move): number {
+function indexOf(lessons: Lessons, decisions: readonly KeyDecision[], view: PlayerView, move: Move): number {
   if (decisions.length === 0) return -1;
   return decisionAt(decisions, view.seat, lessons.actIn(move, view));
 }
@@ -48,7 +48,7 @@ function note(lessons: Lessons, session: string, view: PlayerView, index: number
 /** Whether a sent command was the player's own decision, and right at the first choice. */
 export function wasRightFirstTry(
   lessons: Lessons,
-  decisions: readonly Decision[],
+  decisions: readonly KeyDecision[],
   session: string,
   view: PlayerView,
   command: Move,
@@ -60,7 +60,7 @@ export function wasRightFirstTry(
 /** Records that the right command was shown before the player chose. The decision then counts as wrong. */
 export function noteAnswerShown(
   lessons: Lessons,
-  decisions: readonly Decision[],
+  decisions: readonly KeyDecision[],
   session: string,
   view: PlayerView,
   act: Move,
@@ -76,7 +76,7 @@ export interface LessonMistake {
 
 export function lessonMistakesIn(
   lessons: Lessons,
-  decisions: readonly Decision[],
+  decisions: readonly KeyDecision[],
   session: string,
 ): readonly LessonMistake[] {
   const decided = choices.of(session).flatMap(({ index, right }) => {

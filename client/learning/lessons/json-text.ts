@@ -34,18 +34,18 @@ function onOneLine(value: unknown): string {
   return parts.length === 0 ? '{}' : `{ ${parts.join(', ')} }`;
 }
 
-export function valueAt(value: unknown, path: string): unknown {
+export function valueAtPath(value: unknown, path: string): unknown {
   return keysOf(path).reduce<unknown>((within, key) => (isHolder(within) ? within[key] : undefined), value);
 }
 
 /** Returns the text with a new value at the path. Undefined removes the value. The rest keeps its layout. */
 export function withAt(text: string, path: string, value: unknown): string {
   const whole = JSON.parse(text) as unknown;
-  if (value === undefined && valueAt(whole, path) === undefined) return text;
+  if (value === undefined && valueAtPath(whole, path) === undefined) return text;
   const keys = keysOf(path);
   const last = keys.at(-1);
   const parent = keys.slice(0, -1).join('.');
-  const holder = valueAt(whole, parent);
+  const holder = valueAtPath(whole, parent);
   // A primitive parent cannot hold a key, so an object replaces it.
   if (last !== undefined && holder !== undefined && !isHolder(holder)) return withAt(text, parent, { [last]: value });
   // jsonc-parser breaks a list that is on one line when it removes the last entry.

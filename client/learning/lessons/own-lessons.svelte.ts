@@ -7,7 +7,7 @@ import { newId } from '../../platform/net/new-id.ts';
 import { saveText } from '../../platform/browser/save-file.ts';
 import { askToPersist, browserStorage, type KeyValueStorage } from '../../platform/browser/storage.ts';
 import { failedSaves } from '../../platform/browser/unsaved.svelte.ts';
-import { valueAt } from './json-text.ts';
+import { valueAtPath } from './json-text.ts';
 
 export interface OwnLesson {
   /** The storage key. It is not the id, because two drafts may share an id for a while. */
@@ -103,7 +103,7 @@ export function jsonIn(text: string): unknown {
 }
 
 export function lessonIdIn(text: string): string | null {
-  const id = valueAt(jsonIn(text), 'id');
+  const id = valueAtPath(jsonIn(text), 'id');
   return typeof id === 'string' ? id : null;
 }
 
@@ -119,6 +119,6 @@ function keysIn(text: string | null): readonly string[] {
 
 function lessonIn(key: string, stored: string | null): OwnLesson | null {
   const body = jsonIn(stored ?? 'null');
-  const [text, at] = [valueAt(body, 'text'), valueAt(body, 'at')];
+  const [text, at] = [valueAtPath(body, 'text'), valueAtPath(body, 'at')];
   return typeof text === 'string' ? { key, text, at: typeof at === 'number' ? at : 0 } : null;
 }

@@ -19,7 +19,7 @@
   const record = $derived(attempt.kit.model.recordOf?.(attempt.challenge, attempt.positions, id));
 
   async function open(record: SessionRecord): Promise<void> {
-    const protocol = await protocolIn(protocols, record.header).table.load();
+    const protocol = await protocolIn(protocols, record.header).live.load();
     const text = writeRecord(record);
     const judged = judgeText([protocol], text);
     const from = { origin: 'puzzle', name: title, codes: [] } as const;

@@ -15,9 +15,9 @@
   import PlanCard from '../../ui/parts/PlanCard.svelte';
   import { pageTitle } from '../../ui/words/course.ts';
   import Battle from './Battle.svelte';
-  import { WorkshopSession } from './bench.svelte.ts';
+  import { Workbench } from './bench.svelte.ts';
   import DesignEditor from './DesignEditor.svelte';
-  import { editableChoices, designPlanOf, type Task, type WorkshopKit } from './kit.ts';
+  import { editableChoices, designPlanOf, type WorkshopTask, type WorkshopKit } from './kit.ts';
   import type { DesignFault } from './stored-work.ts';
   import Victory from './Victory.svelte';
   import { sentences } from '../../ui/words/text.ts';
@@ -28,7 +28,7 @@
    */
   interface Props extends WorkshopProps {
     kit: WorkshopKit<T, D>;
-    task: Task;
+    task: WorkshopTask;
     /** The control that leads from a track's ending into a game or a lab. */
     lead: Snippet;
   }
@@ -38,8 +38,8 @@
   const isChallenge = $derived(Object.keys(task.locked).length > 0);
   const bench = untrack(() =>
     homework
-      ? new WorkshopSession(kit, `${homework.owner}/${id}`, task, true)
-      : new WorkshopSession(kit, id, task, progress.isDone(id)),
+      ? new Workbench(kit, `${homework.owner}/${id}`, task, true)
+      : new Workbench(kit, id, task, progress.isDone(id)),
   );
 
   let stage = $state<'edit' | 'battle' | 'won'>(bench.work.isWon ? 'won' : 'edit');

@@ -3,20 +3,27 @@ import type { Types } from '../../../shared/learning/puzzles/part.ts';
 import { readDesign, writeDesign, type Design } from '../../../shared/learning/puzzles/workshop.ts';
 import { recall, remember } from '../../platform/browser/storage.ts';
 import type { EarnedStars } from '../progress/stored-progress.ts';
-import { editableChoices, designFaultWords, editableLines, nearestAnswer, type Task, type WorkshopKit } from './kit.ts';
+import {
+  editableChoices,
+  designFaultWords,
+  editableLines,
+  nearestAnswer,
+  type WorkshopTask,
+  type WorkshopKit,
+} from './kit.ts';
 import { blankSavedWork, parseSavedWork, type DesignFault, type SavedWork } from './stored-work.ts';
 
-export class WorkshopSession<T extends Types, D extends Design> {
+export class Workbench<T extends Types, D extends Design> {
   readonly #kit: WorkshopKit<T, D>;
   readonly #key: string;
-  readonly #task: Task;
+  readonly #task: WorkshopTask;
   #work: SavedWork;
   /** Derived on its own, so that other changes keep `design` the same object. A new one would restart a battle. */
   readonly #draft = $derived.by(() => this.#work.draft);
   /** Blank lines are filled with the textbook's choices, so they must never be shown or sent into battle. */
   readonly design: D = $derived.by(() => ({ ...this.#kit.textbook, ...this.#draft, ...this.#task.locked }));
 
-  constructor(kit: WorkshopKit<T, D>, id: string, task: Task, isDone: boolean) {
+  constructor(kit: WorkshopKit<T, D>, id: string, task: WorkshopTask, isDone: boolean) {
     this.#kit = kit;
     this.#key = `workshop:${id}`;
     this.#task = task;

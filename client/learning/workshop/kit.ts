@@ -5,7 +5,7 @@ import type { Gap, PlanSection } from '../../ui/parts/plan-sections.ts';
 import type { PuzzleKit } from '../puzzles/kit.ts';
 import type { DesignFault, SavedWork } from './stored-work.ts';
 
-export interface Task extends WorkshopDemands {
+export interface WorkshopTask extends WorkshopDemands {
   /** Lines that the course hasn't taught yet. They start with the textbook's choice, and can be changed. */
   readonly given?: readonly string[];
   /** Winning designs, for hints. Each lists what it changes in the textbook's, besides the locked lines. */
@@ -44,21 +44,25 @@ export interface WorkshopKit<T extends Types, D extends Design> extends Workshop
     readonly survives: (down: WorkshopDemands['down']) => string;
   };
   /** Reads work that an earlier release stored in another form. */
-  readonly readEarlierWork?: (stored: string, task: Task, isDone: boolean) => SavedWork | null;
+  readonly readEarlierWork?: (stored: string, task: WorkshopTask, isDone: boolean) => SavedWork | null;
 }
 
 type Lines = Pick<WorkshopKit<Types, Design>, 'textbook' | 'choices' | 'lineIds' | 'reasonOf'>;
 
-export function editableLines({ lineIds, choices }: Lines, { locked }: Task): readonly string[] {
+export function editableLines({ lineIds, choices }: Lines, { locked }: WorkshopTask): readonly string[] {
   return Object.keys(lineIds).filter((line) => line in choices && !(line in locked));
 }
 
-export function editableChoices(kit: Lines, task: Task): DesignChoices {
+export function editableChoices(kit: Lines, task: WorkshopTask): DesignChoices {
   return Object.fromEntries(editableLines(kit, task).map((line) => [line, kit.choices[line]]));
 }
 
 /** The winning design that keeps the most of a draft, and the lines in which the two differ. */
-export function nearestAnswer(kit: Lines, task: Task, draft: Design): { answer: Design; differing: readonly string[] } {
+export function nearestAnswer(
+  kit: Lines,
+  task: WorkshopTask,
+  draft: Design,
+): { answer: Design; differing: readonly string[] } {
   return task.answers
     .map((changes) => ({ ...kit.textbook, ...task.locked, ...changes }))
     .map((answer) => ({ answer, differing: editableLines(kit, task).filter((line) => draft[line] !== answer[line]) }))

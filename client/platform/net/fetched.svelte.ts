@@ -1,7 +1,7 @@
 /** An answer of the server that stays current while the component that created it is mounted and the page is visible. */
 import { untrack } from 'svelte';
 import { onWakeFromSleep } from '../browser/waking.ts';
-import { withRetry, type Refusal } from './retry-when-busy.ts';
+import { withRetry, type Failure } from './retry-when-busy.ts';
 
 interface Timing<Answer> {
   /** The least time from one automatic request to the next, in milliseconds. */
@@ -16,8 +16,8 @@ const LONGEST_TIMER_MS = 2 ** 31 - 1;
 export class LiveQuery<Answer extends { readonly ok: true }> {
   /** The last answer. It stays when a later request is refused. */
   answer = $state.raw<Answer | null>(null);
-  refusal = $state.raw<Refusal | null>(null);
-  readonly #ask: () => Promise<Answer | Refusal>;
+  refusal = $state.raw<Failure | null>(null);
+  readonly #ask: () => Promise<Answer | Failure>;
   readonly #timing: Timing<Answer>;
   #asked = 0;
   #isStale = false;
@@ -27,7 +27,7 @@ export class LiveQuery<Answer extends { readonly ok: true }> {
   #timers: ReturnType<typeof setTimeout>[] = [];
 
   /** `inputs`: a value that changes whenever the answer may have. Nothing is fetched while it is null. */
-  constructor(ask: () => Promise<Answer | Refusal>, inputs: () => unknown, timing: Timing<Answer> = {}) {
+  constructor(ask: () => Promise<Answer | Failure>, inputs: () => unknown, timing: Timing<Answer> = {}) {
     this.#ask = ask;
     this.#timing = timing;
     const stamp = $derived(inputs());
@@ -59,7 +59,7 @@ export class LiveQuery<Answer extends { readonly ok: true }> {
     return reply.ok ? reply : null;
   };
 
-  #take(reply: Answer | Refusal): void {
+  #take(reply: Answer | Failure): void {
     this.refusal = reply.ok ? null : reply;
     if (reply.ok) this.answer = reply;
     const { pause, staleIn } = this.#timing;

@@ -8,7 +8,7 @@ import { forgetClassNote } from './class-notes.ts';
 import type { Connection } from './connection.svelte.ts';
 import type { Credential } from './credentials.ts';
 import { tryTokens } from './link-secrets.ts';
-import type { Refusal } from './retry-when-busy.ts';
+import type { Failure } from './retry-when-busy.ts';
 import type { Reply } from './response.ts';
 import { askOnce } from './join-requests.ts';
 import { forgetVisit, noteVisit } from './recent-places.ts';
@@ -91,7 +91,7 @@ export function isLinkSaved({ code, token }: Credential): boolean {
 }
 
 /** Stores the token of an instructor's link if it works, so that an old link can't displace a valid one. */
-export function adoptLink(code: string, secret: string): Promise<({ readonly ok: true } & Credential) | Refusal> {
+export function adoptLink(code: string, secret: string): Promise<({ readonly ok: true } & Credential) | Failure> {
   const adopt = async (connection: Connection, token: string) => {
     const reply = await connection.request('enterClass', { code, token, attended: 0 });
     if (!reply.ok) return reply;

@@ -1,5 +1,5 @@
 /** Retries a join automatically while the network is down, or many people join at once. Any other response ends the retries. */
-import type { Refusal } from './retry-when-busy.ts';
+import type { Failure } from './retry-when-busy.ts';
 
 /** Random jitter, so that waiting clients do not all retry at the same moment. */
 const SPREAD_S = 4;
@@ -23,7 +23,7 @@ export class JoinBackoff {
   #wake: (() => void) | null = null;
 
   /** Resolves to null after `close`. */
-  async ask<Reply extends { readonly ok: true } | Refusal>(ask: () => Promise<Reply>): Promise<Reply | null> {
+  async ask<Reply extends { readonly ok: true } | Failure>(ask: () => Promise<Reply>): Promise<Reply | null> {
     this.busy = true;
     let reply = await ask();
     for (let seconds = waitAfter(reply); seconds !== null && !this.#closed; seconds = waitAfter(reply)) {
@@ -57,7 +57,7 @@ export class JoinBackoff {
 }
 
 /** Seconds to wait, or null if waiting does not help. */
-function waitAfter(reply: { readonly ok: true } | Refusal): number | null {
+function waitAfter(reply: { readonly ok: true } | Failure): number | null {
   if (reply.ok) return null;
   if (reply.code === 'offline') return OFFLINE_S;
   if (reply.code !== 'too-many' && reply.code !== 'too-fast') return null;

@@ -22,7 +22,7 @@ import {
 } from './credentials.ts';
 import { isNamesake, nameKey, sameName, withoutNumber } from '../../../shared/engine/room/names.ts';
 import type { Offline, Reply } from './response.ts';
-import type { Refusal } from './retry-when-busy.ts';
+import type { Failure } from './retry-when-busy.ts';
 import { wantSeat } from './wanted-seat.ts';
 import { forget, recall, remember, tabStorage } from '../browser/storage.ts';
 import { showBusyUntil } from '../browser/waiting-button.ts';
@@ -55,7 +55,7 @@ const unanswered = new Map<string, string>();
 interface Entrance {
   readonly credentials: CredentialStore;
   readonly join: (place: Credential, said: SelfIdentification) => Promise<Reply<'join'>>;
-  readonly nameOf: (connection: Connection, place: Credential) => Promise<string | null | Refusal>;
+  readonly nameOf: (connection: Connection, place: Credential) => Promise<string | null | Failure>;
 }
 
 export const JOIN_METHODS: Readonly<Record<'room' | 'class', Entrance>> = {

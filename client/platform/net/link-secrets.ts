@@ -2,7 +2,7 @@
 import { COPY } from '../browser/game-copy.ts';
 import { decodeLink } from '../../../shared/wire/altered-links.ts';
 import { tabStorage } from '../browser/storage.ts';
-import type { Refusal } from './retry-when-busy.ts';
+import type { Failure } from './retry-when-busy.ts';
 
 const TOKEN_LENGTH = 32;
 
@@ -19,9 +19,9 @@ function tokensFor(secret: string): readonly string[] {
 }
 
 /** Tries each token that the secret may be a truncation of, until the reply is anything but the refusal `wrong`. */
-export async function tryTokens<Reply extends { readonly ok: true } | Refusal>(
+export async function tryTokens<Reply extends { readonly ok: true } | Failure>(
   secret: string,
-  wrong: Refusal['code'],
+  wrong: Failure['code'],
   ask: (token: string) => Promise<Reply>,
 ): Promise<Reply> {
   const [first = secret, ...others] = tokensFor(secret);

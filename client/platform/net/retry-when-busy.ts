@@ -1,14 +1,14 @@
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { Offline } from './response.ts';
 
-export type Refusal = Refused | Offline;
+export type Failure = Refused | Offline;
 
 const TRIES = 5;
 const PAUSE_S = 2;
 const TEMPORARY: ReadonlySet<string> = new Set(['too-fast', 'too-many', 'store-down', 'moved']);
 
 /** Retries a few times after a temporary refusal, or while the result is unfinished. */
-export async function withRetry<Reply extends { readonly ok: true } | Refusal>(
+export async function withRetry<Reply extends { readonly ok: true } | Failure>(
   ask: () => Promise<Reply>,
   unfinished: (reply: Reply) => boolean = () => false,
 ): Promise<Reply> {
@@ -20,7 +20,7 @@ export async function withRetry<Reply extends { readonly ok: true } | Refusal>(
   }
 }
 
-function pauseAfter(reply: { readonly ok: true } | Refusal): number | null {
+function pauseAfter(reply: { readonly ok: true } | Failure): number | null {
   if (reply.ok || !TEMPORARY.has(reply.code)) return null;
   return Number(reply.params['seconds'] ?? PAUSE_S);
 }

@@ -15,7 +15,7 @@ import { askOnce } from './join-requests.ts';
 import { sharedRequester } from './kept-connections.ts';
 import { openSocket } from './open-socket.ts';
 import { forgetVisit } from './recent-places.ts';
-import { withRetry, type Refusal } from './retry-when-busy.ts';
+import { withRetry, type Failure } from './retry-when-busy.ts';
 import { signIn } from './student-requests.ts';
 
 /** Why somebody signs in: to enter a class as a student, to tie it to their account, or to teach. */
@@ -46,7 +46,7 @@ export const endVisit = (): void => tabStorage.forget(KEY);
 export async function beginSignIn(
   purpose: SignInPurpose,
   to = location.href.replace(/#.*/s, ''),
-): Promise<Refusal | null> {
+): Promise<Failure | null> {
   // A class must not be tied to whoever has left a session open on this computer.
   const fresh = purpose.kind === 'tie' || needsFreshSignIn();
   const reply = await askOnce(({ request }) => request('beginSignIn', { to, fresh }));
@@ -65,7 +65,7 @@ export function takeSignInResponse(): void {
 }
 
 /** Advances the sign-in as far as possible. After a reload or a lost connection, it resumes where it stopped. */
-export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
+export async function continueSignIn(): Promise<'done' | 'waits' | Failure> {
   const visit = recallVisit();
   if (visit === null) return refused('sign-in-expired');
   const { purpose, flow, response, signedIn, waits = false } = visit;
@@ -95,7 +95,7 @@ export async function continueSignIn(): Promise<'done' | 'waits' | Refusal> {
   return entered.ok ? 'done' : entered;
 }
 
-async function tie({ code, token }: Credential, proof: string): Promise<Refusal | null> {
+async function tie({ code, token }: Credential, proof: string): Promise<Failure | null> {
   const reply = await withRetry(() =>
     askOnce(
       async ({ request }) => {
@@ -108,7 +108,7 @@ async function tie({ code, token }: Credential, proof: string): Promise<Refusal 
   return reply.ok ? null : reply;
 }
 
-async function findClasses({ proof, label }: NonNullable<PendingSignIn['signedIn']>): Promise<Refusal | null> {
+async function findClasses({ proof, label }: NonNullable<PendingSignIn['signedIn']>): Promise<Failure | null> {
   const reply = await withRetry(() => askOnce(({ request }) => request('accountClasses', { proof })));
   if (!reply.ok) return reply;
   if (recallAccount()?.label !== label) forgetAccount();

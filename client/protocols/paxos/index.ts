@@ -15,10 +15,10 @@ import ending from './judge/LessonDebrief.svelte';
 import puzzleKit from './puzzles/kit.ts';
 import presenter from './questions/presenter.ts';
 import replay from './replay/replay.ts';
-import table from './table.ts';
+import live from './live.ts';
 import settingsFields from './WishFields.svelte';
 
-export default definePage(paxos, table, {
+export default definePage(paxos, live, {
   diagram,
   replay: { ...replay, puzzleFault: (id: string) => puzzleFaultWords(puzzleKit, id) },
   dashboard,

@@ -10,9 +10,9 @@ import replay from './replay/replay.ts';
 import { standingOf } from './standing.ts';
 import StatePanel from './StatePanel.svelte';
 import ending from './verdict/LessonDebrief.svelte';
-import table from './table.ts';
+import live from './live.ts';
 
-export default definePage(twoPhaseCommit, table, {
+export default definePage(twoPhaseCommit, live, {
   presenter,
   puzzleKit,
   diagram,

@@ -1,7 +1,7 @@
 import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
 import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
 import type { DebriefFollower } from '../../platform/net/debrief-follow.svelte.ts';
-import { seatsIn, type FullSession } from '../viewer/open-session.ts';
+import { sessionSeats, type FullSession } from '../viewer/open-session.ts';
 import type { ReplayedGame } from '../viewer/game.svelte.ts';
 import type { Viewpoint } from '../viewer/track.ts';
 
@@ -10,7 +10,7 @@ export function movePlayhead({ head, session }: ReplayedGame, cursor: DebriefCur
   head.pause();
   if (cursor === null) return 'all';
   head.seek(cursor.seq, cursor.at);
-  return seatsIn(session).find((seat) => seat === cursor.eyes) ?? 'all';
+  return sessionSeats(session).find((seat) => seat === cursor.eyes) ?? 'all';
 }
 
 /** Gives the debrief the positions at which the presenter pauses, once the presented game is judged. */

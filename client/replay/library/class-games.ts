@@ -7,7 +7,7 @@ import type { Credential } from '../../platform/net/credentials.ts';
 import { post } from '../../platform/net/http.ts';
 import { ownClasses, recallOwnClass } from '../../platform/net/instructor-credentials.ts';
 import { classCredentials } from '../../platform/net/student-credentials.ts';
-import type { Game } from './games.ts';
+import type { PastGame } from './games.ts';
 import { builtInTitle } from './lesson-title.ts';
 import { RETRYABLE_REFUSALS, type RoomProtocols } from './room-games.ts';
 import { previewOfBody } from './session-summary.ts';
@@ -24,7 +24,7 @@ export async function listClassGames(
   protocols: RoomProtocols,
   describe: 'latest' | 'all',
   showsNames: boolean,
-): Promise<{ readonly games: readonly Game[]; readonly isPartial: boolean }> {
+): Promise<{ readonly games: readonly PastGame[]; readonly isPartial: boolean }> {
   let isPartial = false;
   const lists = credentials().map(async ({ code, token }) => {
     const reply = await post<ClassGames>(`/shares/games?home=${balancerKeyOf(code)}`, { code, token, describe });
@@ -32,7 +32,7 @@ export async function listClassGames(
     if (!reply.ok) return [];
     const { name, rehearsal } = reply;
     return Promise.all(
-      reply.games.map(async ({ about: described, ...game }): Promise<Game> => {
+      reply.games.map(async ({ about: described, ...game }): Promise<PastGame> => {
         const card = await cardOf(protocols, code, game.session, game);
         const { times = [], players = [], ...subject } = described ?? {};
         const about = { codes: [game.room, code], times, rules: [], size: 0 };

@@ -14,7 +14,7 @@ interface Listing extends PlayedGame, Pick<ClassGames, 'name' | 'rehearsal'> {
 }
 
 /** A game's whole record if there is one, and otherwise a player's own log. */
-export interface Game extends SessionSummary {
+export interface PastGame extends SessionSummary {
   /** The players' own logs that the whole record replaces in the list. They stay stored, because mistakes are retried from them. */
   readonly ownLogs?: readonly SessionSummary[];
   /** The class's current listing for this game. */
@@ -24,41 +24,41 @@ export interface Game extends SessionSummary {
 }
 
 /** A meeting, a piece of homework, a campaign, or a day's games with the same company. The newest game comes first. */
-export type GameGroup = readonly [Game, ...Game[]];
+export type GameGroup = readonly [PastGame, ...PastGame[]];
 
 /** A key that the records and logs of one game in one room share. Null for an imported file, which can claim any id. */
 const gameKey = (card: SessionSummary): string | null =>
   card.about?.codes.includes(card.name) === true ? `${card.name}/${sessionOf(card)}` : null;
 
 /** Keeps the order of the cards. */
-export function gamesIn(cards: readonly SessionSummary[]): readonly Game[] {
+export function gamesIn(cards: readonly SessionSummary[]): readonly PastGame[] {
   const whole = new Set(cards.filter(({ seat }) => seat === null).map(gameKey));
   whole.delete(null);
   const ownLogs = cards.filter((card) => card.seat !== null && whole.has(gameKey(card)));
   const logsOf = groupBy(ownLogs, gameKey);
-  return cards.flatMap((card): readonly Game[] => {
+  return cards.flatMap((card): readonly PastGame[] => {
     const logs = logsOf.get(gameKey(card));
     if (logs === undefined) return [card];
     return card.seat === null ? [{ ...logs[0], ...card, ownLogs: logs }] : [];
   });
 }
 
-const ownLogOf = (game: Game): SessionSummary | undefined => (game.seat === null ? game.ownLogs?.[0] : game);
+const ownLogOf = (game: PastGame): SessionSummary | undefined => (game.seat === null ? game.ownLogs?.[0] : game);
 
 /** Whether the reader's own log of a game has a mistake. The card's `rules` also include those that safe moves broke. */
-export function hasMistakes(protocols: readonly { readonly outline: Outline }[], game: Game): boolean {
+export function hasMistakes(protocols: readonly { readonly outline: Outline }[], game: PastGame): boolean {
   const { outline } = protocolIn(protocols, game);
   return ownLogOf(game)?.about?.rules.some((rule) => isMistakeIn(outline, rule)) === true;
 }
 
 /** Everything that must be deleted to delete these games. */
-export const idsOf = (games: readonly Game[]): readonly string[] =>
+export const idsOf = (games: readonly PastGame[]): readonly string[] =>
   games.flatMap(({ id, ownLogs = [] }) => [id, ...ownLogs.map((log) => log.id)]);
 
 /** One entry for each game. A game that is both stored and listed by its class opens from this browser. */
-export function mergeClassGames(stored: readonly Game[], ofClasses: readonly Game[]): readonly Game[] {
+export function mergeClassGames(stored: readonly PastGame[], ofClasses: readonly PastGame[]): readonly PastGame[] {
   const remote = new Map(ofClasses.map((game) => [game.id, game]));
-  const idOf = (game: Game): string => (game.seat === null ? game.id : sessionOf(game));
+  const idOf = (game: PastGame): string => (game.seat === null ? game.id : sessionOf(game));
   const merged = stored.map((game) => {
     const { listed } = remote.get(idOf(game)) ?? {};
     return listed ? { ...game, listed, savedAt: listed.at ?? game.savedAt } : game;
@@ -68,14 +68,14 @@ export function mergeClassGames(stored: readonly Game[], ofClasses: readonly Gam
 }
 
 /** Newest first. */
-export function groupGames(games: readonly Game[]): ReadonlyMap<string, GameGroup> {
+export function groupGames(games: readonly PastGame[]): ReadonlyMap<string, GameGroup> {
   return groupBy(
     [...games].sort((a, b) => b.savedAt - a.savedAt),
     (game) => occasionKey(game).join('/'),
   );
 }
 
-function occasionKey({ origin, name, savedAt, night, listed, about }: Game): readonly unknown[] {
+function occasionKey({ origin, name, savedAt, night, listed, about }: PastGame): readonly unknown[] {
   if (listed) return [listed.code, listed.meeting, listed.assignment, listed.section];
   if (night) return [night.campaign];
   const day = new Date(savedAt).toDateString();

@@ -10,7 +10,7 @@ import { protocolIn } from '../../../shared/engine/game/protocol-id.ts';
 import type { Lessons } from '../../../shared/learning/lessons/part.ts';
 import type { Lazy } from '../../platform/browser/lazy.svelte.ts';
 
-type LessonSources = readonly { readonly outline: Outline; readonly table: Lazy<{ readonly lessons?: Lessons }> }[];
+type LessonSources = readonly { readonly outline: Outline; readonly live: Lazy<{ readonly lessons?: Lessons }> }[];
 
 export async function lastLessonTitle(protocols: LessonSources, lesson: LessonView | null): Promise<Text | null> {
   if (lesson === null || lesson.played === null) return null;
@@ -43,6 +43,6 @@ export async function withLessonTitle(
 }
 
 export async function builtInTitle(protocols: LessonSources, id: string): Promise<Text | null> {
-  const { lessons } = await protocolIn(protocols, protocolOfLesson(id)).table.load();
+  const { lessons } = await protocolIn(protocols, protocolOfLesson(id)).live.load();
   return lessons?.builtIn.find((lesson) => lesson.id === id)?.title ?? null;
 }

@@ -9,7 +9,7 @@ import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import { formatCode } from '../../platform/net/credentials.ts';
 import type { Offered, Playable } from '../../protocol.ts';
 import { listed } from '../../ui/words/text.ts';
-import { gamesIn, type Game, type GameGroup } from './games.ts';
+import { gamesIn, type PastGame, type GameGroup } from './games.ts';
 import { withLessonTitle } from './lesson-title.ts';
 import { library } from './library.ts';
 import { previewOfBody } from './session-summary.ts';
@@ -17,7 +17,7 @@ import type { SessionSummary } from './stored-session.ts';
 import { sessionDisplayName, gameSubjectWords } from './words.ts';
 
 /** Every stored game, including those without a move. */
-export async function storedGames(protocols: readonly Playable[]): Promise<readonly Game[]> {
+export async function storedGames(protocols: readonly Playable[]): Promise<readonly PastGame[]> {
   const cards = (await library.list()).map(async (card) => withGlance(await withLessonTitle(protocols, library, card)));
   return gamesIn(await Promise.all(cards));
 }
@@ -33,7 +33,7 @@ async function withGlance(card: SessionSummary): Promise<SessionSummary> {
 }
 
 /** In a class's meeting, "Room 2: The slow road". */
-export function gameTitle(protocols: readonly Offered[], game: Game): string {
+export function gameTitle(protocols: readonly Offered[], game: PastGame): string {
   const { roomNumber: number, battle, night } = game.listed ?? {};
   if (number === undefined) return sessionDisplayName(protocols, game);
   const [room, subject] = [m.board_room({ number }), gameSubjectWords(protocols, game)];
@@ -93,7 +93,7 @@ const searchable = (text: string): string => plainKey(plainText(text));
  * The games in which each word is part of a title, protocol, result, code, time or player's name, or is a broken rule's id.
  * Case and accents don't matter.
  */
-export function searchGames(protocols: readonly Offered[], games: GameGroup, text: string): readonly Game[] {
+export function searchGames(protocols: readonly Offered[], games: GameGroup, text: string): readonly PastGame[] {
   const words = searchable(text).split(/\s+/).filter(Boolean);
   if (words.length === 0) return games;
   const occasion = gameGroupTitle(games);

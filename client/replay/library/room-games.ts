@@ -29,7 +29,7 @@ export type SaveResult = { readonly ok: true; readonly id: string } | Refusal;
 
 export type RoomProtocols = readonly {
   readonly outline: Outline;
-  readonly table: Lazy<
+  readonly live: Lazy<
     Protocol & { readonly lessons?: Lessons; readonly mistakes?: (log: PlayerLog) => readonly string[] }
   >;
 }[];
@@ -141,7 +141,7 @@ export class RoomGameSaver {
     if (!reply.ok) return reply;
     // The room may have changed its protocol since.
     const [header = ''] = reply.text.split('\n', 1);
-    const protocol = await protocolIn(this.#protocols, JSON.parse(header) as Named).table.load();
+    const protocol = await protocolIn(this.#protocols, JSON.parse(header) as Named).live.load();
     const read = readRecord([protocol], reply.text);
     const judged = judge([protocol], read);
     if (!read.ok || !judged.ok) throw new Error(`The record of ${session} is damaged`);
@@ -164,7 +164,7 @@ export class RoomGameSaver {
         ? companyOf(protocolIn(this.#protocols, view).outline, view, night)
         : { place: log.seat, ...(known && among(view, playersIn(seated))) };
       const from = { ...sourceOf(view), lesson: await lastLessonTitle(this.#protocols, view.lesson), ...company };
-      const { mistakes } = await protocolIn(this.#protocols, log.header).table.load();
+      const { mistakes } = await protocolIn(this.#protocols, log.header).live.load();
       const id = await storeOwnLog(this.#library, log, verdict, mistakes?.(log) ?? [], from);
       // Keep awaiting the game until its own log is stored, because the player may leave the page before then.
       stopAwaiting(log.header.id);

@@ -6,7 +6,14 @@ import { armyOf } from '../../../shared/engine/game/seats.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import { gameLabelIn } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
-import type { RoomDetails, GamePreview, SessionSummary, StoredBody, StoredSession, Origin } from './stored-session.ts';
+import type {
+  RoomDetails,
+  GamePreview,
+  SessionSummary,
+  StoredBody,
+  StoredSession,
+  GameSource,
+} from './stored-session.ts';
 
 /** The judge's result for a record. The server and this browser's judge use the same shape. */
 export interface Judgement {
@@ -15,7 +22,7 @@ export interface Judgement {
 }
 
 export interface Source extends RoomDetails, Pick<SessionSummary, 'lesson' | 'unopened'> {
-  readonly origin: Origin;
+  readonly origin: GameSource;
   readonly name: string;
   readonly codes: readonly string[];
   readonly savedAt: number;

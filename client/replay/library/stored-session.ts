@@ -6,7 +6,7 @@ import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import type { GameLabel } from '../../../shared/engine/room/battle-set.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';
 
-export type Origin = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';
+export type GameSource = 'room' | 'class' | 'file' | 'example' | 'link' | 'fork' | 'puzzle';
 
 export interface SearchFacts {
   /** The codes of the room and the class. Empty if the game was played elsewhere. */
@@ -65,7 +65,7 @@ export interface SessionSummary extends RoomDetails, Partial<GamePreview> {
   readonly id: string;
   /** Left out for Paxos. */
   readonly protocol?: string;
-  readonly origin: Origin;
+  readonly origin: GameSource;
   /** A file's name, a room's code, an example's name. */
   readonly name: string;
   /** The title of the lesson that was played. Null if there was none, and absent if that isn't known yet. */

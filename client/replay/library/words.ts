@@ -5,14 +5,14 @@ import { m } from '../../platform/i18n/generated/messages.js';
 import { formatCode } from '../../platform/net/credentials.ts';
 import { isSoloCode } from '../../platform/net/solo-room-code.ts';
 import type { Offered } from '../../protocol.ts';
-import { isFirstEdition, nightTitle } from '../../ui/words/nights.ts';
+import { isOldMarchNight, nightTitle } from '../../ui/words/nights.ts';
 import { battleTitle, sceneTitle } from '../../ui/words/story.ts';
 import type { SessionSummary } from './stored-session.ts';
 
 /** The night, lesson, scene or battle that was played. Null for a free game. */
 export function gameSubjectWords(protocols: readonly Offered[], card: SessionSummary): string | null {
   const { lesson, night, scene, trick } = card;
-  if (night !== undefined) return nightTitle(protocolIn(protocols, card).cast, night.number, isFirstEdition(night));
+  if (night !== undefined) return nightTitle(protocolIn(protocols, card).cast, night.number, isOldMarchNight(night));
   if (lesson) return localized(lesson);
   if (scene !== undefined) return sceneTitle(scene);
   return trick === undefined ? null : battleTitle(trick);

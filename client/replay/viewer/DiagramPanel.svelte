@@ -9,7 +9,7 @@
   import ScrollingDiagram from '../../ui/diagram/ScrollingDiagram.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
   import Icon from '../../ui/parts/Icon.svelte';
-  import { seatsIn, type FullSession } from './open-session.ts';
+  import { sessionSeats, type FullSession } from './open-session.ts';
   import type { Playhead } from './playhead.svelte.ts';
 
   /** A replay's space-time diagram, with its filter and export. It fills its container. A printout shows the whole game. */
@@ -67,7 +67,7 @@
       <Icon name="filter" />
     </button>
     <div class="menu floating stack-2 pad-4" {id} popover>
-      <DiagramFilter seats={seatsIn(session)} numbers={ballotNumbersIn(index.drawing)} bind:filter />
+      <DiagramFilter seats={sessionSeats(session)} numbers={ballotNumbersIn(index.drawing)} bind:filter />
       <DiagramExport {index} name={name === '' ? index.header.id : name} {filter} inView={() => diagram?.inView()} />
     </div>
   {/if}

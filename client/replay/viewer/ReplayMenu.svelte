@@ -9,7 +9,7 @@
   import SureButton from '../../ui/parts/SureButton.svelte';
   import type { GameAnalysis } from './analysis.svelte.ts';
   import LinePicker from './LinePicker.svelte';
-  import { seatsIn } from './open-session.ts';
+  import { sessionSeats } from './open-session.ts';
   import { PLAYBACK_SPEEDS } from './playhead.svelte.ts';
   import type { Viewpoint } from './track.ts';
 
@@ -71,7 +71,7 @@
       {m.replay_as()}
       <select class="select" bind:value={as} onchange={() => (open = false)}>
         <option value="all">{m.replay_as_all()}</option>
-        {#each seatsIn(game.session).filter((seat) => !absent.includes(seat)) as seat (seat)}
+        {#each sessionSeats(game.session).filter((seat) => !absent.includes(seat)) as seat (seat)}
           <option value={seat}>
             {cast.player(seat) === null ? cast.seat(seat) : cast.titled(seat, cast.label(seat))}
           </option>

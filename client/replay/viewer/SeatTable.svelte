@@ -3,7 +3,7 @@
   import { countUpTo } from '../../../shared/engine/replay/value-timeline.ts';
   import type { Perspective } from '../../../shared/engine/replay/perspective.ts';
   import { appendNotebook, type PlayerGame } from '../../ui/board/player-game.ts';
-  import { tableProtocol } from '../../protocol.ts';
+  import { liveProtocol } from '../../protocol.ts';
 
   /** A read-only view of a player's table at a past moment, with only that player's letters and notebook. */
   interface Props {
@@ -12,7 +12,7 @@
   }
   let { log, seq }: Props = $props();
 
-  const protocol = tableProtocol();
+  const protocol = liveProtocol();
   const count = $derived(countUpTo(log.seqs, seq));
   // svelte-ignore state_referenced_locally (another player creates a new component)
   const { header, seat, events } = log;

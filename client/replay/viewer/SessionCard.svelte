@@ -9,7 +9,7 @@
   import { listed } from '../../ui/words/text.ts';
   import { countMistakes } from './story.ts';
   import { fetchClassGame } from '../library/class-games.ts';
-  import type { Game } from '../library/games.ts';
+  import type { PastGame } from '../library/games.ts';
   import { library } from '../library/library.ts';
   import NightStars from '../library/NightStars.svelte';
   import { gameTitle } from '../library/past-games.ts';
@@ -18,7 +18,7 @@
 
   /** A past game. It is read and judged only when it comes near the screen. */
   interface Props {
-    card: Game;
+    card: PastGame;
     ondelete?: ((title: string) => void) | undefined;
     /** Called if the game, once fetched from its class, has nothing to replay. */
     onempty?: () => void;

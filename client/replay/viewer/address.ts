@@ -2,7 +2,7 @@
 import { plainText } from '../../../shared/engine/room/typed-text.ts';
 import { repairGameFragment } from '../../../shared/wire/altered-links.ts';
 import { COPY } from '../../platform/browser/game-copy.ts';
-import { seatsIn, type Session } from './open-session.ts';
+import { sessionSeats, type Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';
 
 export interface ReplayPlace {
@@ -19,7 +19,7 @@ export function replayPlaceIn(search: string, session: Session): ReplayPlace {
   const at = Number(plainText(query.get('at') ?? ''));
   const seq = Number.isFinite(at) ? Math.min(lastOf(session), Math.max(0, Math.trunc(at))) : 0;
   if (session.kind === 'own') return { seq, as: session.log.seat };
-  const as = seatsIn(session).find((seat) => seat === query.get('as'));
+  const as = sessionSeats(session).find((seat) => seat === query.get('as'));
   return { seq, as: as ?? 'all' };
 }
 

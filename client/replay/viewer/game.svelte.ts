@@ -16,7 +16,7 @@ import { Playhead } from './playhead.svelte.ts';
 import { followsPlan, replayPartForGame } from './plan-game.ts';
 import { mistakeStop, type TimelinePhase, type ReplayPart, type Stop } from './replay-part.ts';
 import type { Story } from './story.ts';
-import { trackOfRecord, trackOfSeat, type Track, type Viewpoint } from './track.ts';
+import { trackOfRecord, trackOfSeat, type ReplayTrack, type Viewpoint } from './track.ts';
 import { moverNameAt } from './voice.ts';
 import { lineIndexAt, moveLinesOf, moveLineWords, noteChanges, divergenceOf, type MoveLine } from './moves.ts';
 
@@ -44,7 +44,7 @@ export class ReplayedGame<S extends Session = Session> {
   verdict = $state.raw<Verdict | null>(null);
   failed = $state(false);
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- A cache, whose entries never change.
-  readonly #tracks = new Map<Viewpoint, Track>();
+  readonly #tracks = new Map<Viewpoint, ReplayTrack>();
   #account: Account | null = null;
   #lines: readonly MoveLine[] | null = null;
 
@@ -77,7 +77,7 @@ export class ReplayedGame<S extends Session = Session> {
   }
 
   /** A player's own log has only one viewpoint, whichever is asked for. */
-  track(as: Viewpoint): Track {
+  track(as: Viewpoint): ReplayTrack {
     const track = this.#tracks.get(as) ?? trackOf(this.session, as);
     this.#tracks.set(as, track);
     return track;
@@ -211,13 +211,13 @@ export class ReplayedGame<S extends Session = Session> {
     return opened.ok ? new ReplayedGame(opened.session, undefined, { played: this, line }) : null;
   }
 
-  #mistakes({ log }: Track): readonly Violation[] {
+  #mistakes({ log }: ReplayTrack): readonly Violation[] {
     if (this.session.kind === 'own') return this.part.ownMistakes?.(this.session.log) ?? [];
     return (this.account?.mistakes ?? []).filter(({ by }) => log === null || by === log.seat);
   }
 
   /** A seat's turning points are its moves, its mistakes, and the moments at which it learns something. */
-  #ownStops(track: Track, log: Perspective): readonly Stop[] {
+  #ownStops(track: ReplayTrack, log: Perspective): readonly Stop[] {
     const { steps, words } = track;
     const { seat, seqs } = log;
     const moves = steps.acts.map((seq): Stop => ({ seq, words: (cast) => words(seq, cast) }));
@@ -253,7 +253,7 @@ function namedCastAt(account: Account, cast: NamedCast, { seq, moves = [] }: Pic
 
 const endingWords = (story: Story | null): string => (story ? m.dawn_sentence({ words: story.headline.words }) : '');
 
-function trackOf(session: Session, as: Viewpoint): Track {
+function trackOf(session: Session, as: Viewpoint): ReplayTrack {
   if (session.kind === 'own')
     return trackOfSeat(session.protocol, { ...session.log, seqs: session.log.events.map((_, i) => i + 1) });
   return as === 'all'

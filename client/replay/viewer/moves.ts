@@ -10,7 +10,7 @@ import type { NamedCast } from '../../ui/words/named-cast.ts';
 import { listed } from '../../ui/words/text.ts';
 import { settingOf, type Session } from './open-session.ts';
 import { mistakeStop, type Stop } from './replay-part.ts';
-import type { Track } from './track.ts';
+import type { ReplayTrack } from './track.ts';
 
 export interface MoveLine {
   /** The seqs of its first and last events. */
@@ -27,7 +27,7 @@ export interface MoveLine {
 }
 
 export function moveLinesOf(
-  track: Track,
+  track: ReplayTrack,
   stops: readonly Stop[],
   faults: readonly (Violation & Partial<Mistake>)[],
 ): MoveLine[] {
@@ -62,7 +62,7 @@ export function moveLinesOf(
 }
 
 /** An arrival is listed only from one seat's viewpoint, or if the reader delivered the letter by hand. */
-function isListed(event: GameEvent, { log }: Track): boolean {
+function isListed(event: GameEvent, { log }: ReplayTrack): boolean {
   if (event.type === 'delivered') return log !== null || event.byHand === true;
   if (event.type === 'departed') return event.copy > 1;
   // In the view of the whole game, the list ends with the result instead.
@@ -119,7 +119,12 @@ export function moverIn({ events: [event] }: MoveLine): Seat | null {
   return event.type === 'sent' ? event.letter.from : 'by' in event ? event.by : null;
 }
 
-export function moveLineWords({ first, events }: MoveLine, session: Session, track: Track, cast: NamedCast): string {
+export function moveLineWords(
+  { first, events }: MoveLine,
+  session: Session,
+  track: ReplayTrack,
+  cast: NamedCast,
+): string {
   const { words, replay } = session.protocol;
   const [event] = events;
   if (event?.type === 'delivered' && events.length > 1) {

@@ -67,6 +67,6 @@ export function sessionFrom(protocols: readonly ReplayProtocol[], text: string):
 
 export const settingOf = (session: Session): Setting => (session.kind === 'own' ? session.log : session.record).header;
 
-export function seatsIn(session: Session): readonly Seat[] {
+export function sessionSeats(session: Session): readonly Seat[] {
   return session.protocol.outline.seats(settingOf(session).armies);
 }

@@ -4,7 +4,7 @@ import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Verdict, Violation } from '../../../shared/engine/game/verdict.ts';
-import { defaultAccount, type Account, type Move } from '../../../shared/engine/replay/account.ts';
+import { defaultAccount, type Account, type MoveRef } from '../../../shared/engine/replay/account.ts';
 import type { PlayerLog } from '../../../shared/engine/replay/perspective.ts';
 import { indexRecord, type SessionIndex } from '../../../shared/engine/replay/session-index.ts';
 import type { Reader, Story } from './story.ts';
@@ -25,7 +25,7 @@ export interface Stop {
   readonly icon?: 'diamond' | 'eye' | 'warn' | undefined;
   readonly words: (cast: NamedCast) => string;
   /** Earlier moves that the words mention. Their seats may have changed hands since. */
-  readonly moves?: readonly Move[];
+  readonly moves?: readonly MoveRef[];
   /** The turning point depends on how the game ended. */
   readonly tellsEnd?: boolean;
   /** Why this turning point matters. */

@@ -14,7 +14,7 @@ import type { ReplayProtocol } from './replay-part.ts';
 
 export type Viewpoint = 'all' | Seat;
 
-export interface Track {
+export interface ReplayTrack {
   /** Null for the perspective that shows everything. */
   readonly log: Perspective | null;
   /** Ascending, each once. */
@@ -30,7 +30,7 @@ export interface Track {
 
 type Find = (id: string) => Letter | null;
 
-export function trackOfRecord({ words }: ReplayProtocol, { events, seqs, drawing, seen }: SessionIndex): Track {
+export function trackOfRecord({ words }: ReplayProtocol, { events, seqs, drawing, seen }: SessionIndex): ReplayTrack {
   const find: Find = (id) => drawing.posted.get(id)?.letter ?? null;
   const seating = seatingTime(seen);
   return {
@@ -51,7 +51,7 @@ export function trackOfRecord({ words }: ReplayProtocol, { events, seqs, drawing
 /** A scene's prompts and questions are in a player's log, but are not part of the game. */
 const ASIDES: ReadonlySet<string> = new Set(['narrated', 'cued', 'chose']);
 
-export function trackOfSeat({ words, replay }: ReplayProtocol, log: Perspective): Track {
+export function trackOfSeat({ words, replay }: ReplayProtocol, log: Perspective): ReplayTrack {
   const { seat, events } = log;
   const numbered = events.flatMap((event, i) => (ASIDES.has(event.type) ? [] : [{ ...event, seq: log.seqs[i] ?? 0 }]));
   const seqs = numbered.map(({ seq }) => seq);

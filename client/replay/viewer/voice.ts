@@ -7,7 +7,7 @@ import {
   seatingAt,
   type Account,
   type Mistake,
-  type Move,
+  type MoveRef,
 } from '../../../shared/engine/replay/account.ts';
 import type { Hitch } from '../../../shared/engine/replay/letter-trails.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
@@ -23,7 +23,7 @@ const lastPerson = ({ seatings }: Pick<Account, 'seatings'>, seat: Seat) =>
   seatings.findLast((one) => one.seat === seat && one.player !== null)?.player;
 
 /** Whether a move was made by the person who had its seat last, and not by a bot or by someone before them. */
-export function isOwnMove(account: Pick<Account, 'seatings'>, move: Move): boolean {
+export function isOwnMove(account: Pick<Account, 'seatings'>, move: MoveRef): boolean {
   return seatingAt(account, move)?.player === lastPerson(account, move.seat);
 }
 
@@ -154,7 +154,7 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
   }
 
   /** One line for each player: the reader first, and people before bots. */
-  function credits<D extends Move>(deeds: readonly D[], say: (deed: D) => string): readonly PlayerCredit[] {
+  function credits<D extends MoveRef>(deeds: readonly D[], say: (deed: D) => string): readonly PlayerCredit[] {
     const made = deeds.map((deed) => ({ deed, ...moverNameAt(account, reader, deed.seat, deed.seq) }));
     const rank = ({ deed, name, isOwn }: (typeof made)[number]): number =>
       isOwn ? 0 : seatingAt(account, deed)?.player === null || name === cast.seat(deed.seat) ? 2 : 1;
@@ -180,7 +180,7 @@ export function storyPhrases<L extends Letter>(account: Account, reader: Reader,
     return [...new Set(each), m.dawn_blame_many({ count: account.blame.length })];
   }
 
-  const all = (moves: readonly Move[]): string => listed(moves.map((move) => who(move.seat, move.seq)));
+  const all = (moves: readonly MoveRef[]): string => listed(moves.map((move) => who(move.seat, move.seq)));
   return { who, all, charged, broke, rained, captor, raided, hitch, hitchBeat, common, credits, blame };
 }
 

@@ -1,10 +1,10 @@
-<script lang="ts" generics="F extends Flight">
+<script lang="ts" generics="F extends BoardFlight">
   import type { Snippet } from 'svelte';
   import type { Seat } from '../../../shared/engine/game/seats.ts';
   import { useCast } from '../parts/cast.ts';
   import Camps, { CROWDED_CAMP_WIDTH, NARROW_CAMP_WIDTH } from './Camps.svelte';
   import Landscape from './Landscape.svelte';
-  import { pointOnRoad, hillDepthOf, roadPath, type Flight, type Layout } from './layout.ts';
+  import { pointOnRoad, hillDepthOf, roadPath, type BoardFlight, type Layout } from './layout.ts';
 
   /**
    * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what

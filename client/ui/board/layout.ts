@@ -3,7 +3,7 @@ import type { Outline } from '../../../shared/engine/game/outline.ts';
 import { isAcceptor, isProposer, type Seat } from '../../../shared/engine/game/seats.ts';
 import type { Point } from './hill.ts';
 
-export interface Flight {
+export interface BoardFlight {
   readonly key: string;
   readonly from: Seat;
   readonly to: Seat;

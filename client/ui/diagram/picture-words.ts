@@ -1,7 +1,7 @@
 /** The diagram's texts, in the reader's language. Each call reads the current language. */
 import type { MermaidWords } from '../../../shared/engine/diagram/mermaid.ts';
 import type { PictureLetter } from '../../../shared/engine/diagram/picture.ts';
-import type { Words } from '../../../shared/engine/diagram/picture-labels.ts';
+import type { PictureWords } from '../../../shared/engine/diagram/picture-labels.ts';
 import type { Mark, SpaceTime } from '../../../shared/engine/diagram/space-time.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { ruleListWords, ruleWords } from '../words/by-id.ts';
@@ -10,7 +10,7 @@ import { partiesTo, vanguardCast } from '../words/vanguard.ts';
 import type { DiagramWithWords } from './diagram-part.ts';
 import { sentences } from '../words/text.ts';
 
-export function pictureWords(part: DiagramWithWords): Words {
+export function pictureWords(part: DiagramWithWords): PictureWords {
   return {
     letter: (letter) => part.letterLines?.(letter) ?? [part.words.letter(letter)],
     captured: m.diagram_captured(),

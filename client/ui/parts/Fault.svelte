@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /** Announces what went wrong, if anything did. A refusal or a function is worded in the reader's current language. */
-  let { of }: { of: Refusal | (() => string) | string | null } = $props();
+  let { of }: { of: Failure | (() => string) | string | null } = $props();
 </script>
 
 {#if of !== null}

@@ -2,7 +2,7 @@
   import { HAS_SIGN_IN } from '../../platform/browser/base.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { campusSignOutUrl, requireFreshSignIn } from '../../platform/net/campus-account.ts';
-  import type { Refusal } from '../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../platform/net/retry-when-busy.ts';
   import type { SignInPurpose } from '../../platform/net/sign-in.ts';
   import { refusalWords } from '../words/refusals.ts';
 
@@ -23,7 +23,7 @@
 
   const signOut = campusSignOutUrl();
   let isBusy = $state(false);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   async function begin(): Promise<void> {
     if (isBusy) return;

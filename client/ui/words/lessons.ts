@@ -1,10 +1,10 @@
-import type { Role } from '../../../shared/learning/lessons/goals.ts';
+import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
 import type { Goal } from '../../../shared/learning/lessons/lesson.ts';
 import { m } from '../../platform/i18n/generated/messages.js';
 import { messageFor, ruleWords } from './by-id.ts';
 import type { Cast } from './protocol-words.ts';
 
-export function roleWords(role: Role, cast: Cast): string {
+export function roleWords(role: LessonRole, cast: Cast): string {
   return role === 'red' ? m.lesson_role_red() : cast.label(role);
 }
 

@@ -9,7 +9,7 @@ function wordsOf(cast: Cast, mission: number, firstEdition: boolean) {
   return (firstEdition ? cast.firstEditionNights?.[id] : undefined) ?? cast.nights[id];
 }
 
-export const isFirstEdition = (night?: { readonly progress?: MarchProgress }): boolean =>
+export const isOldMarchNight = (night?: { readonly progress?: MarchProgress }): boolean =>
   night?.progress !== undefined && night.progress.edition === undefined;
 
 /** "The raid". `mission` counts a room's nights from 1, across its campaigns. */

@@ -9,7 +9,7 @@ import {
   isOwnerFromFileName,
   mergeLayouts,
   downloadLayoutOf,
-  type Layout,
+  type ExportLayout,
   type NamedEntry,
   type Submission,
 } from './layouts.ts';
@@ -26,7 +26,7 @@ export interface Entry extends NamedEntry {
   readonly location: Buffer;
 }
 
-type Open = (entry: Omit<Entry, 'name'>) => Promise<Layout<Entry>>;
+type Open = (entry: Omit<Entry, 'name'>) => Promise<ExportLayout<Entry>>;
 
 export const joinPathBytes = (folder: Buffer, name: Buffer | string): Buffer =>
   Buffer.concat([folder, Buffer.from(path.sep), Buffer.from(name)]);
@@ -36,7 +36,7 @@ export async function openDownload(
   lab: Lab,
   scratch: string,
   stop: AbortSignal,
-): Promise<Layout<Entry>> {
+): Promise<ExportLayout<Entry>> {
   const budget = new Budget(LIMITS);
   const open: Open = async ({ location, isFolder }) => {
     if (isFolder) return layoutIn(location);
@@ -50,7 +50,7 @@ export async function openDownload(
 }
 
 /** What is in a submission's folder or archive. Null if that can't be read, which its row will explain. */
-async function layoutWithin({ parts }: Submission<Entry>, open: Open): Promise<Layout<Entry> | null> {
+async function layoutWithin({ parts }: Submission<Entry>, open: Open): Promise<ExportLayout<Entry> | null> {
   // A folder comes before the archive that it was unpacked from.
   const entry = parts[0]?.entry;
   if (entry === undefined || entry.name.includes('\\')) return null;
@@ -63,7 +63,7 @@ async function layoutWithin({ parts }: Submission<Entry>, open: Open): Promise<L
 }
 
 /** Descends through the folders and archives that only wrap the submissions. */
-async function unwrapped(outermost: Layout<Entry>, open: Open, lab: Lab): Promise<Layout<Entry>> {
+async function unwrapped(outermost: ExportLayout<Entry>, open: Open, lab: Lab): Promise<ExportLayout<Entry>> {
   let layout = outermost;
   for (let depth = 0; depth < WRAPPERS; depth += 1) {
     const [only, ...others] = layout.submissions;
@@ -78,9 +78,9 @@ async function unwrapped(outermost: Layout<Entry>, open: Open, lab: Lab): Promis
 }
 
 /** Replaces each folder or archive that holds submissions from an LMS, such as a section's, with those submissions. */
-async function withNested(layout: Layout<Entry>, open: Open, lab: Lab, depth = 0): Promise<Layout<Entry>> {
+async function withNested(layout: ExportLayout<Entry>, open: Open, lab: Lab, depth = 0): Promise<ExportLayout<Entry>> {
   const own: Submission<Entry>[] = [];
-  const nested: Layout<Entry>[] = [];
+  const nested: ExportLayout<Entry>[] = [];
   for (const submission of layout.submissions) {
     // An archive beside an LMS's files may be the one that they came from.
     const mayHold = submission.parts[0]?.entry.isFolder === true || (depth === 0 && layout.system === null);
@@ -94,7 +94,7 @@ async function withNested(layout: Layout<Entry>, open: Open, lab: Lab, depth = 0
 }
 
 /** A student's own files, such as `case_1_2_input.txt`, can look like those of Canvas. */
-function isFromLms(layout: Layout<Entry>, lab: Lab): boolean {
+function isFromLms(layout: ExportLayout<Entry>, lab: Lab): boolean {
   const listed = layout.submissions.filter((submission) => !isOwnerFromFileName(submission));
   if (layout.system !== 'Canvas') return listed.length > (isOneStudents(layout, lab) ? 1 : 0);
   const isWork = (file: string): boolean => lab.roles.some((role) => mentionsRole(file, role)) || ARCHIVE.test(file);
@@ -104,7 +104,7 @@ function isFromLms(layout: Layout<Entry>, lab: Lab): boolean {
 }
 
 /** Whether this is a single student's folder: it has programs of its own, or a folder for each role. */
-function isOneStudents({ submissions, strays }: Layout<Entry>, lab: Lab): boolean {
+function isOneStudents({ submissions, strays }: ExportLayout<Entry>, lab: Lab): boolean {
   // A role may share the lab's name, and so may every student's folder, as in `raft-ann`, or a handout beside them.
   const patterns = lab.roles.map(
     ({ name }) => name + (name === lab.name ? String.raw`(\.(?!pdf|md)\w+)?$` : String.raw`\b`),
@@ -113,7 +113,7 @@ function isOneStudents({ submissions, strays }: Layout<Entry>, lab: Lab): boolea
   return [...submissions, ...strays].some(({ name }) => own.test(name.replace(ARCHIVE, '')));
 }
 
-function layoutIn(folder: Buffer): Layout<Entry> {
+function layoutIn(folder: Buffer): ExportLayout<Entry> {
   const entries = readdirSync(folder, { encoding: 'buffer' })
     .map((name): Entry => {
       const location = joinPathBytes(folder, name);

@@ -2,7 +2,7 @@
 import Papa from 'papaparse';
 import type { Lab } from '../../../shared/learning/lab/role.ts';
 import { ARCHIVE } from './file-names.ts';
-import { columnsFor, scoreColumnsOf, type Row } from './grades-csv.ts';
+import { columnsFor, scoreColumnsOf, type GradeRow } from './grades-csv.ts';
 
 const STUDENT_COLUMNS = ['name', 'id', 'email'];
 /** A change to one of these is never carried over. */
@@ -10,12 +10,12 @@ const FIXED_COLUMNS = ['submission', 'edited', 'computed_total'];
 
 export interface GradesTable {
   readonly columns: readonly string[];
-  readonly rows: readonly Row[];
+  readonly rows: readonly GradeRow[];
 }
 
 export interface Merged extends GradesTable {
   /** The rows with edits that belong to nobody in this run. They come last. */
-  readonly unmatched: readonly Row[];
+  readonly unmatched: readonly GradeRow[];
 }
 
 /** Reads the file as any spreadsheet may have saved it. Null if it isn't a table of grades. */
@@ -62,26 +62,26 @@ function isSame(cell: string, computed: string): boolean {
   return Number(saved.replace(',', '.')) === Number(rounded);
 }
 
-const differences = (row: Row, computed: Row): string[] =>
+const differences = (row: GradeRow, computed: GradeRow): string[] =>
   Object.keys(row).filter((column) => !isSame(row[column] ?? '', computed[column] ?? ''));
 
 /**
  * The computed row that this one was made from. A spreadsheet that has been open for a while saves the rows of an
  * earlier run, and their cells must not count as typed, so all earlier versions are compared.
  */
-function originOf(row: Row, history: readonly Row[], lab: Lab): Row {
+function originOf(row: GradeRow, history: readonly GradeRow[], lab: Lab): GradeRow {
   const name = row['submission'] ?? '';
   const exact = history.filter(({ submission }) => submission === name);
   const versions = exact.length > 0 ? exact : history.filter(({ submission = '' }) => isSame(name, submission));
   if (new Set(versions.map(({ submission }) => submission)).size !== 1) return inferOrigin(row, lab);
   // A group's members share a submission, so the columns that identify the student outweigh all others.
-  const distance = (version: Row): number =>
+  const distance = (version: GradeRow): number =>
     differences(row, version).reduce((sum, column) => sum + (STUDENT_COLUMNS.includes(column) ? 100 : 1), 0);
   return versions.reduce((best, version) => (distance(version) <= distance(best) ? version : best));
 }
 
 /** Without a history, only added columns and a total that isn't the sum of the scores can be recognised as typed. */
-function inferOrigin(row: Row, { roles }: Lab): Row {
+function inferOrigin(row: GradeRow, { roles }: Lab): GradeRow {
   const ownColumns = columnsFor(roles);
   const scores = roles.flatMap(scoreColumnsOf).flatMap((column) => row[column] ?? []);
   const isComplete = scores.length > 0 && !scores.includes('');
@@ -98,31 +98,31 @@ export const scoredRolesWords = (columns: readonly string[], { roles }: Lab): st
   roles.flatMap((role) => (columns.includes(scoreColumnsOf(role)[0] ?? '') ? role.name : [])).join(' and ');
 
 /** A key that stays the same when a student submits again or a download is unpacked. A name from an LMS alone isn't enough. */
-function identityOf({ submission = '', name, id, email }: Row): string {
+function identityOf({ submission = '', name, id, email }: GradeRow): string {
   const stem = submission.replace(ARCHIVE, '').replace(/(?<=_assignsubmission_).*/s, '');
   return JSON.stringify([name ?? stem, id || email || stem]);
 }
 
 /** The rows of this run that continue an earlier one. `origins` has those of all earlier rows. */
-function successorsOf(origin: Row, origins: readonly Row[], fresh: readonly Row[]): Row[] {
+function successorsOf(origin: GradeRow, origins: readonly GradeRow[], fresh: readonly GradeRow[]): GradeRow[] {
   const exact = fresh.filter(
     (row) =>
       row['submission'] === origin['submission'] &&
       STUDENT_COLUMNS.every((column) => !(column in origin) || origin[column] === row[column]),
   );
   if (exact.length > 0) return exact;
-  const isSameStudent = (row: Row): boolean => identityOf(row) === identityOf(origin);
+  const isSameStudent = (row: GradeRow): boolean => identityOf(row) === identityOf(origin);
   const renamed = fresh.filter(isSameStudent);
   return renamed.length === 1 && origins.filter(isSameStudent).length === 1 ? renamed : [];
 }
 
 /** `history` has every row that has been computed for this file, oldest first. Throws if edits can't be carried over. */
-export function withEdits(fresh: GradesTable, earlier: GradesTable, history: readonly Row[], lab: Lab): Merged {
+export function withEdits(fresh: GradesTable, earlier: GradesTable, history: readonly GradeRow[], lab: Lab): Merged {
   const ownColumns = columnsFor(lab.roles);
-  const rolesIn = (row: Row): string => scoredRolesWords(Object.keys(row), lab);
+  const rolesIn = (row: GradeRow): string => scoredRolesWords(Object.keys(row), lab);
   const rows = [...fresh.rows];
   const taken = new Set<number>();
-  const unmatched: Row[] = [];
+  const unmatched: GradeRow[] = [];
   const traced = earlier.rows.map((row) => ({ row, origin: originOf(row, history, lab) }));
   const origins = traced.map(({ origin }) => origin);
   for (const { row, origin } of traced) {

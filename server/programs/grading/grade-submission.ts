@@ -24,7 +24,7 @@ export interface GradeOptions {
   readonly passedOn: readonly string[];
 }
 
-export interface Mark {
+export interface ProgramMark {
   readonly role: Role;
   readonly status: 'passed' | 'failed' | 'error' | 'timeout' | Obstacle['status'];
   /** Null if a person has to step in, so that an LMS doesn't import a zero. */
@@ -52,9 +52,14 @@ interface Summary {
   readonly scores: AreaScores;
 }
 
-export const ungraded = (role: Role, reason: string): Mark => ({ role, status: 'ungraded', scores: null, reason });
+export const ungraded = (role: Role, reason: string): ProgramMark => ({
+  role,
+  status: 'ungraded',
+  scores: null,
+  reason,
+});
 
-const obstructed = (role: Role, obstacle: Obstacle): Mark => ({
+const obstructed = (role: Role, obstacle: Obstacle): ProgramMark => ({
   role,
   ...obstacle,
   scores: obstacle.status === 'missing' ? noScores(role) : null,
@@ -70,10 +75,10 @@ export async function gradeSubmission(
   plan: GradeOptions,
   scratch: string,
   stop: AbortSignal,
-): Promise<Mark[]> {
+): Promise<ProgramMark[]> {
   const roles = [...plan.commands.keys()];
   if (parts.length === 0) return roles.map((role) => ungraded(role, 'The download lists it, but lacks its folder.'));
-  const marks: Mark[] = [];
+  const marks: ProgramMark[] = [];
   let folder: string | undefined;
   try {
     folder = await mkdtemp(path.join(scratch, 'run-'));
@@ -101,7 +106,7 @@ export async function gradeSubmission(
   return marks;
 }
 
-function noted(mark: Mark, { note }: LaunchSpec): Mark {
+function noted(mark: ProgramMark, { note }: LaunchSpec): ProgramMark {
   if (!note) return mark;
   const reason = `${mark.reason.replace(/[^.?…]$/, '$&.')} ${note}`.trim();
   return { ...mark, note, reason, feedback: `${mark.feedback ?? ''}\n${note}\n` };
@@ -111,7 +116,7 @@ async function gradeRole(
   role: Role,
   launch: LaunchSpec,
   { copy, plan, seconds, stop }: { copy: WorkingCopy; plan: GradeOptions; seconds: number; stop: AbortSignal },
-): Promise<Mark> {
+): Promise<ProgramMark> {
   const limit = Math.ceil(seconds);
   const overdue = AbortSignal.timeout((limit + OVERTIME_SECONDS) * 1000);
   const options = ['--json', `--seed=${plan.seed}`, `--time-limit=${limit}`, ...plan.passedOn];

@@ -1,35 +1,35 @@
 /** The table that `grade` writes. docs/reference/lab-submissions.md describes the columns. */
 import { FORMULA } from '../../../shared/files/csv.ts';
 import { areasOf, type Role } from '../../../shared/learning/lab/role.ts';
-import type { Mark } from './grade-submission.ts';
+import type { ProgramMark } from './grade-submission.ts';
 import type { Submission } from './layouts.ts';
 
 /** A row shows the first of these that one of its roles has, so what needs attention comes first. */
 const STATUSES = ['ungraded', 'unopened', 'unclear', 'timeout', 'error', 'missing', 'failed', 'passed'] as const;
 
-export interface Result {
+export interface GradeRecord {
   readonly submission: Omit<Submission<unknown>, 'parts'>;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly ProgramMark[];
 }
 
-export type Row = Readonly<Record<string, string>>;
+export type GradeRow = Readonly<Record<string, string>>;
 
-export const statusOf = ({ marks }: Result): Mark['status'] =>
+export const statusOf = ({ marks }: GradeRecord): ProgramMark['status'] =>
   STATUSES.find((status) => marks.some((mark) => mark.status === status)) ?? 'ungraded';
 
-export function totalScoreOf({ marks }: Result): number | null {
+export function totalScoreOf({ marks }: GradeRecord): number | null {
   if (marks.some(({ scores }) => scores === null)) return null;
   return marks.flatMap(({ role, scores }) => areasOf(role).filter((area) => scores?.[area] === 1)).length;
 }
 
-export const maxScoreOf = ({ marks }: Result): number => marks.flatMap(({ role }) => areasOf(role)).length;
+export const maxScoreOf = ({ marks }: GradeRecord): number => marks.flatMap(({ role }) => areasOf(role)).length;
 
 const GROUP_NOTE = 'This looks like a group, and the download lists no members. Make sure that each has a row.';
 
-export const reasonOf = ({ submission, marks }: Result): string =>
+export const reasonOf = ({ submission, marks }: GradeRecord): string =>
   [reasonIn(marks), submission.seemsGroup === true ? GROUP_NOTE : ''].filter(Boolean).join(' ');
 
-function reasonIn(marks: readonly Mark[]): string {
+function reasonIn(marks: readonly ProgramMark[]): string {
   const [first] = marks;
   if (marks.every(({ reason }) => reason === first?.reason)) return first?.reason ?? '';
   return marks.flatMap(({ role, reason }) => (reason === '' ? [] : `${role.name}: ${reason}`)).join(' ');
@@ -52,7 +52,7 @@ export function columnsFor(roles: readonly Role[]): string[] {
 }
 
 /** One row for each student of the submission. `pathOf` gives the path of a file in the submission's feedback. */
-export function gradeRowsOf(result: Result, seed: string, pathOf: (file: string) => string): Row[] {
+export function gradeRowsOf(result: GradeRecord, seed: string, pathOf: (file: string) => string): GradeRow[] {
   const { submission, marks } = result;
   const total = totalScoreOf(result) ?? '';
   const shared = {

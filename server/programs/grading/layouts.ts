@@ -24,7 +24,7 @@ export interface Submission<Entry> {
   readonly parts: readonly { readonly entry: Entry; readonly path: string }[];
 }
 
-export interface Layout<Entry> {
+export interface ExportLayout<Entry> {
   readonly system: 'Moodle' | 'Canvas' | 'Gradescope' | null;
   readonly submissions: readonly Submission<Entry>[];
   /** The files that belong to nobody. */
@@ -127,7 +127,7 @@ function isCanvas(entries: readonly NamedEntry[], stems: ReadonlySet<string>): b
 export function downloadLayoutOf<Entry extends NamedEntry>(
   entries: readonly Entry[],
   submitters: ReadonlyMap<string, readonly Submitter[]> | null,
-): Layout<Entry> {
+): ExportLayout<Entry> {
   // Some tools unpack a zip file from Windows into files with names such as `ann\acceptor.py`.
   const tops = entries.map((entry) => {
     const [name = '', ...below] = entry.name.includes('\\') ? safePathSegments(entry.name) : [entry.name];
@@ -172,7 +172,7 @@ export const isOwnerFromFileName = ({ name, students: [student] }: Submission<un
   student?.id === '' && [name, name.replace(ARCHIVE, '')].includes(student.name);
 
 /** Joins the parts of a download. A student whom an LMS lists in several of them gets one submission. */
-export function mergeLayouts<Entry>(layouts: readonly Layout<Entry>[]): Layout<Entry> {
+export function mergeLayouts<Entry>(layouts: readonly ExportLayout<Entry>[]): ExportLayout<Entry> {
   const byOwner = new Map<unknown, Submission<Entry>>();
   for (const layout of layouts) {
     const before = new Map(byOwner);

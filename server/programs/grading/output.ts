@@ -20,13 +20,13 @@ import { LABS } from '../../../shared/protocols/labs.ts';
 import { FEEDBACK_MARK } from './download.ts';
 import { readGradesTable, scoredRolesWords, withEdits, type Merged, type GradesTable } from './edits.ts';
 import { unusedName } from './file-names.ts';
-import { columnsFor, gradeRowsOf, type Result, type Row } from './grades-csv.ts';
+import { columnsFor, gradeRowsOf, type GradeRecord, type GradeRow } from './grades-csv.ts';
 
 /** What earlier runs have written, which shows what people have changed. It is stored in the `FEEDBACK_MARK` file. */
 interface Memory {
   /** The hash of each file, by its path from the CSV file's folder. */
   readonly hashes: Record<string, string>;
-  history: readonly Row[];
+  history: readonly GradeRow[];
 }
 
 const hashOf = (content: string | Buffer): string => createHash('sha256').update(content).digest('hex');
@@ -70,7 +70,7 @@ export class GradesWriter {
   }
 
   /** The file is read again each time, because it may be edited during a run. */
-  save(results: readonly Result[]): Merged {
+  save(results: readonly GradeRecord[]): Merged {
     const fresh = this.#tableOf(results);
     const earlier = this.#read();
     const merged = withEdits(fresh, earlier, this.#memory.history, this.#lab);
@@ -82,7 +82,7 @@ export class GradesWriter {
       if (isNew) this.#spare = { copy, table: earlier };
     }
     const versions = [...this.#memory.history, ...fresh.rows].map((row) => JSON.stringify(row));
-    this.#memory.history = [...new Set(versions.reverse())].reverse().map((text) => JSON.parse(text) as Row);
+    this.#memory.history = [...new Set(versions.reverse())].reverse().map((text) => JSON.parse(text) as GradeRow);
     // Save the history first. If the table were newer than it, its computed cells would look like manual edits.
     this.#remember();
     this.#write(this.file, csvOf(merged));
@@ -96,14 +96,14 @@ export class GradesWriter {
   }
 
   /** For when the file can't be written at the end of a run. Returns where the scores are instead. */
-  saveElsewhere(results: readonly Result[]): string {
+  saveElsewhere(results: readonly GradeRecord[]): string {
     const file = path.join(mkdtempSync(path.join(tmpdir(), 'three-armies-')), path.basename(this.file));
     writeFileSync(file, csvOf(this.#tableOf(results)));
     return file;
   }
 
   /** Other files in the submission's folder stay. */
-  saveFeedback({ submission, marks }: Result): void {
+  saveFeedback({ submission, marks }: GradeRecord): void {
     const folder = path.join(this.feedback, submission.name);
     for (const role of this.#lab.roles) {
       const { feedback, record } = marks.find((mark) => mark.role === role) ?? {};
@@ -115,7 +115,7 @@ export class GradesWriter {
     }
   }
 
-  #tableOf(results: readonly Result[]): GradesTable {
+  #tableOf(results: readonly GradeRecord[]): GradesTable {
     const pathIn = (name: string) => (file: string) => this.#relative(path.join(this.feedback, name, file));
     const rows = results.flatMap((result) => gradeRowsOf(result, this.#seed, pathIn(result.submission.name)));
     return { columns: columnsFor(this.#roles), rows };

@@ -12,7 +12,7 @@ import { tidyName } from '../../../shared/engine/room/names.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
-import type { Handlers } from '../session.ts';
+import type { Handlers } from '../caller.ts';
 import { findRoom } from './join.ts';
 import { asInstructor, introduce } from './preconditions.ts';
 
@@ -23,19 +23,19 @@ interface Claim extends SelfIdentification {
 }
 
 export const ADMISSION_HANDLERS = {
-  claim: async (session, { code, token, ...rest }) => {
-    const { deps, throttle } = session;
+  claim: async (caller, { code, token, ...rest }) => {
+    const { deps, throttle } = caller;
     const find = async () => (await deps.classes.find(code)) ?? findRoom(code, deps);
     const found = await throttle.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));
     if ('ok' in found) return found;
     const claim = { ...rest, token: hashToken(token) };
     if (!(found instanceof Classroom)) return claimInRoom(found, claim);
     if (found.state.rehearsal === 'ended') return refused('rehearsal-ended');
-    const introduced = await introduce(found, claim, session);
+    const introduced = await introduce(found, claim, caller);
     return 'ok' in introduced ? introduced : claimInClass(found, introduced);
   },
 
-  answerClaim: (session, payload) => (payload.room === undefined ? answerAsInstructor : answerInRoom)(session, payload),
+  answerClaim: (caller, payload) => (payload.room === undefined ? answerAsInstructor : answerInRoom)(caller, payload),
 
   admitClaims: asInstructor(async (classroom, { claims }) => {
     const admitted = await classroom.claims.admitAll(claims);

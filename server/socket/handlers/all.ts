@@ -1,4 +1,4 @@
-import type { Api, Handlers } from '../session.ts';
+import type { Api, Handlers } from '../caller.ts';
 import { ASSIGNMENT_HANDLERS } from './assignment.ts';
 import { ADMISSION_HANDLERS } from './admission.ts';
 import { CLASS_HANDLERS } from './class.ts';

@@ -17,7 +17,7 @@ import { hashToken } from '../../system/random-ids.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
-import type { Handlers, SocketSession } from '../session.ts';
+import type { Handlers, Caller } from '../caller.ts';
 import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
 
 export const ASSIGNMENT_HANDLERS = {
@@ -54,44 +54,44 @@ export const ASSIGNMENT_HANDLERS = {
     };
   }),
 
-  attempt: withClassCode(async (classroom, { assignment, role, token, worksheet, ...said }, session) => {
-    const caller = worksheet
+  attempt: withClassCode(async (classroom, { assignment, role, token, worksheet, ...said }, caller) => {
+    const who = worksheet
       ? { holder: () => classroom.attempts.holderOf(assignment, hashToken(worksheet.token)) }
-      : await callerOf(classroom, said, session);
-    if ('ok' in caller) return caller;
+      : await callerOf(classroom, said, caller);
+    if ('ok' in who) return who;
     const tokenHash = hashToken(token);
     const begin = async (): Promise<Answer<'attempt'>> => {
       const begun = await classroom.attempts.begin({
         assignment,
-        caller,
+        caller: who,
         role,
         lesson: worksheet?.lesson,
         tokenHash,
-        version: session.version,
+        version: caller.version,
       });
       if ('ok' in begun) return begun;
-      const label = numberedNameOnly(classroom.names.of(begun.person), 'name' in caller ? caller.name : '');
+      const label = numberedNameOnly(classroom.names.of(begun.person), 'name' in who ? who.name : '');
       return { ok: true, code: begun.room, token, number: begun.number, ...label };
     };
     // A retry after a lost response does not count as a new attempt.
-    return attemptByToken(classroom.state, tokenHash) === null ? session.throttle.open('attempt', begin) : begin();
+    return attemptByToken(classroom.state, tokenHash) === null ? caller.throttle.open('attempt', begin) : begin();
   }),
 
-  beginWorksheet: withClassCode(async (classroom, { code, assignment, token, ...said }, session) => {
-    const caller = await callerOf(classroom, said, session);
-    if ('ok' in caller) return caller;
+  beginWorksheet: withClassCode(async (classroom, { code, assignment, token, ...said }, caller) => {
+    const who = await callerOf(classroom, said, caller);
+    if ('ok' in who) return who;
     const tokenHash = hashToken(token);
     const begin = async (): Promise<Answer<'beginWorksheet'>> => {
-      const sheet = await classroom.attempts.beginWorksheet({ assignment, caller, tokenHash });
+      const sheet = await classroom.attempts.beginWorksheet({ assignment, caller: who, tokenHash });
       if ('ok' in sheet) return sheet;
       return {
         ok: true,
         code,
         token,
-        ...numberedNameOnly(classroom.names.of(sheet.person), 'name' in caller ? caller.name : ''),
+        ...numberedNameOnly(classroom.names.of(sheet.person), 'name' in who ? who.name : ''),
       };
     };
-    return worksheetByToken(classroom.state, assignment, tokenHash) ? begin() : session.throttle.open('attempt', begin);
+    return worksheetByToken(classroom.state, assignment, tokenHash) ? begin() : caller.throttle.open('attempt', begin);
   }),
 
   worksheet: withClassCode(async (classroom, { assignment: number, token, command }, { deps }) => {
@@ -131,7 +131,7 @@ export const ASSIGNMENT_HANDLERS = {
 async function callerOf(
   classroom: Classroom,
   { as, name, ...said }: Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>,
-  session: SocketSession,
+  caller: Caller,
 ): Promise<AttemptCaller | Refused> {
   if (as !== undefined) {
     const holder = () => classroom.enrolment.holderOf(as);
@@ -139,7 +139,7 @@ async function callerOf(
     return 'ok' in found ? found : { holder };
   }
   if (name === undefined) return refused('bad-request', { at: 'name' });
-  return classroom.state.linksOnly ? refused('link-required') : introduce(classroom, { ...said, name }, session);
+  return classroom.state.linksOnly ? refused('link-required') : introduce(classroom, { ...said, name }, caller);
 }
 
 /** Whether this student's own meeting is gathering or under way. An unknown reader may belong to any section. */

@@ -7,7 +7,7 @@ import { refused } from '../../../shared/wire/refusal.ts';
 import { ADDED_LINKS_SINCE, IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import { LastViews } from '../../../shared/wire/view-patches.ts';
 import { hashPassphrase, matchesPassphrase } from '../../system/passphrase-hash.ts';
-import type { Handlers } from '../session.ts';
+import type { Handlers } from '../caller.ts';
 import { asInstructor, introduce, numberedNameOnly, withClassCode } from './preconditions.ts';
 import { classCreatorOf, linkOwnerAccount } from './sign-in.ts';
 import { teacherByToken } from '../../../shared/class/state/students.ts';
@@ -36,9 +36,9 @@ export const CLASS_HANDLERS = {
     });
   },
 
-  attend: withClassCode(async (classroom, { code, token, ...said }, session) => {
-    const { deps, throttle } = session;
-    const introduction = await introduce(classroom, said, session);
+  attend: withClassCode(async (classroom, { code, token, ...said }, caller) => {
+    const { deps, throttle } = caller;
+    const introduction = await introduce(classroom, said, caller);
     if ('ok' in introduction) return introduction;
     const { name } = introduction;
     const { enrolment } = classroom;
@@ -47,34 +47,34 @@ export const CLASS_HANDLERS = {
     const wait = await arrivals.waitFor(code, throttle.address);
     if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
     const isNew = !classroom.expects(hash);
-    const admitted = enrolment.admit(introduction, session.version < IDENTIFIERS_SINCE);
+    const admitted = enrolment.admit(introduction, caller.version < IDENTIFIERS_SINCE);
     if (isNew && 'ok' in admitted) return admitted;
     if (isNew && wait > 0) return refused('too-many', { seconds: wait });
     const newcomer = 'ok' in admitted ? { name, record: null } : admitted;
-    const student = await enrolment.arrive(newcomer, hash, { version: session.version });
+    const student = await enrolment.arrive(newcomer, hash, { version: caller.version });
     if (typeof student !== 'string') return student;
-    classroom.presence.noteVersion(student, session.version);
+    classroom.presence.noteVersion(student, caller.version);
     // Only admitted students count, so refused requests cannot lock others out.
     if (isNew) await arrivals.count(code, throttle.address);
     classroom.claims.withdraw(hash);
     return { ok: true, code, token, ...numberedNameOnly(classroom.names.of(student), name) };
   }),
 
-  enterClass: async (session, { code, token, patches = false, attended, sitIn }) => {
-    const classroom = await session.deps.classes.find(code);
+  enterClass: async (caller, { code, token, patches = false, attended, sitIn }) => {
+    const classroom = await caller.deps.classes.find(code);
     const who = classroom?.whoHas(hashToken(token)) ?? null;
     if (classroom === null || who === null) return refused('bad-token');
     return async (respond) => {
       // A client that has disconnected meanwhile must not stay marked as present forever.
-      if (!session.connected || classroom.gone) {
+      if (!caller.connected || classroom.gone) {
         respond(refused('moved'));
         return;
       }
-      const subscriber = session.enterClass(classroom, who, teacherByToken(classroom.state, hashToken(token))?.id);
+      const subscriber = caller.enterClass(classroom, who, teacherByToken(classroom.state, hashToken(token))?.id);
       if (attended === undefined || attended === sittingOf(classroom.decided).meeting)
         classroom.term.welcome(who, sitIn);
       const view = classroom.viewFor(subscriber);
-      session.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
+      caller.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
       const { cursor } = classroom.presence.presenter;
       respond(view === null ? refused('bad-token') : { ok: true, class: view, ...(cursor && { led: cursor }) });
       if (who !== INSTRUCTOR) return classroom.noteEntry(who);

@@ -7,7 +7,7 @@ import type { EnteredRoom } from '../../../shared/host/requests/entered-rooms.ts
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { SocketDeps } from '../deps.ts';
-import type { Handlers, SocketSession, EnteredClass } from '../session.ts';
+import type { Handlers, Caller, EnteredClass } from '../caller.ts';
 import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 
 export interface DebriefAccess {
@@ -46,8 +46,8 @@ export const DEBRIEF_HANDLERS = {
 function inAudience<Payload extends { readonly room?: string }, Given>(
   serve: (audience: DebriefAccess, payload: Payload) => Given,
 ) {
-  return (session: SocketSession, payload: Payload): Given | Refused => {
-    const { deps, places, class: inClass } = session;
+  return (caller: Caller, payload: Payload): Given | Refused => {
+    const { deps, places, class: inClass } = caller;
     if (payload.room === undefined && inClass !== null) return serve(accessInClass(inClass, deps), payload);
     const place = places.in(payload.room);
     return place === null ? refused('not-entered') : serve(accessInRoom(place, deps), payload);

@@ -14,7 +14,7 @@ import { respondTo } from '../../../shared/host/requests/result.ts';
 import { hashToken } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Handlers, SocketSession } from '../session.ts';
+import type { Handlers, Caller } from '../caller.ts';
 import { asInstructor } from './preconditions.ts';
 import { splitInstanceId } from '../../../shared/engine/judge/instances.ts';
 import type { ClassState } from '../../../shared/class/model/class.ts';
@@ -99,8 +99,8 @@ export const INSTRUCTOR_HANDLERS = {
     return lesson === undefined ? refused('unknown-lesson') : { ok: true, lesson };
   }),
 
-  meeting: asInstructor(async ({ protocols, meetings, state, team, names, archive }, { meeting }, session) => {
-    const teacher = team.find(session.class?.subscriber.teacher);
+  meeting: asInstructor(async ({ protocols, meetings, state, team, names, archive }, { meeting }, caller) => {
+    const teacher = team.find(caller.class?.subscriber.teacher);
     if (teacher === null) return refused('not-instructor');
     const found = findMeeting(meetings, meeting);
     if (found === undefined) return refused('unknown-meeting');
@@ -163,11 +163,11 @@ export function materialHandler(adapt = (whole: Material): Material => whole) {
   });
 }
 
-function playersIn({ members }: ClassState, room: string, sees: SocketSession['sees']): ReadonlyMap<string, string> {
+function playersIn({ members }: ClassState, room: string, sees: Caller['sees']): ReadonlyMap<string, string> {
   return new Map([...(members.get(room) ?? [])].filter(([, student]) => sees(student)));
 }
 
-function narrowed<One extends Subject>(subject: One, sees: SocketSession['sees']): One {
+function narrowed<One extends Subject>(subject: One, sees: Caller['sees']): One {
   const { origin } = subject;
   return { ...subject, origin: origin && { ...origin, students: origin.students.filter(sees) } };
 }

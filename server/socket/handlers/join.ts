@@ -9,7 +9,7 @@ import type { ClassCard } from '../../../shared/wire/class-view.ts';
 import { nameTakenRefusal, refused } from '../../../shared/wire/refusal.ts';
 import type { RoomCard } from '../../../shared/wire/room-view.ts';
 import type { SocketDeps } from '../deps.ts';
-import type { Handlers } from '../session.ts';
+import type { Handlers } from '../caller.ts';
 import { numberedNameOnly } from './preconditions.ts';
 
 export const JOIN_HANDLERS = {
@@ -29,11 +29,11 @@ export const JOIN_HANDLERS = {
     return 'ok' in card ? card : { ok: true, ...card };
   },
 
-  join: async (session, { code, name, token, namesake = false }) => {
-    const { deps, throttle } = session;
+  join: async (caller, { code, name, token, namesake = false }) => {
+    const { deps, throttle } = caller;
     const room = await throttle.lookUp(code, () => findRoom(code, deps), refused('unknown-room', { code }));
     if ('ok' in room) return room;
-    if (session.isTooOldFor(room.state.settings)) return refused('old-version');
+    if (caller.isTooOldFor(room.state.settings)) return refused('old-version');
     if (room.state.class !== null) return refused('class-seats');
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');

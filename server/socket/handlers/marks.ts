@@ -15,7 +15,7 @@ import { studentMarksView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { UPLOADS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashToken } from '../../system/random-ids.ts';
-import type { Handlers } from '../session.ts';
+import type { Handlers } from '../caller.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 import { storedScopes } from '../../../shared/class/state/sittings.ts';
 import { countedScopes } from '../../../shared/class/marks/sitting-marks.ts';

@@ -5,16 +5,16 @@ import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { isNamesake, sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
-import type { SocketSession } from '../session.ts';
+import type { Caller } from '../caller.ts';
 
-type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, session: SocketSession) => Given;
+type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, caller: Caller) => Given;
 
 /** Wraps a handler that requires the socket to have entered a class as its instructor. */
 export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Given>) {
-  return (session: SocketSession, payload: Payload): Given | Refused => {
-    const place = session.class;
+  return (caller: Caller, payload: Payload): Given | Refused => {
+    const place = caller.class;
     if (place === null) return refused('not-entered');
-    return place.subscriber.who === INSTRUCTOR ? serve(place.classroom, payload, session) : refused('not-instructor');
+    return place.subscriber.who === INSTRUCTOR ? serve(place.classroom, payload, caller) : refused('not-instructor');
   };
 }
 
@@ -22,12 +22,12 @@ export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Gi
 export function withClassCode<Payload extends { readonly code: string }, Given>(
   serve: Serve<Classroom, Payload, Given | Promise<Given>>,
 ) {
-  return async (session: SocketSession, payload: Payload): Promise<Given | Refused> => {
+  return async (caller: Caller, payload: Payload): Promise<Given | Refused> => {
     const { code } = payload;
-    const find = () => session.deps.classes.find(code);
-    const classroom = await session.throttle.lookUp(code, find, refused('unknown-class', { code }));
+    const find = () => caller.deps.classes.find(code);
+    const classroom = await caller.throttle.lookUp(code, find, refused('unknown-class', { code }));
     if ('ok' in classroom) return classroom;
-    return classroom.state.rehearsal === 'ended' ? refused('rehearsal-ended') : serve(classroom, payload, session);
+    return classroom.state.rehearsal === 'ended' ? refused('rehearsal-ended') : serve(classroom, payload, caller);
   };
 }
 
@@ -35,7 +35,7 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
 export async function introduce<Said extends SelfIdentification>(
   { code, names }: Classroom,
   said: Said,
-  { throttle, version }: SocketSession,
+  { throttle, version }: Caller,
 ): Promise<Said | Refused> {
   const name = tidyName(said.name);
   if (name === null) return refused('bad-name');

@@ -9,7 +9,7 @@ import { sameName, tidyName } from '../../../shared/engine/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { MARK_DETAILS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashToken, newToken } from '../../system/random-ids.ts';
-import type { Handlers } from '../session.ts';
+import type { Handlers } from '../caller.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 import { withSection } from '../../../shared/class/students/sections.ts';
 import { EVERY_COLUMN, type MarkChange } from '../../../shared/class/students/mark-history.ts';

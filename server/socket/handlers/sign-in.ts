@@ -8,7 +8,7 @@ import type { AccountClass } from '../../../shared/wire/wire.ts';
 import { deriveToken, type SignedInUser } from '../../sign-in/sign-in.ts';
 import { hashToken, newToken } from '../../system/random-ids.ts';
 import type { SocketDeps } from '../deps.ts';
-import type { Handlers } from '../session.ts';
+import type { Handlers } from '../caller.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 
 export const SIGN_IN_HANDLERS = {

@@ -67,9 +67,9 @@ export interface ColumnTraits {
   readonly part?: MeetingColumn['part'];
 }
 
-export function traitsOf(column: WorkColumn): ColumnTraits & { readonly scope: Scope };
-export function traitsOf(column: GradebookColumn): ColumnTraits;
-export function traitsOf(column: GradebookColumn): ColumnTraits {
+export function columnTraits(column: WorkColumn): ColumnTraits & { readonly scope: Scope };
+export function columnTraits(column: GradebookColumn): ColumnTraits;
+export function columnTraits(column: GradebookColumn): ColumnTraits {
   const { leftOut = false, unmarked = false } = column;
   const usual = { weight: 1, hasOneMark: false, isUngraded: false, isLeftOut: leftOut || unmarked };
   switch (column.kind) {
@@ -141,7 +141,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   if (column === undefined) throw new RangeError(`The gradebook has no column ${index}`);
   const { adjustment = {}, computed: marks = row.marks[index] ?? null } = row.adjusted?.[column.id] ?? {};
   const isUngraded =
-    kind === 'understanding' && (traitsOf(column).isUngraded || row.ungraded?.includes(column.id) === true);
+    kind === 'understanding' && (columnTraits(column).isUngraded || row.ungraded?.includes(column.id) === true);
   const computed = isUngraded ? null : (marks?.[kind] ?? null);
   const cell = (state: GradeCellState, grade: number | null): Cell => ({ state, grade, computed, adjustment });
   const override = adjustment[kind];
@@ -163,7 +163,7 @@ export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
   const { columns, gradeBy } = book;
   const grades = columns
     .flatMap((column, i) => {
-      const [date, { grade }] = [traitsOf(column).place?.date ?? null, cellOf(book, row, i, gradeBy)];
+      const [date, { grade }] = [columnTraits(column).place?.date ?? null, cellOf(book, row, i, gradeBy)];
       return grade === null || date === null || !isCounted(column) ? [] : { date, grade };
     })
     .toSorted((a, b) => b.date - a.date);
@@ -173,7 +173,7 @@ export function isFallingBehind(book: Gradebook, row: GradebookRow): boolean {
 export function countedColumns(book: Gradebook, kind: MarkKind): readonly number[] {
   return book.columns.flatMap((column, i) => {
     const isBlank = (row: GradebookRow): boolean => cellOf(book, row, i, kind).grade === null;
-    return !isCounted(column) || (traitsOf(column).isUngraded && book.rows.every(isBlank)) ? [] : [i];
+    return !isCounted(column) || (columnTraits(column).isUngraded && book.rows.every(isBlank)) ? [] : [i];
   });
 }
 
@@ -183,7 +183,7 @@ export function weightedTotalOf(book: Gradebook, row: GradebookRow, kind: MarkKi
   for (const [i, column] of book.columns.entries()) {
     const { grade } = cellOf(book, row, i, kind);
     if (grade === null || !isCounted(column)) continue;
-    const { weight } = traitsOf(column);
+    const { weight } = columnTraits(column);
     sum += weight * grade;
     weights += weight;
   }

@@ -12,7 +12,7 @@ import {
   picturesFor,
   parseAgenda,
   readJson,
-  refuse,
+  refuseFile,
   type Pictures,
   type AgendaFault,
 } from '../agenda-file.ts';
@@ -26,7 +26,7 @@ export interface ClassFile {
   readonly pictures: Pictures;
 }
 
-type ReadClass = ({ readonly ok: true } & ClassFile) | ReturnType<typeof refuse>;
+type ReadClass = ({ readonly ok: true } & ClassFile) | ReturnType<typeof refuseFile>;
 
 const isLocalTime = (text: string): boolean =>
   midnightOf(text.slice(0, 10)) !== null && /^[T ]([01]\d|2[0-3])(:[0-5]\d){1,2}$/.test(text.slice(10));
@@ -55,17 +55,17 @@ export function readClassFile(protocols: BaseProtocols, bytes: Uint8Array): Read
     const material = { lessons, meetings: [{ topic: null, ...meeting }], homework: [] };
     return { ok: true, material, pictures: single.pictures };
   }
-  if (typeof version === 'number' && version > VERSION) return refuse(fault('newer'));
-  if (version !== VERSION) return refuse(fault(version === undefined ? 'missing' : 'invalid', 0, ['version']));
+  if (typeof version === 'number' && version > VERSION) return refuseFile(fault('newer'));
+  if (version !== VERSION) return refuseFile(fault(version === undefined ? 'missing' : 'invalid', 0, ['version']));
   const parsed = v.safeParse(
     materialSchema(protocols, localTime),
     { lessons: [], homework: [], ...given },
     { abortEarly: true },
   );
-  if (!parsed.success) return refuse(schemaFaultOf(parsed.issues[0]));
+  if (!parsed.success) return refuseFile(schemaFaultOf(parsed.issues[0]));
   const material = parsed.output;
   const found = misfitInMaterial(protocols, material);
-  if (found !== null) return refuse(found);
+  if (found !== null) return refuseFile(found);
   const shown = picturesFor(material, pictures);
   return shown.ok ? { ...shown, material } : shown;
 }

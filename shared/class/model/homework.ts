@@ -1,7 +1,7 @@
 /** Homework: a lesson, puzzles, questions or parts of the course that students do alone by a link. The server marks it. */
-import type { Role } from '../../learning/lessons/goals.ts';
+import type { LessonRole } from '../../learning/lessons/goals.ts';
 import type { Lesson } from '../../learning/lessons/lesson.ts';
-import type { Result } from '../../learning/lessons/result.ts';
+import type { LessonResult } from '../../learning/lessons/result.ts';
 import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import type { SchemeField } from './marks.ts';
@@ -128,7 +128,7 @@ export interface Attempt {
   /** The hash of the token for the attempt's room. */
   readonly token: string;
   readonly room: string;
-  readonly role: Role;
+  readonly role: LessonRole;
   /** Milliseconds since 1970. */
   readonly at: number;
   /** It plays the assignment's `script`. */
@@ -138,13 +138,13 @@ export interface Attempt {
   /** Null until its game has begun. */
   readonly session: string | null;
   /** Null until the attempt is over. An abandoned attempt never gets a result. */
-  readonly result: Result | null;
+  readonly result: LessonResult | null;
 }
 
 export interface AttemptStart {
   readonly assignment: number;
   readonly person: Person;
-  readonly role: Role;
+  readonly role: LessonRole;
   readonly at: number;
   readonly lesson?: string | undefined;
   readonly extension?: number | undefined;

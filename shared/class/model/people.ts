@@ -32,7 +32,7 @@ export function isLongPassphrase(words: string): boolean {
   return [...tidyPassphrase(words)].length >= MIN_PASSPHRASE_LENGTH;
 }
 
-export interface Account {
+export interface CampusUser {
   /** A hash of the issuer and the `sub`. */
   readonly person: string;
   /** Users can often choose `name` and `label`, so both are only for display. `label` is an email address or a username, if any. */

@@ -1,7 +1,7 @@
 /** Students' work on homework: their attempts at its lessons, and the worksheets of its questions and puzzles. */
-import type { Role } from '../../learning/lessons/goals.ts';
+import type { LessonRole } from '../../learning/lessons/goals.ts';
 import type { Lesson } from '../../learning/lessons/lesson.ts';
-import type { Result } from '../../learning/lessons/result.ts';
+import type { LessonResult } from '../../learning/lessons/result.ts';
 import type { PuzzleId } from '../../learning/puzzles/puzzles.ts';
 import { mapped, withEntry, without, withoutEntry } from '../collections.ts';
 import { logAsEvent, type ClassPart } from '../model/class-part.ts';
@@ -56,7 +56,7 @@ interface Attempts {
         readonly room: string;
         readonly script?: Lesson | undefined;
       })
-    | { readonly type: 'score'; readonly room: string; readonly result: Result }
+    | { readonly type: 'score'; readonly room: string; readonly result: LessonResult }
     /** Begins a person's worksheet, or opens it in another browser. */
     | (WorksheetStart & {
         readonly type: 'begin-worksheet';
@@ -73,13 +73,13 @@ interface Attempts {
         readonly person: Person;
         readonly token: string;
         readonly room: string;
-        readonly role: Role;
+        readonly role: LessonRole;
         readonly at: number;
         readonly scripted?: true;
         /** Only the assignment's first scripted attempt carries the lesson. */
         readonly script?: Lesson;
       }
-    | { readonly type: 'scored'; readonly room: string; readonly result: Result }
+    | { readonly type: 'scored'; readonly room: string; readonly result: LessonResult }
     | (WorksheetStart & { readonly type: 'worksheet-begun' })
     /** `puzzle` is the id of any item of the worksheet. */
     | { readonly type: 'solved'; readonly assignment: number; readonly person: Person; readonly puzzle: PuzzleId }

@@ -6,7 +6,12 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Outline, Outlined } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept, type Misconception } from '../../learning/questions/concepts.ts';
-import { generateQuestion, newSeed, type Question, type QuestionSources } from '../../learning/questions/question.ts';
+import {
+  generateQuestion,
+  versionedSeed,
+  type Question,
+  type QuestionSources,
+} from '../../learning/questions/question.ts';
 import { memo } from '../collections.ts';
 import { closeActivity, offerActivity } from '../marks/counting.ts';
 import {
@@ -389,7 +394,7 @@ function draw(protocols: QuestionSources, state: ClassState, quiz: Quiz, posed: 
   const recent = quiz.mastery ? posed.slice(-MOST_SET_QUESTIONS) : posed;
   const seen = new Set(recent.flatMap((one) => Object.values(likenessOf(protocols, one))));
   for (let tries = 0; ; tries += 1) {
-    const next = { concept, seed: newSeed(protocols, concept, tries === 0 ? seed : `${seed}-${tries}`) };
+    const next = { concept, seed: versionedSeed(protocols, concept, tries === 0 ? seed : `${seed}-${tries}`) };
     const { situation, question } = likenessOf(protocols, next);
     const isRepeat = seen.has(question) || (tries < TRIES.situation && seen.has(situation));
     if (!isRepeat || tries >= TRIES.question) return next;

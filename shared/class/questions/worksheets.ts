@@ -3,7 +3,7 @@
  * person has only one, which they can continue until the assignment closes.
  */
 import { solvesPuzzle, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
-import type { Result } from '../../learning/lessons/result.ts';
+import type { LessonResult } from '../../learning/lessons/result.ts';
 import type { QuestionSources } from '../../learning/questions/question.ts';
 import { worksheetScore } from '../marks/scope-marks.ts';
 import {
@@ -93,7 +93,7 @@ export function passLesson(
   protocols: ClassProtocols,
   state: ClassState,
   { assignment: number, person, lesson }: Attempt,
-  { goals }: Result,
+  { goals }: LessonResult,
 ): readonly ClassEvent[] {
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);

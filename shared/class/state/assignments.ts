@@ -1,7 +1,7 @@
 import type { Lesson } from '../../learning/lessons/lesson.ts';
 import { findItem } from '../../learning/course/course.ts';
 import { roleInLesson } from '../../learning/course/lesson-outlines.ts';
-import type { Role } from '../../learning/lessons/goals.ts';
+import type { LessonRole } from '../../learning/lessons/goals.ts';
 import { questionStepIndexes } from '../../learning/lessons/scene-questions.ts';
 import type { Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
@@ -154,7 +154,7 @@ export function attemptRefusal(
 }
 
 /** The roles on offer. A worksheet's lesson has the one that the course gives it. Null if there is no such lesson. */
-function seatsAt(assignment: Assignment, lesson: string | undefined): readonly Role[] | null {
+function seatsAt(assignment: Assignment, lesson: string | undefined): readonly LessonRole[] | null {
   if ('lesson' in assignment) return lesson === undefined ? assignment.lesson.seats : null;
   const item = findItem(lesson ?? null);
   return item?.kind === 'lesson' && contentsOf(assignment.task).items.includes(item.id)

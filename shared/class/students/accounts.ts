@@ -2,11 +2,11 @@
  * Maps campus accounts to students (ADR 56). An account is tied to a personal link, and signing in yields that link. It
  * is matched to the roster once, by the identifiers that its provider vouches for, and never by its name.
  */
-import type { Account, RecordId } from '../model/people.ts';
+import type { CampusUser, RecordId } from '../model/people.ts';
 import { recordOf, recordsIn, withRecords, type Register, type StoredRecord, type StudentRecord } from './records.ts';
 import { IDENTIFIERS, type RosterEntry } from './roster.ts';
 
-export interface WaitingAccountView extends Omit<Account, 'identifiers'> {
+export interface WaitingAccountView extends Omit<CampusUser, 'identifiers'> {
   readonly verified: boolean;
   /** The students on the roster who have one of its identifiers. */
   readonly fits: readonly RecordId[];
@@ -18,13 +18,13 @@ export function sameIdentifier(one: string, other: string): boolean {
   return folded(one) === folded(other);
 }
 
-function identifies({ identifiers }: Account, entry: RosterEntry | undefined): boolean {
+function identifies({ identifiers }: CampusUser, entry: RosterEntry | undefined): boolean {
   return identifiers.some(({ value, field }) =>
     (field === undefined ? IDENTIFIERS : [field]).some((one) => sameIdentifier(entry?.[one] ?? '', value)),
   );
 }
 
-function fitting(register: Register, account: Account): readonly StudentRecord[] {
+function fitting(register: Register, account: CampusUser): readonly StudentRecord[] {
   return recordsIn(register).filter(({ listed }) => identifies(account, listed?.entry));
 }
 
@@ -37,7 +37,7 @@ export function hasAccount({ parts }: StudentRecord): boolean {
 }
 
 /** The only student whom this account fits. Null if that student has, or has had, an account: then the instructor decides. */
-export function soleMatchingRecord(register: Register, account: Account): StudentRecord | null {
+export function soleMatchingRecord(register: Register, account: CampusUser): StudentRecord | null {
   const [record, ...others] = fitting(register, account);
   if (record === undefined || others.length > 0) return null;
   return hasAccount(record) || record.parts.some(({ untied }) => untied) ? null : record;
@@ -47,7 +47,7 @@ export function soleMatchingRecord(register: Register, account: Account): Studen
 export function withAccount(
   register: Register,
   part: StoredRecord,
-  { person, label }: Account,
+  { person, label }: CampusUser,
   link: string,
 ): Register {
   const tied = { ...part, link: part.link ?? link, account: { person, label }, untied: undefined };
@@ -55,21 +55,21 @@ export function withAccount(
 }
 
 /** Gives the account a record off the roster, which no upload matches by name. */
-export function withOwnRecord(register: Register, account: Account, link: string): Register {
+export function withOwnRecord(register: Register, account: CampusUser, link: string): Register {
   const numbered = register.numbered + 1;
   return withAccount({ ...register, numbered }, { id: `r${numbered}`, pseudonyms: [], apart: true }, account, link);
 }
 
-export function findWaitingAccount({ waiting = [] }: Register, person: string): Account | null {
+export function findWaitingAccount({ waiting = [] }: Register, person: string): CampusUser | null {
   return waiting.find((one) => one.person === person) ?? null;
 }
 
-export function withWaiting(register: Register, account: Account): Register {
+export function withWaiting(register: Register, account: CampusUser): Register {
   const { waiting = [] } = withoutWaiting(register, ({ person }) => person === account.person);
   return { ...register, waiting: [...waiting, account] };
 }
 
-export function withoutWaiting(register: Register, isGone: (account: Account) => boolean): Register {
+export function withoutWaiting(register: Register, isGone: (account: CampusUser) => boolean): Register {
   const { waiting = [] } = register;
   return waiting.some(isGone) ? { ...register, waiting: waiting.filter((one) => !isGone(one)) } : register;
 }

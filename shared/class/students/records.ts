@@ -6,7 +6,7 @@ import type { Activity } from '../model/evidence.ts';
 import { sameName } from '../../engine/room/names.ts';
 import { grouped, memo } from '../collections.ts';
 import type { ColumnId } from '../model/marks.ts';
-import type { Account, RecordId } from '../model/people.ts';
+import type { CampusUser, RecordId } from '../model/people.ts';
 import {
   changeAdjustment,
   combineAdjustments,
@@ -39,7 +39,7 @@ export interface StoredRecord extends AdjustmentHolder {
   /** The secret in the student's personal link. */
   readonly link?: string | undefined;
   /** The campus account for which signing in yields that link. */
-  readonly account?: Pick<Account, 'person' | 'label'> | undefined;
+  readonly account?: Pick<CampusUser, 'person' | 'label'> | undefined;
   /** An earlier link had a campus account, so only the instructor can attach another. */
   readonly untied?: true | undefined;
   readonly uploaded?: UploadedPercents | undefined;
@@ -53,7 +53,7 @@ export interface Register {
   readonly stored: ReadonlyMap<RecordId, StoredRecord>;
   /** How many numbered ids have been used. An id is never reused, because a dashboard may still show its old owner. */
   readonly numbered: number;
-  readonly waiting?: readonly Account[];
+  readonly waiting?: readonly CampusUser[];
 }
 
 /** A student: one stored record, together with those that were merged into it. */

@@ -1,7 +1,7 @@
 /** The register as rows of the store, and the records that are made from the rosters and names of earlier releases. */
 import { nameKey, sameName } from '../../engine/room/names.ts';
 import { grouped, memo } from '../collections.ts';
-import type { Account, RecordId } from '../model/people.ts';
+import type { CampusUser, RecordId } from '../model/people.ts';
 import { indexRoster } from './identify.ts';
 import { byArrival, type NameOf, type Register, type StoredRecord } from './records.ts';
 import { IDENTIFIERS, rosterKeysOf, type RosterEntry, type StudentKey } from './roster.ts';
@@ -66,7 +66,7 @@ export function registerFromRows(rows: Rows, pseudonyms: Iterable<string>, nameO
     stored.set(id, { ...part, pseudonyms: [...part.pseudonyms, who] });
   }
   const numbers = known.map(({ id }) => Number(id.slice(1)) || 0);
-  const waiting = [...rows].flatMap(([row, text]) => (row.startsWith(WAITING) ? [JSON.parse(text) as Account] : []));
+  const waiting = [...rows].flatMap(([row, text]) => (row.startsWith(WAITING) ? [JSON.parse(text) as CampusUser] : []));
   return {
     stored,
     numbered: Math.max(Number(rows.get(COUNTER_ROW_KEY) ?? 0), ...numbers),

@@ -5,7 +5,7 @@ import type { Student } from '../../class/model/people.ts';
 import { stepId } from '../../class/model/agenda.ts';
 import { shownAgenda } from '../../class/state/shown-agenda.ts';
 import { schemeOf } from '../../class/state/sittings.ts';
-import type { Answer } from '../../host/base/stream-writer.ts';
+import type { OnCommit } from '../../host/base/stream-writer.ts';
 import type { HostClassDecision } from '../../host/class/class-log.ts';
 import type { ClassViewer } from '../../host/class/class-presence.ts';
 import { Classroom } from '../../host/class/classroom.ts';
@@ -40,7 +40,7 @@ export class MixedClassroom extends Classroom {
   override async teach(
     id: string,
     command: AnyClassCommand,
-    answer: Answer,
+    answer: OnCommit,
     step?: string,
     version = WIRE_VERSION,
   ): Promise<void> {

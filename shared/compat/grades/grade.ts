@@ -1,6 +1,6 @@
 /** The single grade from 0 to 100 that earlier releases gave, with its breakdown. Exports still have its columns. */
 import type { Grade, GradePart, GradeStanding } from '../../class/model/marks.ts';
-import type { Result } from '../../learning/lessons/result.ts';
+import type { LessonResult } from '../../learning/lessons/result.ts';
 import type { Student } from '../../class/model/people.ts';
 import type { StudentActivity } from '../../class/marks/activity-by-person.ts';
 import { POLL_QUESTIONS } from '../poll/guess-grades.ts';
@@ -73,7 +73,7 @@ export function countPollAnswers(
 }
 
 /** `best`: the result of the best attempt, or null if none is finished. `lasted`: the total of all attempts. */
-export function assignmentGrade(attempts: number, best: Result | null, assigned: number, lasted: number): Grade {
+export function assignmentGrade(attempts: number, best: LessonResult | null, assigned: number, lasted: number): Grade {
   // A version-1 client's lesson may have other questions than the assigned one.
   const questions = best?.answers.length ?? assigned;
   const goals = best?.goals ?? [];

@@ -3,7 +3,7 @@ import type { LegacyGrades } from '../../class/model/marks.ts';
 import type { ClassState } from '../../class/model/class.ts';
 import { assignmentIn, attemptsAt, questionCount } from '../../class/state/assignments.ts';
 import { activityByGame } from '../../host/class/student-activity.ts';
-import { isBetter, type Result } from '../../learning/lessons/result.ts';
+import { isBetter, type LessonResult } from '../../learning/lessons/result.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
 import { assignmentGrade, classGrade } from './grade.ts';
 import type { ActivityDeps } from '../../host/class/deps.ts';
@@ -40,7 +40,7 @@ export function homeworkGrade(state: ClassState, number: number, pseudonyms: rea
   const own = attemptsAt(state, number).filter(({ person }) => pseudonyms.includes(person));
   if (assignment === null || 'task' in assignment || own.length === 0) return null;
   const results = own.flatMap(({ result }) => result ?? []);
-  const best = results.reduce<Result | null>(
+  const best = results.reduce<LessonResult | null>(
     (one, other) => (one === null || isBetter(other, one) ? other : one),
     null,
   );

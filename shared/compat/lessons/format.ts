@@ -1,7 +1,7 @@
 /** Version 1 of the lesson format, which has a script for each seat and fixed questions in place of a scene. */
 import type { Lesson } from '../../protocols/paxos/lessons/lesson.ts';
 import type { LetterEvent, LessonScript } from './script.ts';
-import type { Role } from '../../learning/lessons/goals.ts';
+import type { LessonRole } from '../../learning/lessons/goals.ts';
 import type { Lesson as AnyLesson } from '../../learning/lessons/lesson.ts';
 
 export const SCRIPT_FORMAT = 'three-armies.lesson/1';
@@ -23,7 +23,7 @@ export const FIXED_QUESTION_KINDS = ['chosen', 'open', 'known', 'you-know', 'sur
 export type FixedQuestionKind = (typeof FIXED_QUESTION_KINDS)[number];
 
 /** For homework: hides this role's script. At the exam level it stays, because it is then the task itself. */
-export function withoutScript(lesson: AnyLesson, role: Role): AnyLesson {
+export function withoutScript(lesson: AnyLesson, role: LessonRole): AnyLesson {
   if (lesson.scene !== undefined || lesson.level === 'exam' || role === 'red') return lesson;
   const { stage } = lesson as ScriptLesson;
   if (stage[role] === undefined) return lesson;

@@ -6,7 +6,7 @@ import { playerHeader, type GameHeader } from '../../protocols/paxos/play/header
 import { isProtocolEvent, type SessionRecord } from '../../protocols/paxos/play/record.ts';
 import { redactForPlayer, redactionContext } from '../../protocols/paxos/play/redact.ts';
 import { newView, viewEvent } from '../../protocols/paxos/play/view.ts';
-import type { Role } from '../../learning/lessons/goals.ts';
+import type { LessonRole } from '../../learning/lessons/goals.ts';
 import type { FixedQuestion } from './format.ts';
 import { isRightReply, hasSeenEvent } from './questions.ts';
 import type { AnswerMark } from '../../learning/lessons/result.ts';
@@ -17,7 +17,7 @@ import type { Evidence } from '../../class/model/evidence.ts';
 /** The fixed questions are all about what the player can know in their own game. Only Paxos's lessons have any. */
 export function gradeReplies(
   played: AnyRecord,
-  role: Role,
+  role: LessonRole,
   { questions = [] }: Lesson,
   replies: readonly LessonAnswer[],
 ): { readonly marks: readonly AnswerMark[]; readonly evidence: readonly Evidence[] } {
@@ -36,7 +36,7 @@ export function gradeReplies(
 /** One mark for each question. An answer counts if the question's moment had come in this player's view. */
 export function gradeAnswers(
   { header, events }: SessionRecord,
-  role: Role,
+  role: LessonRole,
   questions: readonly FixedQuestion[],
   replies: readonly LessonAnswer[],
 ): readonly AnswerMark[] {

@@ -9,7 +9,7 @@ import { matchesLetter } from '../../engine/game/network.ts';
 import type { Seat } from '../../engine/game/seats.ts';
 import type { LetterEvent } from './script.ts';
 
-export type Answer = LessonAnswer['answer'];
+export type OldAnswer = LessonAnswer['answer'];
 
 export interface FixedAnswerKey {
   /** Null for "I can't tell". For `known`, whether the player's own seat belongs in the answer. */
@@ -55,7 +55,7 @@ export function fixedAnswerKey(view: PlayerView, ask: FixedQuestionKind): FixedA
   return { answer: ask === 'you-know' || ask === 'known' ? false : null, reason };
 }
 
-export function isRightReply(view: PlayerView, ask: FixedQuestionKind, answer: Answer): boolean {
+export function isRightReply(view: PlayerView, ask: FixedQuestionKind, answer: OldAnswer): boolean {
   const key = fixedAnswerKey(view, ask);
   // A player need not trust an announcement, and a lesson's story may not mention that the other officers stay out.
   const mayDoubt = key.reason.code === 'announced' || key.reason.code === 'no-rivals';

@@ -26,7 +26,7 @@ export interface PictureLabel extends Label {
   readonly seq: number;
 }
 
-export interface Words {
+export interface PictureWords {
   readonly letter: (letter: Letter) => readonly string[];
   readonly captured: string;
   readonly doubt: string;
@@ -69,7 +69,7 @@ export function labelsIn(
   flights: readonly (DrawnFlight & { readonly pale: boolean })[],
   marks: readonly (PlacedMark & { readonly pale: boolean })[],
   periods: readonly Period[],
-  words: Words,
+  words: PictureWords,
 ): readonly PictureLabel[] {
   const least = view.detail === 'least';
   const brightMarks = marks.filter(({ pale }) => !pale);
@@ -109,7 +109,7 @@ function newlyChosen<T extends PlacedMark>({ detail, state: { chosen } }: View, 
   return marks.filter(({ mark }) => mark.shape === 'diamond' && firsts.get(mark.value) === mark.seq);
 }
 
-function chosenLabel(view: View, { key, mark, point }: PlacedMark, words: Words): readonly LabelRequest[] {
+function chosenLabel(view: View, { key, mark, point }: PlacedMark, words: PictureWords): readonly LabelRequest[] {
   if (mark.shape !== 'diamond') return [];
   const line = words.mark(mark);
   // This label has a larger font than the others.
@@ -125,7 +125,7 @@ function chosenLabel(view: View, { key, mark, point }: PlacedMark, words: Words)
 function mishapLabel(
   { frame }: View,
   { key, mark, point: { x, y } }: PlacedMark,
-  words: Words,
+  words: PictureWords,
 ): readonly LabelRequest[] {
   if (mark.shape !== 'badge') return [];
   // If time runs down, a raid's bars lie below its mark.
@@ -149,7 +149,7 @@ function mishapLabel(
 }
 
 /** The label lies in the lane, at the first free place of the period. If time runs down, it is centred on the lane. */
-function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: Words): readonly LabelRequest[] {
+function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: PictureWords): readonly LabelRequest[] {
   if (kind !== 'doubt') return [];
   const [from, to] = [at(view, Math.max(start, view.from), seat), at(view, end ?? view.until, seat)];
   const { turned } = view.frame;
@@ -180,7 +180,7 @@ function doubtLabel(view: View, { seat, kind, seq, start, end }: Period, words: 
 function markLabel(
   { state, detail, frame }: View,
   { key, mark, point }: PlacedMark,
-  words: Words,
+  words: PictureWords,
 ): readonly LabelRequest[] {
   const places = [
     ...(frame.turned ? [4, 14, -6] : []).flatMap((dy) => sidePlaces({ ...point, y: point.y + dy }, 20)),
@@ -201,7 +201,11 @@ function markLabel(
 }
 
 /** Each seat's first breach of a rule has the rule's name. A safe departure from the textbook has only its title. */
-function ruleLabels({ state, frame }: View, marks: readonly PlacedMark[], words: Words): readonly LabelRequest[] {
+function ruleLabels(
+  { state, frame }: View,
+  marks: readonly PlacedMark[],
+  words: PictureWords,
+): readonly LabelRequest[] {
   const named = new Set<string>();
   return marks.flatMap(({ key, mark, centre }): LabelRequest[] => {
     const rule = mark.shape === 'triangle' ? mark.rules.find((id) => isMistakeIn(state.outline, id)) : undefined;
@@ -229,7 +233,7 @@ function letterLabels(
   view: View,
   flights: readonly DrawnFlight[],
   marks: readonly PlacedMark[],
-  words: Words,
+  words: PictureWords,
 ): readonly LabelRequest[] {
   const { notation, outline } = view.state;
   const offences = new Set(

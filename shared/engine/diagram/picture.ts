@@ -6,7 +6,7 @@ import { timeOfSeq, drawnTimeOf } from './time-scale.ts';
 import { letterPassesFilter, markPassesFilter, EMPTY_FILTER, type Filter } from './filter.ts';
 import { positionOnAxis, polygonPath, linePath, type TimeAxis, type Point } from './geometry.ts';
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
-import { labelsIn, type PictureLabel, type Words, type PlacedMark } from './picture-labels.ts';
+import { labelsIn, type PictureLabel, type PictureWords, type PlacedMark } from './picture-labels.ts';
 import { binarySearch } from './binary-search.ts';
 import { smallShapes, type SmallShape } from './compact.ts';
 import { VIEWPORT_MS, type Viewport } from './viewport.ts';
@@ -126,7 +126,7 @@ const LEAST_SKIPPED = 10_000;
 /** How many letters can be read in a picture of the usual length, with large labels and with small ones. */
 const READABLE = { full: 70, less: 260 };
 
-export function pictureOf(state: SpaceTime, look: PictureOptions, words: Words): Picture {
+export function pictureOf(state: SpaceTime, look: PictureOptions, words: PictureWords): Picture {
   const { moment, viewport, turned, filter = EMPTY_FILTER } = look;
   const { spacing, lanes, edge, units, width, height, frame } = pictureLayoutOf(state, look);
   const view: View = {
@@ -198,7 +198,13 @@ function detailOf({ flights: { done, open }, time }: SpaceTime, { length }: View
 
 type Contents = Pick<Picture, 'letters' | 'marks' | 'periods' | 'waits' | 'threads' | 'small' | 'labels'>;
 
-function contents(view: View, to: number, filter: Filter, words: Words, [first, last]: Picture['across']): Contents {
+function contents(
+  view: View,
+  to: number,
+  filter: Filter,
+  words: PictureWords,
+  [first, last]: Picture['across'],
+): Contents {
   const { state, frame, from, until, detail } = view;
   const head = detail === 'full' ? HEAD : SMALL_HEAD;
   const flights = spansIn(state.flights, from, to).map((flight) => ({

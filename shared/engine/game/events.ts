@@ -2,7 +2,7 @@
  * The events of a game that the engine understands: letters and notebooks, the network, the host and a lesson's scene.
  * A protocol may add moves of other types, which the engine logs and passes through unread.
  */
-import type { Letter, Reply } from './message-log.ts';
+import type { Letter, ReplyLetter } from './message-log.ts';
 import type { Messenger } from './network.ts';
 import type { Cue, Narration } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
@@ -40,7 +40,7 @@ export interface Answered extends Stamp {
   readonly by: Seat;
   readonly re: string;
   readonly notebook: object;
-  readonly reply: Reply | null;
+  readonly reply: ReplyLetter | null;
 }
 
 /** A player edits the notebook without answering a letter. */

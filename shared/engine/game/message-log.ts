@@ -9,7 +9,7 @@ export interface Letter {
   readonly kind: string;
 }
 
-export interface Reply extends Letter {
+export interface ReplyLetter extends Letter {
   readonly re: string;
 }
 

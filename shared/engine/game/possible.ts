@@ -3,7 +3,7 @@
  * breaks the rules is possible, and the protocol's referee judges it.
  */
 import type { Answered, Captured, Crashed, Delivered, Ended, Recovered, Sent, Unstamped, Wrote } from './events.ts';
-import { isDelivered, letterOf, type Letter, type MessageLog, type Reply } from './message-log.ts';
+import { isDelivered, letterOf, type Letter, type MessageLog, type ReplyLetter } from './message-log.ts';
 import type { Outline } from './outline.ts';
 import type { Seat } from './seats.ts';
 
@@ -95,7 +95,7 @@ function impossibleToAnswer(
   );
 }
 
-function unfit({ replies }: Routing, letter: Letter, reply: Reply): Impossible | null {
+function unfit({ replies }: Routing, letter: Letter, reply: ReplyLetter): Impossible | null {
   const { id } = reply;
   if (replies[letter.kind]?.includes(reply.kind) !== true) {
     return refuse('reply-unfit', { kind: reply.kind, answers: letter.kind });

@@ -4,7 +4,7 @@
  * reveal nothing (SPEC.md, "Fog of war").
  */
 import type { GameEvent } from './events.ts';
-import type { Letter, Reply } from './message-log.ts';
+import type { Letter, ReplyLetter } from './message-log.ts';
 import type { Cue, Text } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 
@@ -38,7 +38,12 @@ export type SeenWorld<C = Cue> =
 export type PlayerEvent =
   | SeenWorld
   | (At & { readonly type: 'sent' | 'delivered'; readonly letter: Letter })
-  | (At & { readonly type: 'answered'; readonly re: string; readonly notebook: object; readonly reply: Reply | null })
+  | (At & {
+      readonly type: 'answered';
+      readonly re: string;
+      readonly notebook: object;
+      readonly reply: ReplyLetter | null;
+    })
   | (At & { readonly type: 'wrote'; readonly notebook: object; readonly world?: true });
 
 interface Walker {

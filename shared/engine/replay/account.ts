@@ -6,13 +6,13 @@ import { isMistake, type Stars, type Verdict, type Violation } from '../game/ver
 import type { Trail } from './letter-trails.ts';
 import { isInstance, type SessionIndex } from './session-index.ts';
 
-export interface Move {
+export interface MoveRef {
   readonly seat: Seat;
   readonly seq: number;
 }
 
 /** Who plays a seat after the event `seq`: a person, by pseudonym, or a bot if `player` is null. */
-export interface SeatChange extends Move {
+export interface SeatChange extends MoveRef {
   readonly player: string | null;
 }
 
@@ -32,7 +32,7 @@ export interface SortedViolations<Rule extends string = string> {
 }
 
 /** A move that contributed to the victory. `type` is the protocol's name for it. */
-export interface Contribution extends Move {
+export interface Contribution extends MoveRef {
   readonly type: string;
 }
 
@@ -109,7 +109,7 @@ export function partiesIn(
 }
 
 /** Undefined if the record doesn't say who made the move. */
-export function seatingAt({ seatings }: Pick<Account, 'seatings'>, { seat, seq }: Move): SeatChange | undefined {
+export function seatingAt({ seatings }: Pick<Account, 'seatings'>, { seat, seq }: MoveRef): SeatChange | undefined {
   return seatings.findLast((one) => one.seat === seat && one.seq <= seq);
 }
 

@@ -10,7 +10,7 @@ import type { LogBudget, BudgetPayer } from './log-budget.ts';
 import type { Append } from './store.ts';
 
 /** Called with null once the command is durable, or with the refusal. */
-export type Answer = (refusal: Refused | null) => void;
+export type OnCommit = (refusal: Refused | null) => void;
 
 /** The owner of the streams. They change together, and are committed together. */
 export interface StreamOwner {
@@ -27,7 +27,7 @@ export interface StreamOwner {
 }
 
 interface Waiting {
-  readonly answer: Answer;
+  readonly answer: OnCommit;
   readonly since: number;
 }
 
@@ -82,7 +82,7 @@ export class StreamWriter implements CommitWriter {
    * kept. `payer` is charged for the added events. Null skips the size check, for commands that end something already
    * paid for.
    */
-  run(id: string | null, payer: BudgetPayer | null, decide: () => boolean | Refused, answer: Answer): void {
+  run(id: string | null, payer: BudgetPayer | null, decide: () => boolean | Refused, answer: OnCommit): void {
     if (this.answerAtOnce(id, payer, answer)) return;
     const before = this.#owner.gathered;
     const decided = decide();
@@ -96,7 +96,7 @@ export class StreamWriter implements CommitWriter {
   }
 
   /** Answers at once and returns true for a duplicate command, a stalled writer, or a payer without budget. */
-  answerAtOnce(id: string | null, payer: BudgetPayer | null, answer: Answer): boolean {
+  answerAtOnce(id: string | null, payer: BudgetPayer | null, answer: OnCommit): boolean {
     if (this.stalled) answer(this.refusal);
     else if (id !== null && this.#done.has(id)) this.wait(answer);
     else {
@@ -118,7 +118,7 @@ export class StreamWriter implements CommitWriter {
   }
 
   /** Answers once all events decided so far are durable. */
-  wait(answer: Answer): void {
+  wait(answer: OnCommit): void {
     if (this.#outdated) {
       answer(refused('moved'));
       return;

@@ -32,7 +32,7 @@ import type { ClassDeps } from './deps.ts';
 import type { Room } from '../room/room.ts';
 import { readRecord } from '../../engine/judge/judge.ts';
 import { hasActed } from '../../learning/lessons/decisions.ts';
-import type { Role } from '../../learning/lessons/goals.ts';
+import type { LessonRole } from '../../learning/lessons/goals.ts';
 import { lessonResultOf } from '../../learning/lessons/result.ts';
 import { markScene } from '../../learning/lessons/scene-questions.ts';
 import { lessonRoomSettings } from '../../learning/lessons/settings-of.ts';
@@ -56,7 +56,7 @@ interface Worker extends Newcomer {
 export interface AttemptRequest {
   readonly assignment: number;
   readonly caller: AttemptCaller;
-  readonly role: Role;
+  readonly role: LessonRole;
   /** The id of a lesson on the caller's worksheet. */
   readonly lesson?: string | undefined;
   readonly tokenHash: string;

@@ -13,7 +13,7 @@ import { EventStream, type StreamLength } from '../base/event-stream.ts';
 import { LogBudget, type BudgetPayer } from '../base/log-budget.ts';
 import type { Append } from '../base/store.ts';
 import { classStream } from '../base/stream-names.ts';
-import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
+import { StreamWriter, type OnCommit, type StreamOwner } from '../base/stream-writer.ts';
 import { ClassArchive } from './class-archive.ts';
 import type { ConnectionHistory } from './connection-history.ts';
 import type { ClassDeps } from './deps.ts';
@@ -168,7 +168,7 @@ export class ClassLog implements StreamOwner {
   }
 
   /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
-  runInternal(command: InternalClassCommand, answer: Answer = () => undefined): void {
+  runInternal(command: InternalClassCommand, answer: OnCommit = () => undefined): void {
     // Many people cause these commands, and some are not in the class yet. All commands of one type share a budget.
     const payer = payerOf(command, { who: command.type });
     this.run(null, payer, () => this.#decide(command), answer);
@@ -181,7 +181,7 @@ export class ClassLog implements StreamOwner {
     });
   }
 
-  run(id: string | null, payer: BudgetPayer | null, decide: () => HostClassDecision, answer: Answer): void {
+  run(id: string | null, payer: BudgetPayer | null, decide: () => HostClassDecision, answer: OnCommit): void {
     const carryOut = (): boolean | Refused => {
       const decision = decide();
       if (!decision.ok) return refused(decision.code, 'params' in decision ? decision.params : {});

@@ -18,7 +18,7 @@ import { hasSeats, selectableProtocols } from '../../engine/game/outline.ts';
 import type { RoomAccess } from '../room/room-view.ts';
 import { removeClass, streamsUsedBy } from './class-removal.ts';
 import { scopesOf } from '../../class/shelves.ts';
-import type { Answer } from '../base/stream-writer.ts';
+import type { OnCommit } from '../base/stream-writer.ts';
 import { NewerStream } from '../base/log-version.ts';
 import { DamagedStream } from '../base/store.ts';
 import { classCodesOfAccount } from './team-accounts.ts';
@@ -109,7 +109,7 @@ export class Classes extends Registry<Classroom> {
   }
 
   /** Deletes a class with its rooms, games and names. Its log goes last, so the owner can try again after a failure. */
-  async delete(classroom: Classroom, answer: Answer): Promise<void> {
+  async delete(classroom: Classroom, answer: OnCommit): Promise<void> {
     const { store, rooms } = this.#deps;
     const { code, archive, names, presence } = classroom;
     // This write fails if another server has taken the class over.

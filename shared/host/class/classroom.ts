@@ -19,7 +19,7 @@ import type { ClassView, DashboardView, RetentionDays, LimitWarning } from '../.
 import type { RegistryItem } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
 import type { StreamLength } from '../base/event-stream.ts';
-import type { Answer } from '../base/stream-writer.ts';
+import type { OnCommit } from '../base/stream-writer.ts';
 import { Attempts } from './attempts.ts';
 import type { HostDowntime } from '../base/clock.ts';
 import { RejoinRequests } from './rejoin-requests.ts';
@@ -200,7 +200,7 @@ export class Classroom implements RegistryItem {
     await this.rooms.welcome(student);
   }
 
-  runInternal(command: InternalClassCommand, answer: Answer): void {
+  runInternal(command: InternalClassCommand, answer: OnCommit): void {
     this.log.runInternal(command, answer);
   }
 
@@ -210,7 +210,7 @@ export class Classroom implements RegistryItem {
   }
 
   /** Runs an instructor's command. With `step`, it is refused at any other step. `version` is the sender's wire version. */
-  teach(id: string, command: ClassCommand, answer: Answer, step?: string, version = WIRE_VERSION): Promise<void> {
+  teach(id: string, command: ClassCommand, answer: OnCommit, step?: string, version = WIRE_VERSION): Promise<void> {
     if (!this.gone) this.pictures.adopt(command);
     return this.#teaching.run({ id, instruction: this.instructionFor(command, version), step }, answer);
   }
@@ -219,7 +219,7 @@ export class Classroom implements RegistryItem {
     return this.#teaching.shortlist();
   }
 
-  study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
+  study(student: Student, id: string, command: StudentCommand, answer: OnCommit): void {
     const own = `${student}:${id}`;
     const decide = () => this.decideStudent(student, command);
     this.log.run(own, payerOf(command, { who: student }), decide, (refusal) => {
@@ -229,7 +229,7 @@ export class Classroom implements RegistryItem {
   }
 
   /** Runs a command on a worksheet. Repeating one changes nothing, so it needs no id. */
-  work(sheet: Worksheet, command: CheckedCommand, answer: Answer): void {
+  work(sheet: Worksheet, command: CheckedCommand, answer: OnCommit): void {
     const extension = extensionOf(this.names.recordOf(sheet.person), sheet.assignment);
     const context = {
       student: this.names.studentOf(sheet.person),
@@ -246,7 +246,7 @@ export class Classroom implements RegistryItem {
   }
 
   /** Deletes the record of a finished game of this class. Refuses if the game is unknown or still running. */
-  async erase(session: string, answer: Answer): Promise<void> {
+  async erase(session: string, answer: OnCommit): Promise<void> {
     const played = findClassGame(this.state, session);
     if (played === null) {
       answer(refused('unknown-session'));

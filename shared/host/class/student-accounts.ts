@@ -9,7 +9,7 @@ import {
   withoutWaiting,
   withWaiting,
 } from '../../class/students/accounts.ts';
-import type { Account, RecordId } from '../../class/model/people.ts';
+import type { CampusUser, RecordId } from '../../class/model/people.ts';
 import { recordOf, recordWithLink, withRecords, type Register } from '../../class/students/records.ts';
 import { MOST_NAMES, tidyName } from '../../engine/room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -38,7 +38,7 @@ export class StudentAccounts {
   }
 
   /** The account's personal link, or null while it awaits approval. `again`: this is a retry, so it may have been declined. */
-  async linkFor(account: Account, again: boolean, newLink: string): Promise<string | null | Refused> {
+  async linkFor(account: CampusUser, again: boolean, newLink: string): Promise<string | null | Refused> {
     const { person } = account;
     const edit = (register: Register): Register => {
       if (linkOfPerson(register, person) !== null) return register;
@@ -75,7 +75,7 @@ export class StudentAccounts {
   }
 
   /** Links the account to a student. Replacing another account needs a new personal link, because that account has the old one. */
-  async #match(account: Account, id: RecordId, replace: boolean, newLink: () => string): Promise<Refused | null> {
+  async #match(account: CampusUser, id: RecordId, replace: boolean, newLink: () => string): Promise<Refused | null> {
     const found = this.#names.recordOf(id);
     if (found === null) return refused('unknown-student');
     const refusal = replace && hasAccount(found) ? await this.#enrolment.replaceLink(found.id, newLink) : null;
@@ -91,7 +91,7 @@ export class StudentAccounts {
   }
 
   /** Adds the account as a new student and joins them at once, because a record off the roster is only listed after joining. */
-  async #add(account: Account, link: string): Promise<Refused | null> {
+  async #add(account: CampusUser, link: string): Promise<Refused | null> {
     const name = tidyName(account.name) ?? tidyName(account.label) ?? account.person.slice(0, 8);
     if (this.#log.decided.listedOnly) return refused('not-on-roster', { name });
     const refusal = await this.#enrolment.edit((register) =>

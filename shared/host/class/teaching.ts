@@ -11,7 +11,7 @@ import { isDiscussStep } from '../../class/state/discussion.ts';
 import { shownAgenda } from '../../class/state/shown-agenda.ts';
 import { sectionLookup } from '../../class/students/sections.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import type { Answer } from '../base/stream-writer.ts';
+import type { OnCommit } from '../base/stream-writer.ts';
 import type { Room } from '../room/room.ts';
 import { payerOf, type ClassLog, type HostClassDecision } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -80,7 +80,7 @@ export class TeachingCommands {
    *    can't separate them. Only what the new state doesn't say is done here. Seats and the start of games follow from
    *    that state once it is durable (`ClassRooms.settle`).
    */
-  async run(request: TeachRequest, answer: Answer): Promise<void> {
+  async run(request: TeachRequest, answer: OnCommit): Promise<void> {
     const { instruction, step } = request;
     const payer = payerOf(instruction, PAYER);
     const log = this.#log;

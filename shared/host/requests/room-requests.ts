@@ -14,7 +14,7 @@ import type { EnteredRoom, EnteredRooms } from './entered-rooms.ts';
 import { splitInstanceId } from '../../engine/judge/instances.ts';
 
 /** The caller: a socket of the server, or the page itself if the host runs in a browser. */
-export interface RoomSession {
+export interface RoomCaller {
   readonly connected: boolean;
   readonly places: EnteredRooms;
   /** Whether the caller's wire version predates the protocol of these settings or this game. */
@@ -30,7 +30,7 @@ export interface RoomSession {
 
 type RoomRequests = {
   readonly [Name in RequestName]?: (
-    caller: RoomSession,
+    caller: RoomCaller,
     payload: Requests[Name],
   ) => Result<Name> | Promise<Result<Name>>;
 };
@@ -113,9 +113,9 @@ export const ROOM_HANDLERS = {
 
 /** Wraps a handler that requires the caller to have entered the named room, or any room if none is named. */
 export function inRoom<Payload extends { readonly room?: string }, Given>(
-  serve: (place: EnteredRoom, payload: Payload, caller: RoomSession) => Given,
+  serve: (place: EnteredRoom, payload: Payload, caller: RoomCaller) => Given,
 ) {
-  return (caller: RoomSession, payload: Payload): Given | Refused => {
+  return (caller: RoomCaller, payload: Payload): Given | Refused => {
     const place = caller.places.in(payload.room);
     return place === null ? refused('not-entered') : serve(place, payload, caller);
   };

@@ -11,7 +11,7 @@ import type { RoomSettings } from '../../engine/room/settings.ts';
 import { isCoveredByBot, memberWith, type SeatOrRed } from '../../engine/room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import type { HostDeps } from '../base/deps.ts';
-import type { Answer } from '../base/stream-writer.ts';
+import type { OnCommit } from '../base/stream-writer.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import { protocolIn } from '../../engine/game/protocol-id.ts';
@@ -20,7 +20,7 @@ interface ControlCallbacks {
   readonly isStalled: () => boolean;
   readonly dismiss: (member: Member) => void;
   readonly rename: (member: Member, name: string | null) => void;
-  readonly arrange: (member: Member, id: string, command: RoomCommand, answer: Answer) => void;
+  readonly arrange: (member: Member, id: string, command: RoomCommand, answer: OnCommit) => void;
 }
 
 export class ClassControl {

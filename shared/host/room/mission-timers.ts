@@ -11,7 +11,7 @@ import type { RoomCommand } from '../../engine/room/commands.ts';
 import type { Member } from '../../engine/room/events.ts';
 import { awaitsHost, seatOf, seatOrRedOf } from '../../engine/room/state.ts';
 import type { Clock } from '../base/clock.ts';
-import type { Answer } from '../base/stream-writer.ts';
+import type { OnCommit } from '../base/stream-writer.ts';
 import type { RunningGame } from './game.ts';
 import type { RoomPresence } from './room-presence.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
@@ -33,7 +33,7 @@ interface MissionCallbacks {
   readonly isStalled: () => boolean;
   readonly isOnHold: () => boolean;
   readonly tellClass: () => void;
-  readonly arrange: (member: Member, id: string, command: RoomCommand, answer: Answer) => void;
+  readonly arrange: (member: Member, id: string, command: RoomCommand, answer: OnCommit) => void;
 }
 
 export class MissionTimers {

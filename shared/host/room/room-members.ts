@@ -4,12 +4,12 @@ import { sameName } from '../../engine/room/names.ts';
 import { isOpenToJoin, memberWith } from '../../engine/room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { JoinRequestView } from '../../wire/room-view.ts';
-import type { Answer as WireAnswer } from '../../wire/wire.ts';
+import type { Answer } from '../../wire/wire.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
 import type { HostDowntime } from '../base/clock.ts';
 import type { HostDeps } from '../base/deps.ts';
 import { roomStream } from '../base/stream-names.ts';
-import type { Answer, StreamWriter } from '../base/stream-writer.ts';
+import type { OnCommit, StreamWriter } from '../base/stream-writer.ts';
 import type { RoomPresence } from './room-presence.ts';
 import type { UncommittedRoom } from './uncommitted-room.ts';
 
@@ -80,7 +80,7 @@ export class RoomMembers {
   }
 
   /** Answers once the member and the name are stored. A retry with the same token returns the same membership. */
-  async join(name: string, token: string): Promise<WireAnswer<'join'>> {
+  async join(name: string, token: string): Promise<Answer<'join'>> {
     const { store, ids } = this.#deps;
     const { code } = this.#room;
     const hash = ids.tokenHash(token);
@@ -138,7 +138,7 @@ export class RoomMembers {
       );
   }
 
-  answerRequest(by: Member, claim: number, admit: boolean, answer: Answer): void {
+  answerRequest(by: Member, claim: number, admit: boolean, answer: OnCommit): void {
     const { pending, writer } = this.#room;
     const shown = this.requestsFor(by).find((one) => one.claim === claim);
     const request = this.#requests.find(claim);

@@ -12,7 +12,7 @@ import type { StreamLength } from '../base/event-stream.ts';
 import { LogBudget } from '../base/log-budget.ts';
 import type { RegistryItem } from '../base/registry.ts';
 import type { Append } from '../base/store.ts';
-import { StreamWriter, type Answer } from '../base/stream-writer.ts';
+import { StreamWriter, type OnCommit } from '../base/stream-writer.ts';
 import { actorFor, faultInMove, redactRefusal } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
 import { MissionTimers } from './mission-timers.ts';
@@ -148,7 +148,7 @@ export class Room implements RegistryItem {
     if (ofClass !== null) this.#pending.runInternal({ type: 'join', token: ofClass.link });
   }
 
-  arrange(member: Member, id: string, command: RoomCommand, answer: Answer, seen?: LastSeen): void {
+  arrange(member: Member, id: string, command: RoomCommand, answer: OnCommit, seen?: LastSeen): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = command.type === 'stopped' ? faultInMove(this.#hosting, command.command, 'arrange') : null;
@@ -196,7 +196,7 @@ export class Room implements RegistryItem {
   }
 
   /** Handles a person's game command. The actor follows from the member's role, never from the command. */
-  act(member: Member, id: string, command: WireCommand, answer: Answer, seen?: LastSeen): void {
+  act(member: Member, id: string, command: WireCommand, answer: OnCommit, seen?: LastSeen): void {
     const own = scopedId(member, id);
     const decide = (): boolean | Refused => {
       const fault = isEngineCommand(command) ? null : faultInMove(this.#hosting, command, 'act');

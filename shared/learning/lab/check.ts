@@ -1,6 +1,6 @@
 /** Checks a program: plays it through every game, shrinks those that it fails, and scores it. */
 import { Breakdown, BreakdownPredictor, type TestedProgram } from './breakdown.ts';
-import { areasOf, scoresOf, type Game, type Role, type AreaScores, type Trial } from './role.ts';
+import { areasOf, scoresOf, type TestGame, type Role, type AreaScores, type Trial } from './role.ts';
 
 export interface CheckOptions {
   readonly role: Role;
@@ -54,7 +54,7 @@ export async function checkProgram(options: CheckOptions): Promise<CheckReport> 
   let minor: Trial | undefined;
   let games = 0;
 
-  const isJudged = (area: string, game?: Game): boolean => (stage ?? area) === area || game?.isEssential === true;
+  const isJudged = (area: string, game?: TestGame): boolean => (stage ?? area) === area || game?.isEssential === true;
   const lastGameIn = new Map(schedule.map(({ area }, i) => [area, i]));
   const earned = (): AreaScores =>
     scoresOf(role, (area) => games > (lastGameIn.get(area) ?? total) && !failures.has(area));
@@ -66,7 +66,7 @@ export async function checkProgram(options: CheckOptions): Promise<CheckReport> 
   };
 
   /** False if the program has failed the game. */
-  async function play(game: Game): Promise<boolean> {
+  async function play(game: TestGame): Promise<boolean> {
     const trial = await role.play(
       pardon?.overlook(game.setup) ?? game.setup,
       hazards.sparing(subject, role.observer(), game.isEssential),
@@ -92,7 +92,11 @@ export async function checkProgram(options: CheckOptions): Promise<CheckReport> 
     return !trial.hasFailed;
   }
 
-  async function chargeBreakdown(game: Game, { setup, steps, exchanges }: Trial, breakdown: Breakdown): Promise<void> {
+  async function chargeBreakdown(
+    game: TestGame,
+    { setup, steps, exchanges }: Trial,
+    breakdown: Breakdown,
+  ): Promise<void> {
     if (known.has(breakdown.signature) && !game.isEssential) return;
     firstBreakdown ??= breakdown;
     if (games === 0 && exchanges.length === 0) throw breakdown;
@@ -118,7 +122,7 @@ export async function checkProgram(options: CheckOptions): Promise<CheckReport> 
     return first !== undefined && !(await role.play(first.setup, watched, () => [])).hasFailed;
   }
 
-  async function chargeMistake(game: Game, trial: Trial): Promise<void> {
+  async function chargeMistake(game: TestGame, trial: Trial): Promise<void> {
     const counts = (failed: Trial): boolean => {
       const keys = role.chargeKeys(failed);
       return game.isEssential === true || keys.length === 0 || keys.some((key) => !charged.has(key));
@@ -168,7 +172,7 @@ export async function checkProgram(options: CheckOptions): Promise<CheckReport> 
 }
 
 /** The games to play. A single stage also gets the games of earlier areas, so that their bugs aren't blamed on it. */
-function scheduleOf({ role, seed, stage, randomGames = role.randomGames }: CheckOptions): readonly Game[] {
+function scheduleOf({ role, seed, stage, randomGames = role.randomGames }: CheckOptions): readonly TestGame[] {
   const scripted = role.scriptedGames();
   const random = Array.from({ length: randomGames }, (_, i) =>
     role.randomGame(`${seed} ${scripted.length + i + 1}`, i),
@@ -181,7 +185,7 @@ function scheduleOf({ role, seed, stage, randomGames = role.randomGames }: Check
   return [...basics, ...own, ...random];
 }
 
-const testedBy = ({ area, tests = [] }: Game): readonly string[] => (area === undefined ? tests : [area]);
+const testedBy = ({ area, tests = [] }: TestGame): readonly string[] => (area === undefined ? tests : [area]);
 
 /** Drops ever shorter runs of steps, for as long as the game still fails in the same way and breaks no other rule. */
 export async function shrinkFailure(role: Role, failed: Trial, subject: TestedProgram): Promise<Trial> {

@@ -23,7 +23,7 @@ type StepOf<T extends Trial> = T['steps'][number];
 
 export type SavedGame<T extends Trial = Trial> = Pick<T, 'setup' | 'steps'>;
 
-export interface Game<T extends Trial = Trial> {
+export interface TestGame<T extends Trial = Trial> {
   readonly setup: T['setup'];
   /** May read the game so far to choose the next step. */
   steps(this: void, trial: T): Iterable<StepOf<T>>;
@@ -54,10 +54,10 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
   observer(): Observer<I>;
 
   /** The games that are the same for every seed, in the order of play. */
-  scriptedGames(): readonly Game<T>[];
+  scriptedGames(): readonly TestGame<T>[];
   readonly randomGames: number;
   /** Each gets a seed of its own. `index` counts the random games from 0. */
-  randomGame(seed: string, index: number): Game<T>;
+  randomGame(seed: string, index: number): TestGame<T>;
   /** Plays until the steps run out or the program fails. A `Breakdown` ends up in the trial. */
   play(setup: T['setup'], subject: TestedProgram<I, O>, steps: (trial: T) => Iterable<StepOf<T>>): Promise<T>;
 
@@ -110,8 +110,10 @@ export interface Lab {
   readonly handout: string;
 }
 
-export const withTests = <T extends Trial>(tests: readonly string[], games: readonly Game<T>[]): readonly Game<T>[] =>
-  games.map((game) => ({ tests, ...game }));
+export const withTests = <T extends Trial>(
+  tests: readonly string[],
+  games: readonly TestGame<T>[],
+): readonly TestGame<T>[] => games.map((game) => ({ tests, ...game }));
 
 export type AreaScores = Readonly<Record<string, 0 | 1>>;
 

@@ -4,12 +4,12 @@
  */
 import type { RecordEvent, SessionRecord } from '../../engine/game/record.ts';
 import type { Verdict } from '../../engine/game/verdict.ts';
-import { ownMistakes, type Role } from './goals.ts';
-import type { Decision } from './lesson.ts';
+import { ownMistakes, type LessonRole } from './goals.ts';
+import type { KeyDecision } from './lesson.ts';
 import type { DecidableMove, RecordedMove, WithLessons } from './part.ts';
 
 /** The index of the decision that matches this seat's act, or -1. */
-export function decisionAt(decisions: readonly Decision[], seat: Role, act: DecidableMove | null): number {
+export function decisionAt(decisions: readonly KeyDecision[], seat: LessonRole, act: DecidableMove | null): number {
   if (act === null) return -1;
   return decisions.findIndex((one) => one.by === seat && one.act === act.act && (act.n ?? 1) >= (one.n ?? 1));
 }
@@ -17,8 +17,8 @@ export function decisionAt(decisions: readonly Decision[], seat: Role, act: Deci
 /** Whether the seat made at least one decision and got all right. Version 1 marks only the first of a kind. */
 export function hasDecidedRight(
   protocol: WithLessons,
-  decisions: readonly Decision[],
-  role: Role,
+  decisions: readonly KeyDecision[],
+  role: LessonRole,
   verdict: Verdict,
   record: SessionRecord,
 ): boolean {
@@ -32,7 +32,7 @@ export function hasDecidedRight(
   return made.size > 0 && [...made.values()].every(Boolean);
 }
 
-export function hasActed(protocol: WithLessons, role: Role, record: SessionRecord): boolean {
+export function hasActed(protocol: WithLessons, role: LessonRole, record: SessionRecord): boolean {
   if (role !== 'red') return movesOf(protocol, role, record).length > 0;
   const start = startOfPlay(record);
   // A scripted raid has no `due`, which tells it from a raid by the red army's commander.
@@ -47,7 +47,7 @@ export function startOfPlay({ events }: Pick<SessionRecord, 'events'>): number {
 }
 
 /** The moves made in a seat after the prologue. */
-function movesOf({ lessons }: WithLessons, role: Role, { events }: SessionRecord): readonly RecordedMove[] {
+function movesOf({ lessons }: WithLessons, role: LessonRole, { events }: SessionRecord): readonly RecordedMove[] {
   const start = startOfPlay({ events });
   return lessons?.movesIn(events).filter(({ by, seq }) => by === role && seq > start) ?? [];
 }

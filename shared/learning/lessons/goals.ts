@@ -8,7 +8,7 @@ import type { Goal, Lesson } from './lesson.ts';
 import type { GameTimes, WithLessons } from './part.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 
-export type Role = Lesson['seats'][number];
+export type LessonRole = Lesson['seats'][number];
 
 /** The player's own contribution. A player who did nothing reaches no goal. */
 export interface OwnContribution {
@@ -47,7 +47,7 @@ export interface GoalResult {
 export function goalsReached(
   protocol: WithLessons,
   goals: readonly Goal[],
-  role: Role,
+  role: LessonRole,
   verdict: Verdict,
   clock: GameTimes | null,
   own: OwnContribution,
@@ -78,7 +78,7 @@ export function isRoomGoalMet(
 function isReached(
   { outline, lessons }: WithLessons,
   goal: Goal,
-  role: Role,
+  role: LessonRole,
   verdict: Verdict,
   clock: GameTimes | null,
   { decided, answered }: OwnContribution,
@@ -109,14 +109,14 @@ function isReached(
  * A role's violations of any severity. An army's order counts for both its players. The red army has none, and
  * what the world did counts for nobody.
  */
-export function ownViolations(role: Role, verdict: Verdict): readonly Violation<RuleId>[] {
+export function ownViolations(role: LessonRole, verdict: Verdict): readonly Violation<RuleId>[] {
   if (role === 'red') return [];
   const { violations } = verdict;
   return violations.filter(({ by, world }) => world !== true && (by === role || by === `army ${armyOf(role)}`));
 }
 
 /** The violations that count against a player. Those that depend on what the player couldn't know don't. */
-export function ownMistakes({ rules }: Outline, role: Role, verdict: Verdict): readonly Violation<RuleId>[] {
+export function ownMistakes({ rules }: Outline, role: LessonRole, verdict: Verdict): readonly Violation<RuleId>[] {
   const hidden = rules.filter((rule) => 'cause' in rule && rule.cause === 'hidden').map(({ id }) => id);
   return ownViolations(role, verdict).filter(({ rule, severity }) => severity !== 'odd' && !hidden.includes(rule));
 }

@@ -32,7 +32,7 @@ export interface Lesson extends Setting, Omit<CommonSettings, PlotSetting | 'nig
   /** A version-1 lesson's fixed questions, which its protocol asks and marks. */
   readonly questions?: readonly object[];
   /** Missing in lessons that were written before this field existed. */
-  readonly decisions?: readonly Decision[];
+  readonly decisions?: readonly KeyDecision[];
   readonly goals: readonly Goal[];
   readonly cards: readonly DebriefCard[];
   readonly expect: Expectation;
@@ -59,7 +59,7 @@ export const text = (en: string, zh: string): Text => ({ en, zh });
  * The moves that a player decides without help: those of this kind, with a number of `n` or higher if they have one.
  * In a version-1 lesson, only the first of them is marked.
  */
-export interface Decision {
+export interface KeyDecision {
   readonly by: Seat;
   /** One of the protocol's kinds of decision. */
   readonly act: string;

@@ -2,14 +2,14 @@
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Verdict, RuleId } from '../../engine/game/verdict.ts';
 import { hasActed, hasDecidedRight, startOfPlay } from './decisions.ts';
-import { gameTimesOf, goalsReached, ownViolations, type Role } from './goals.ts';
+import { gameTimesOf, goalsReached, ownViolations, type LessonRole } from './goals.ts';
 import type { Lesson } from './lesson.ts';
 import type { WithLessons } from './part.ts';
 
 /** Null for a question that was not answered, or not when it was asked. */
 export type AnswerMark = 'right' | 'wrong' | null;
 
-export interface Result {
+export interface LessonResult {
   /** Milliseconds since 1970. */
   readonly ended: number;
   /** Milliseconds of game time. */
@@ -29,11 +29,11 @@ export interface Result {
 export function lessonResultOf(
   protocol: WithLessons,
   { goals, decisions = [] }: Pick<Lesson, 'goals' | 'decisions'>,
-  role: Role,
+  role: LessonRole,
   judged: Verdict,
   record: SessionRecord,
-  answers: Result['answers'],
-): Required<Omit<Result, 'ended'>> {
+  answers: LessonResult['answers'],
+): Required<Omit<LessonResult, 'ended'>> {
   const start = startOfPlay(record);
   const verdict = { ...judged, violations: judged.violations.filter(({ seq }) => seq > start) };
   const clock = gameTimesOf(record.events);
@@ -57,13 +57,13 @@ export function lessonResultOf(
 }
 
 /** Ranks by most goals, fewest mistakes, then most right answers. */
-export function isBetter(one: Result, other: Result): boolean {
+export function isBetter(one: LessonResult, other: LessonResult): boolean {
   const [a, b] = [weightsOf(one), weightsOf(other)];
   const i = a.findIndex((weight, at) => weight !== b[at]);
   return i !== -1 && (a[i] ?? 0) > (b[i] ?? 0);
 }
 
-function weightsOf({ acted, goals, broken, answers }: Result): readonly number[] {
+function weightsOf({ acted, goals, broken, answers }: LessonResult): readonly number[] {
   return [
     // In older results, an attempt without a move can have reached goals.
     acted === false && goals.includes(true) ? 0 : 1,

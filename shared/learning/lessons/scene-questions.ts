@@ -7,7 +7,7 @@ import type { Seat } from '../../engine/game/seats.ts';
 import type { GameState } from '../../engine/game/state.ts';
 import type { PlayerView } from '../../engine/game/view.ts';
 import type { Question } from '../questions/question.ts';
-import type { Role } from './goals.ts';
+import type { LessonRole } from './goals.ts';
 import type { AnswerMark } from './result.ts';
 import type { Outline } from '../../engine/game/outline.ts';
 import type { Protocol } from '../../engine/game/protocol.ts';
@@ -47,7 +47,7 @@ export function isAtClosingQuestions({ syllabus }: Outline, { scene }: GameState
 export function markScene(
   protocol: Protocol & WithQuestions,
   { header, events }: SessionRecord,
-  role: Role,
+  role: LessonRole,
 ): readonly AnswerMark[] {
   const state = newGame(protocol, header as GameHeader);
   const view = role === 'red' ? undefined : state.scene?.views.get(role);

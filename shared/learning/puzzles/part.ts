@@ -18,7 +18,7 @@ interface Rules<Setup, Position, Move> {
   readonly moveId: (move: Move) => string;
 }
 
-export interface Game<Setup, Position, Move> extends Rules<Setup, Position, Move> {
+export interface PuzzleGame<Setup, Position, Move> extends Rules<Setup, Position, Move> {
   /** Every position of a game, from the first to the last. */
   readonly positionsOf: (setup: Setup, moves: readonly Move[], from?: Position) => readonly Position[];
   readonly legalMove: (setup: Setup, position: Position, id: string) => Move | undefined;
@@ -26,7 +26,7 @@ export interface Game<Setup, Position, Move> extends Rules<Setup, Position, Move
   readonly movesNamed: (setup: Setup, ids: readonly string[], from?: Position) => readonly Move[];
 }
 
-export function gameOf<Setup, Position, Move>(rules: Rules<Setup, Position, Move>): Game<Setup, Position, Move> {
+export function gameOf<Setup, Position, Move>(rules: Rules<Setup, Position, Move>): PuzzleGame<Setup, Position, Move> {
   const { opening, legalMoves, play, moveId } = rules;
   const legalMove = (setup: Setup, position: Position, id: string): Move | undefined =>
     legalMoves(setup, position).find((move) => moveId(move) === id);
@@ -79,7 +79,7 @@ export interface Rematch<Position> {
   readonly turnsAt: number;
 }
 
-export interface Model<T extends Types = Types> extends Game<T['challenge'], T['position'], T['move']> {
+export interface Model<T extends Types = Types> extends PuzzleGame<T['challenge'], T['position'], T['move']> {
   readonly puzzle: (id: string) => Puzzle<T>;
   /** Moves that are played before the student's first. */
   readonly prologue?: (challenge: T['challenge']) => readonly T['move'][];

@@ -12,7 +12,7 @@ export type QuestionSources = readonly { readonly outline: Outline; readonly que
 const VERSIONED = /^v(\d+):/;
 
 /** Marks a seed with the newest version of the topic's generator. Use it for every question that is drawn afresh. */
-export function newSeed(protocols: QuestionSources, topic: Topic, seed: string): string {
+export function versionedSeed(protocols: QuestionSources, topic: Topic, seed: string): string {
   const revisions = protocolOfTopic(protocols, topic).questions?.revisions ?? [];
   return revisions.length === 0 ? seed : `v${revisions.length + 1}:${seed}`;
 }
@@ -28,5 +28,5 @@ export function generateQuestion(protocols: QuestionSources, topic: Topic, seed:
 
 /** A question from the newest version, for a caller that doesn't store its seed. */
 export function newQuestion(protocols: QuestionSources, topic: Topic, seed: string): Question {
-  return generateQuestion(protocols, topic, newSeed(protocols, topic, seed));
+  return generateQuestion(protocols, topic, versionedSeed(protocols, topic, seed));
 }

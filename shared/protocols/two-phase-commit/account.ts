@@ -6,7 +6,7 @@ import {
   turningPoints,
   type Account as AnyAccount,
   type SortedViolations,
-  type Move,
+  type MoveRef,
 } from '../../engine/replay/account.ts';
 import {
   arrivedBy,
@@ -30,7 +30,7 @@ import { isProtocolEvent } from './record.ts';
 /** A key moment of the game. `letters` are those that it is about. */
 export type AccountPoint = { readonly seq: number; readonly letters: readonly Letter[] } & (
   | { readonly type: 'asked' }
-  | { readonly type: 'yes'; readonly votes: readonly Move[] }
+  | { readonly type: 'yes'; readonly votes: readonly MoveRef[] }
   | { readonly type: 'veto' | 'raid'; readonly seat: Seat }
   | { readonly type: 'decided'; readonly value: Decision }
   /** One general ends another's doubt. */
@@ -40,7 +40,7 @@ export type AccountPoint = { readonly seq: number; readonly letters: readonly Le
   | { readonly type: 'hitch'; readonly hitch: Hitch<Letter> }
 );
 
-export interface Deed extends Move {
+export interface Deed extends MoveRef {
   readonly type: 'yes' | 'veto' | 'commit' | 'abort' | 'relayed';
 }
 
@@ -49,7 +49,7 @@ export interface Account extends AnyAccount<RuleId>, Pick<Verdict, 'decided' | '
   readonly blame: readonly Violation[];
   readonly points: readonly AccountPoint[];
   /** The no that reached the officer before the decision. */
-  readonly veto: Move | null;
+  readonly veto: MoveRef | null;
   /** Why votes were missing when the officer decided, or at the end; or why the decision didn't reach everyone. */
   readonly hitches: readonly Hitch<Letter>[];
   readonly deeds: readonly Deed[];
@@ -136,7 +136,7 @@ function firstLoss(hitches: readonly Hitch<Letter>[]): readonly AccountPoint[] {
   return hitch === undefined ? [] : [{ type: 'hitch', seq: hitch.seq, letters: [hitch.letter], hitch }];
 }
 
-const moveOf = ({ letter, sent }: Trail): Move => ({ seat: letter.from, seq: sent });
+const moveOf = ({ letter, sent }: Trail): MoveRef => ({ seat: letter.from, seq: sent });
 
 function firstOfEach(trails: readonly Trail<Letter>[], end: 'from' | 'to' = 'from'): readonly Trail<Letter>[] {
   return trails.filter(({ letter }, i) => trails.findIndex((one) => one.letter[end] === letter[end]) === i);

@@ -15,7 +15,7 @@ export interface SentLetter extends Engine.Letter {
   readonly kind: SentKind;
 }
 
-export interface Reply extends Engine.Reply {
+export interface Reply extends Engine.ReplyLetter {
   readonly kind: ReplyKind;
 }
 

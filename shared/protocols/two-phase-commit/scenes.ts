@@ -1,6 +1,6 @@
 /** Two-phase commit's part in directing a scene: it plays the bots, cues people, and holds back letters that are out of turn. */
 import type { DirectorAction, LetterFate } from '../../engine/game/protocol.ts';
-import { cue, play } from '../../engine/game/scene/director.ts';
+import { cue, playAs } from '../../engine/game/scene/director.ts';
 import type * as Engine from '../../engine/game/scene/scene.ts';
 import { isTurn } from '../../engine/game/scene/scene.ts';
 import { acceptorsOf, type Seat } from '../../engine/game/seats.ts';
@@ -50,7 +50,7 @@ export function directNow(_state: unknown, { people, views }: SceneState): Direc
     const [letter] = people.has(view.seat) ? [] : unansweredLetters(view);
     if (letter === undefined) continue;
     const answer: PlayerCommand = { type: 'answer', re: letter.id, ...advisedAnswer(view, letter.id) };
-    return play(view, answer);
+    return playAs(view, answer);
   }
   return null;
 }
@@ -65,7 +65,7 @@ export function takeTurn(_state: unknown, scene: SceneState, turn: Turn): Direct
     return cue(scene, turn.by, { task: turn.do, ...(turn.open && { open: true }), ...(scene.cued && { again: true }) });
   }
   const move = turn.do === 'wait' ? null : moveForCue(view, turn.do);
-  return move === null ? 'done' : play(view, move);
+  return move === null ? 'done' : playAs(view, move);
 }
 
 const hasToObey = ({ duty, held, down }: PlayerView): boolean =>

@@ -27,7 +27,7 @@ const { outline } = twoArmies;
 const cast = defineCast({ outline, title: () => 'Two armies' });
 const words = defineWords({ cast, letter: ({ kind }) => (kind === 'ack' ? 'Got it' : 'Shall we attack?') });
 const code = new Lazy(() => Promise.resolve({ default: { ...twoArmies, words, desk } }));
-const offered: Offered[] = [{ outline, cast, table: code, full: code }];
+const offered: Offered[] = [{ outline, cast, live: code, full: code }];
 
 fakeJudge('at once', [twoArmies]);
 fakeWays({ id: 'stored' });

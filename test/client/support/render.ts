@@ -7,7 +7,7 @@ import { OFFERED_PROTOCOLS } from '../../../client/protocols/registry.ts';
 export * from '@testing-library/svelte';
 export { OFFERED_PROTOCOLS };
 
-await Promise.all(OFFERED_PROTOCOLS.flatMap(({ table, full }) => [table?.load(), full.load()]));
+await Promise.all(OFFERED_PROTOCOLS.flatMap(({ live, full }) => [live?.load(), full.load()]));
 
 export const [paxos, twoPhaseCommit, march] = OFFERED_PROTOCOLS.map(({ full }) => full.value);
 

@@ -2,7 +2,7 @@
 import { cleanup, render, OFFERED_PROTOCOLS } from './render.ts';
 import { tick } from 'svelte';
 import { onTestFinished, vi } from 'vitest';
-import { SoloSession, type SoloDeps } from '../../../client/platform/net/solo/solo-request-handlers.ts';
+import { SoloCaller, type SoloDeps } from '../../../client/platform/net/solo/solo-request-handlers.ts';
 import type { WorkerMessage } from '../../../client/platform/net/solo-worker-messages.ts';
 import { Connection } from '../../../client/platform/net/connection.svelte.ts';
 import type { ClientSocket } from '../../../client/platform/net/socket-interface.ts';
@@ -117,7 +117,7 @@ export function socketTo(deps: SoloDeps): ClientSocket {
     postMessage: (message: WorkerMessage) => void Promise.resolve(structuredClone(message)).then(receive),
     close: () => undefined,
   };
-  new SoloSession(port as unknown as MessagePort, deps);
+  new SoloCaller(port as unknown as MessagePort, deps);
   const socket = {
     connected: false,
     active: false,

@@ -1,7 +1,7 @@
 /** A lesson that is played alone: starting it, ending it early, and the key of its current question. */
 import type { Locator, Page } from '@playwright/test';
 import type { PlayerEvent } from '../../../shared/engine/game/redact.ts';
-import type { Role } from '../../../shared/learning/lessons/goals.ts';
+import type { LessonRole } from '../../../shared/learning/lessons/goals.ts';
 import { cuedQuestion } from '../../../shared/learning/lessons/scene-questions.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../../shared/wire/wire.ts';
@@ -19,7 +19,7 @@ export const questionOn = (page: Page): Locator => page.getByRole('dialog').or(p
 export const optionsOn = (page: Page): Locator => questionOn(page).locator('[data-option]');
 
 /** Starts from the lesson's own page, in the recommended role unless another is given. */
-export async function startLesson(page: Page, id: string, role?: Role): Promise<void> {
+export async function startLesson(page: Page, id: string, role?: LessonRole): Promise<void> {
   await page.goto(`/lessons/${id}`);
   const start = page.getByRole('button', { name: /^(Start|开始)$/ });
   await expect(start).toBeVisible();

@@ -2,7 +2,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { checkCommand } from '../../../server/commands/check.ts';
 import { runCommand } from '../../../server/commands/command.ts';
-import { play } from '../../../server/commands/play.ts';
+import { playCommand } from '../../../server/commands/play.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -13,7 +13,7 @@ async function read(line) {
   const [name, ...args] = line.split(' ');
   const run = vi.fn();
   const error = vi.spyOn(console, 'error').mockReturnValue();
-  await runCommand({ ...{ check: checkCommand, play }[name], run }, { name, args, cwd: '.' });
+  await runCommand({ ...{ check: checkCommand, play: playCommand }[name], run }, { name, args, cwd: '.' });
   const [values, operands] = run.mock.lastCall ?? [];
   return values ? [{ ...values }, operands.join(' ')] : error.mock.lastCall[0];
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer, connect } from 'node:net';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { play } from '../../../server/commands/play.ts';
+import { playCommand } from '../../../server/commands/play.ts';
 import { LivePlay } from '../../../server/programs/live-play.ts';
 import { Program } from '../../../server/programs/program.ts';
 import { actRows } from '../../../shared/class/marks/acts-spreadsheet.ts';
@@ -355,7 +355,7 @@ describe('errors', () => {
     [['localhost:3000', 'K7Q4MX', 'a1'], 'Name your program'],
   ])('the arguments %j are refused with an explanation', async (args, message) => {
     const operands = args.filter((arg) => arg !== '--');
-    await expect(play.run({}, operands, { args, cwd: ROOT })).rejects.toThrow(message);
+    await expect(playCommand.run({}, operands, { args, cwd: ROOT })).rejects.toThrow(message);
   });
 
   test('explains a wrong code, an unknown or taken seat, a class code, a missing program and a stopped server', async () => {

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { checkCommand } from '../../../server/commands/check.ts';
 import { runCommand } from '../../../server/commands/command.ts';
 import { timeoutsFrom } from '../../../server/commands/patience.ts';
-import { play } from '../../../server/commands/play.ts';
+import { playCommand } from '../../../server/commands/play.ts';
 import { Program } from '../../../server/programs/program.ts';
 import { bannerAdvice, spawnErrorWords } from '../../../server/programs/start-advice.ts';
 import { initFor, readOutput } from '../../../shared/protocols/paxos/programs/lines.ts';
@@ -132,7 +132,7 @@ describe('the commands', () => {
     const refusal = { code: 2, error: expect.stringContaining('--startup needs a number above 0') };
     const rest = ['--startup', seconds, '--', 'true'];
     expect(await run(checkCommand, 'acceptor', ...rest)).toMatchObject(refusal);
-    expect(await run(play, '127.0.0.1:1', 'K7Q4MX', 'A1', ...rest)).toMatchObject(refusal);
+    expect(await run(playCommand, '127.0.0.1:1', 'K7Q4MX', 'A1', ...rest)).toMatchObject(refusal);
   });
 });
 

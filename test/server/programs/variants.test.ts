@@ -3,7 +3,7 @@ import { brokenRules } from '../../../shared/protocols/paxos/programs/broken-rul
 import { checkProgram } from '../../../shared/learning/lab/check.ts';
 import { explainFailure, explainRemark } from '../../../shared/protocols/paxos/programs/explain.ts';
 import { randomGame, sceneGames, type PaxosLabRole } from '../../../shared/protocols/paxos/programs/games.ts';
-import { type Game } from '../../../shared/learning/lab/role.ts';
+import { type TestGame } from '../../../shared/learning/lab/role.ts';
 import { scenesFor } from '../../../shared/protocols/paxos/programs/scenes.ts';
 import { Trial } from '../../../shared/protocols/paxos/programs/trial.ts';
 import { isSafeVariant, excusingVariant, SAFE_VARIANTS } from '../../../shared/protocols/paxos/programs/variants.ts';
@@ -44,7 +44,7 @@ const SAFE = [
 ] as const;
 
 /** The long run plays every scene. Otherwise a few random games are enough, once all that a test needs has happened. */
-function* gamesOf(role: PaxosLabRole, seed: string, isEnough: () => boolean): Iterable<Game> {
+function* gamesOf(role: PaxosLabRole, seed: string, isEnough: () => boolean): Iterable<TestGame> {
   const setup = { seat: role === 'acceptor' ? 'A1' : 'P3', armies: 3, proposers: 3, values: ['a', 'b', 'c'] } as const;
   yield* isLong ? sceneGames(role) : scenesFor(setup).map((scene) => ({ setup, steps: () => scene }));
   for (let game = 0; game < (isLong || !isEnough() ? 500 : 25); game += 1) yield randomGame(role, `${seed} ${game}`);

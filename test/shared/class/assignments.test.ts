@@ -7,7 +7,7 @@ import type { ClassDecision } from '../../../shared/class/model/decision.ts';
 import { PROTOCOLS } from '../../../shared/protocols/registry.ts';
 import { CLASS_DEFAULTS, withEvent } from '../../support/class-state.ts';
 import { oneOfficer } from '../../../shared/protocols/paxos/lessons/ladder/one-officer.ts';
-import type { Result } from '../../../shared/learning/lessons/result.ts';
+import type { LessonResult } from '../../../shared/learning/lessons/result.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
 const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(withEvent, NO_CLASS);
@@ -25,7 +25,14 @@ const attempted = (room: string, person = 'p1', assignment = 1): ClassEvent => (
   ...attempt(room, person, { assignment }),
   type: 'attempted',
 });
-const RESULT: Result = { ended: 90, lasted: 40, outcome: 'consensus', goals: [true, false], broken: [], answers: [] };
+const RESULT: LessonResult = {
+  ended: 90,
+  lasted: 40,
+  outcome: 'consensus',
+  goals: [true, false],
+  broken: [],
+  answers: [],
+};
 
 describe('handing out a lesson', () => {
   test('stores a copy of the lesson under the next assignment number', () => {

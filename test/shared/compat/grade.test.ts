@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { StudentActivity } from '../../../shared/class/marks/activity-by-person.ts';
 import { assignmentGrade, classGrade, type GradedPoll, type GradedGame } from '../../../shared/compat/grades/grade.ts';
 import type { PollGuess, GroundTruth } from '../../../shared/compat/poll/model.ts';
-import type { Result } from '../../../shared/learning/lessons/result.ts';
+import type { LessonResult } from '../../../shared/learning/lessons/result.ts';
 import { answerOf } from '../../support/guesses.ts';
 
 const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame => ({
@@ -53,7 +53,7 @@ describe('the legacy grade for a class', () => {
 });
 
 describe('the legacy grade for an assignment', () => {
-  const result = (rest: Partial<Result> = {}): Result => ({
+  const result = (rest: Partial<LessonResult> = {}): LessonResult => ({
     ...{
       ended: 0,
       lasted: 60_000,
@@ -65,7 +65,7 @@ describe('the legacy grade for an assignment', () => {
     },
     ...rest,
   });
-  const grade = (best: Result | null, attempts = 1) => assignmentGrade(attempts, best, 1, 0);
+  const grade = (best: LessonResult | null, attempts = 1) => assignmentGrade(attempts, best, 1, 0);
 
   test('is the share of goals reached and questions answered correctly', () => {
     expect(grade(result()).grade).toBe(100);

@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import {
     cellOf,
-    traitsOf,
+    columnTraits,
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
@@ -66,7 +66,7 @@
     cellOf(book, row, book.columns.indexOf(one), kind);
   const stored = $derived(cellAt(column).adjustment);
   /** An uploaded column has one mark, so its one field overrides both. */
-  const { hasOneMark } = $derived(traitsOf(column));
+  const { hasOneMark } = $derived(columnTraits(column));
   const excused = $derived(typed.excused ?? stored.excused === true);
   const textOf = (field: MarkKind | 'note'): string => typed[field] ?? String(stored[field] ?? '');
   const isExtensible = $derived(
@@ -89,7 +89,7 @@
 
   /** A meeting and a homework are ordered by their dates, or by their numbers if one has no date. */
   function isBefore(one: GradebookColumn, other: GradebookColumn): boolean {
-    const [from, to] = [traitsOf(one).place, traitsOf(other).place];
+    const [from, to] = [columnTraits(one).place, columnTraits(other).place];
     if (from === null || to === null) return false;
     if (one.kind === other.kind) return book.columns.indexOf(one) < book.columns.indexOf(other);
     return from.date !== null && to.date !== null ? from.date < to.date : from.rank < to.rank;

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { untrack, type ComponentProps } from 'svelte';
-  import { cellOf, homeworkColumnId, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
+  import { cellOf, homeworkColumnId, columnTraits } from '../../../../shared/class/marks/gradebook.ts';
   import { SHORTEST_ACTIVITY_MS } from '../../../../shared/class/marks/counting.ts';
   import { protocolOfLesson } from '../../../../shared/learning/course/lesson-outlines.ts';
   import { isMistakeIn } from '../../../../shared/engine/game/outline.ts';
   import { protocolIn } from '../../../../shared/engine/game/protocol-id.ts';
   import type { Concept } from '../../../../shared/learning/questions/concepts.ts';
   import type { Activity } from '../../../../shared/class/model/evidence.ts';
-  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import ActivityList from '../../results/ActivityList.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { classProtocols } from '../../model/class-protocols.ts';
@@ -38,7 +38,7 @@
   }
   let { model, view, book, row, column, concept, isGone, refresh, onclose }: Props = $props();
 
-  const { scope, part, hasOneMark } = $derived(traitsOf(column));
+  const { scope, part, hasOneMark } = $derived(columnTraits(column));
   const work = new LiveQuery(
     () => model.request('evidence', { scope: scope ?? { meeting: 0 }, who: row.record }),
     () => scope && `${row.record} ${view.marking.changes} ${view.records.changes}`,
@@ -58,7 +58,7 @@
   const opened = untrack(() => row);
   const name = $derived(row.name ?? m.room_nameless());
   const hasNamesake = $derived(book.rows.some((one) => one.record !== row.record && one.name === row.name));
-  const isUngraded = $derived(traitsOf(column).isUngraded || row.ungraded?.includes(column.id) === true);
+  const isUngraded = $derived(columnTraits(column).isUngraded || row.ungraded?.includes(column.id) === true);
 
   const adjustment = $derived(row.adjusted?.[column.id]?.adjustment);
   const figures = $derived.by((): readonly (readonly [string, string])[] => {
@@ -73,7 +73,7 @@
   let isChanging = $state(untrack(() => scope === null));
   let replayError = $state<string | null>(null);
   let form = $state<AdjustmentForm>();
-  let excuseRefusal = $state.raw<Refusal | null>(null);
+  let excuseRefusal = $state.raw<Failure | null>(null);
 
   /** If the form has unsaved changes, opens it so that its warning is visible. */
   function mayClose(): boolean {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import {
     cellOf,
-    traitsOf,
+    columnTraits,
     type Gradebook,
     type WorkColumn,
     type GradebookRow,
@@ -39,7 +39,7 @@
 
   /** The results by concept are refetched whenever the gradebook is, so the two stay in step. */
   const fetched = new LiveQuery(
-    () => model.request('marks', { scope: traitsOf(column).scope }),
+    () => model.request('marks', { scope: columnTraits(column).scope }),
     () => book,
   );
 
@@ -76,7 +76,7 @@
 
 <Fault of={fetched.refusal} />
 {#if fetched.answer?.own}
-  <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} scope={traitsOf(column).scope} {model} />
+  <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} scope={columnTraits(column).scope} {model} />
 {/if}
 {#if column.kind === 'homework' && 'task' in column.what && column.what.task.kind === 'course'}
   <ItemResults {model} {book} {rows} assignment={column.assignment} items={column.what.task.items} />
@@ -102,7 +102,7 @@
 </MarksGrid>
 {#if concepts.length > 0}<p class="readable small muted">{isMastery ? m.marks_cells_tries() : m.marks_cells()}</p>{/if}
 <p class="readable small muted">
-  {#if fetched.answer?.legacy === true && traitsOf(column).part !== 'continued'}
+  {#if fetched.answer?.legacy === true && columnTraits(column).part !== 'continued'}
     {m.marks_legacy()}
   {:else if everyone.length > 0}
     <b>{m.marks_understanding_label()}</b>{sentenceGap()}{understandingRule()}{sentenceGap()}<b>

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { FILE_TYPES, saveFile } from '../../../platform/browser/save-file.ts';
-  import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
   import Icon from '../../../ui/parts/Icon.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
 
   /** Downloads a file whose contents have to be fetched first. */
-  let { name, label, text }: { name: string; label: string; text: () => Promise<string | Refusal> } = $props();
+  let { name, label, text }: { name: string; label: string; text: () => Promise<string | Failure> } = $props();
 
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   async function save(): Promise<void> {
     const made = await text();

@@ -4,7 +4,7 @@
     averageOf,
     cellOf,
     isFallingBehind,
-    traitsOf,
+    columnTraits,
     type Gradebook,
     type GradebookColumn,
     type GradebookRow,
@@ -116,7 +116,11 @@
         id: column.id,
         name: columnWords(column),
         detail: columnDetail(column),
-        status: traitsOf(column).isLeftOut ? m.book_left_out() : column.id === running ? m.book_still_running() : '',
+        status: columnTraits(column).isLeftOut
+          ? m.book_left_out()
+          : column.id === running
+            ? m.book_still_running()
+            : '',
         value: (row) => cellOf(shown, row, i, kind).grade,
         open: () => (openedId = column.id),
       })),
@@ -228,7 +232,7 @@
         <ConceptGrid {model} book={shown} column={opened} {rows} {cohort} oncell={openCell} onstudent={openStudent} />
       {/key}
     {:else}
-      {#if kind === 'understanding' && shown.columns.every((column) => traitsOf(column).isUngraded)}
+      {#if kind === 'understanding' && shown.columns.every((column) => columnTraits(column).isUngraded)}
         <p class="small muted">{m.book_ungraded_why()}</p>
       {/if}
       <MarksGrid label={m.term_gradebook_table()} {rows} {cohort} columns={termColumns(shown)} onstudent={openStudent}>
@@ -246,7 +250,7 @@
     {#if diagnosed && diagnosed.kind !== 'upload'}{#key diagnosed.id}<Diagnosis
           {model}
           {view}
-          scope={traitsOf(diagnosed).scope}
+          scope={columnTraits(diagnosed).scope}
         />{/key}{/if}
     {#if isExporting && stored}
       <ExportDialog

@@ -14,7 +14,10 @@
     if (uploaded !== undefined)
       words.push(uploaded === null ? m.history_no_upload() : m.upload_computed({ mark: uploaded }));
     for (const field of MARK_KINDS) {
-      const [kind, mark] = [traitsOf(column).hasOneMark ? m.history_one_mark() : markKindWords(field), change[field]];
+      const [kind, mark] = [
+        columnTraits(column).hasOneMark ? m.history_one_mark() : markKindWords(field),
+        change[field],
+      ];
       if (mark !== undefined) words.push(mark === null ? m.history_no_mark({ kind }) : m.history_mark({ kind, mark }));
     }
     if (excused !== undefined) words.push(excused ? m.book_excused() : m.history_no_excuse());
@@ -27,7 +30,7 @@
 </script>
 
 <script lang="ts">
-  import { traitsOf, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
+  import { columnTraits, type GradebookColumn } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import type { MarkChange } from '../../../../shared/class/students/mark-history.ts';

@@ -1,10 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { averageOf, cellOf, isCounted, weightedTotalOf, traitsOf } from '../../../../shared/class/marks/gradebook.ts';
+  import {
+    averageOf,
+    cellOf,
+    isCounted,
+    weightedTotalOf,
+    columnTraits,
+  } from '../../../../shared/class/marks/gradebook.ts';
   import { MARK_KINDS } from '../../../../shared/class/model/marks.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import { cellWords, columnDetail, columnWords } from '../../../ui/words/gradebook.ts';
   import { conceptWords } from '../../../ui/words/by-id.ts';
   import { markKindWords } from '../../../ui/words/marks.ts';
@@ -29,7 +35,9 @@
   /** A merge moves the student to another row. */
   const row = $derived(book?.rows.find((one) => [one, ...one.merged].some((part) => part.record === record)));
 
-  const scopes = $derived(book?.columns.flatMap((column, i) => (row?.marks[i] && traitsOf(column).scope) ?? []) ?? []);
+  const scopes = $derived(
+    book?.columns.flatMap((column, i) => (row?.marks[i] && columnTraits(column).scope) ?? []) ?? [],
+  );
   const weakest = new LiveQuery(
     () => fetchWeakConcepts(model.request, scopes, row?.record ?? record),
     () => JSON.stringify(row?.marks),
@@ -45,7 +53,7 @@
     });
   });
   let kept = $state<readonly string[]>([]);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
   let excused = $state(0);
   const chosen = $derived(missed.filter(({ column }) => !kept.includes(column)));
 
@@ -80,7 +88,7 @@
     <tbody>
       {#each book.columns as column, i (column.id)}
         {@const { id } = column}
-        {@const detail = [columnDetail(column), traitsOf(column).isLeftOut && m.book_left_out()].filter(Boolean)}
+        {@const detail = [columnDetail(column), columnTraits(column).isLeftOut && m.book_left_out()].filter(Boolean)}
         <tr>
           <th scope="row">
             {columnWords(column)}

@@ -3,7 +3,7 @@ import type { Goal } from '../../../../shared/learning/lessons/lesson.ts';
 import type { LessonAssignmentView, AttemptView } from '../../../../shared/wire/class-view.ts';
 import { csvText } from '../../model/csv-text.ts';
 import { identifierCells, identifierColumns } from './students.ts';
-import { bestAttempts, type Attempt } from './best-attempts.ts';
+import { bestAttempts, type OwnedAttempt } from './best-attempts.ts';
 
 const COLUMNS = [
   ...['assignment', 'title', 'lesson', 'person', 'name', 'attempt', 'best', 'seat', 'begun', 'ended', 'seconds'],
@@ -14,7 +14,11 @@ type Column = (typeof COLUMNS)[number];
 type Cells = Readonly<Record<Column, string | number>>;
 
 /** If `named` is false, the file has neither names nor identifiers. */
-export function attemptsCsv(assignment: LessonAssignmentView, attempts: readonly Attempt[], named: boolean): string {
+export function attemptsCsv(
+  assignment: LessonAssignmentView,
+  attempts: readonly OwnedAttempt[],
+  named: boolean,
+): string {
   const identifiers = identifierColumns(attempts.map(({ student }) => student));
   const columns = named ? [...COLUMNS, ...identifiers] : COLUMNS.filter((column) => column !== 'name');
   const best = bestAttempts(attempts);

@@ -1,5 +1,5 @@
 /** Fetches what the gradebook's cells leave out: the results by concept, for a spreadsheet or for one student. */
-import { traitsOf, type GradebookRow, type WorkColumn } from '../../../../shared/class/marks/gradebook.ts';
+import { columnTraits, type GradebookRow, type WorkColumn } from '../../../../shared/class/marks/gradebook.ts';
 import { weakestConcepts } from '../../../../shared/class/marks/marks.ts';
 import type { Scope } from '../../../../shared/class/model/evidence.ts';
 import type { ConceptCount, Marks } from '../../../../shared/class/model/marks.ts';
@@ -10,7 +10,7 @@ import type { DashboardView } from '../../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../../shared/wire/marks-view.ts';
 import { fetchGradeColumns } from '../../../compat/dashboard/grade-columns.ts';
 import type { Connection } from '../../../platform/net/connection.svelte.ts';
-import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
 import type { DetailColumns } from './grade-files.ts';
 
 type Request = Connection['request'];
@@ -28,7 +28,7 @@ export async function fetchWeakConcepts(
   request: Request,
   scopes: readonly Scope[],
   who: string,
-): Promise<{ readonly ok: true; readonly concepts: readonly Concept[] } | Refusal> {
+): Promise<{ readonly ok: true; readonly concepts: readonly Concept[] } | Failure> {
   const recent = ['meeting', 'assignment'].flatMap((kind) => scopes.filter((one) => kind in one).slice(-RECENT_SCOPES));
   const counts = new Map<Concept, ConceptCount>();
   for (const scope of recent) {
@@ -48,8 +48,8 @@ export async function fetchDetailColumns(
   request: Request,
   desk: Desk,
   column: WorkColumn,
-): Promise<(DetailColumns & { readonly ok: true }) | Refusal> {
-  const view = await withRetry(() => request('marks', { scope: traitsOf(column).scope }));
+): Promise<(DetailColumns & { readonly ok: true }) | Failure> {
+  const view = await withRetry(() => request('marks', { scope: columnTraits(column).scope }));
   if (!view.ok) return view;
   const grade = await fetchGradeColumns(request, desk, column, view);
   if (!grade.ok) return grade;

@@ -8,7 +8,7 @@
     MAX_SHEET_LINE_LENGTH,
     MAX_SHEET_ROWS,
     type RosterRefusal,
-    type Sheet,
+    type RosterSheet,
   } from './roster-table.ts';
   import { openRoster } from './roster-file.ts';
   import { likeliestSheet } from './roster.ts';
@@ -29,7 +29,7 @@
   interface OpenFile {
     readonly blob: File;
     readonly encoding: Encoding | null;
-    readonly sheets: readonly Sheet[];
+    readonly sheets: readonly RosterSheet[];
     readonly sheet: number;
   }
 
@@ -61,7 +61,7 @@
     take(opened.sheets[opened.sheet], true);
   }
 
-  function take(sheet: Sheet | undefined, isNew: boolean): void {
+  function take(sheet: RosterSheet | undefined, isNew: boolean): void {
     text = sheet?.text ?? '';
     refusal = sheet?.refused === undefined ? null : { refused: sheet.refused };
     hidden = sheet?.hidden ?? [];

@@ -376,7 +376,7 @@ const IDENTIFYING: readonly ColumnRole[] = ['id', 'email', 'username', 'canvasId
 const LMS_HEADINGS = ['ID number', 'Email address', 'Username', 'SIS User ID', 'SIS Login ID'].map(headingKey);
 
 /** The roles to show, and the column to read for each role, or -1. */
-export interface Layout {
+export interface ColumnLayout {
   readonly roles: readonly ColumnRole[];
   readonly columnFor: (role: ColumnRole) => number;
 }
@@ -389,7 +389,7 @@ export function layoutOf(
   head: Cells | null,
   guessed: readonly ColumnRole[],
   chosen: ReadonlyMap<number, ColumnRole>,
-): Layout {
+): ColumnLayout {
   // A role chosen for one column is not guessed for another, except for statuses. Canvas's numbers can only come from its own column.
   const isTaken = (role: ColumnRole): boolean =>
     role !== 'canvasId' && role !== 'status' && [...chosen.values()].includes(role);

@@ -8,12 +8,14 @@ import {
   SheetWriter,
   SheetTooLargeError,
   type RosterRefusal,
-  type Sheet,
+  type RosterSheet,
   type UnsupportedFormat,
 } from './roster-table.ts';
 
 /** `encoding` is null for a workbook. At least one sheet can be used, and only a refused one is empty. */
-export type RosterFile = RosterRefusal | { readonly sheets: readonly Sheet[]; readonly encoding: Encoding | null };
+export type RosterFile =
+  | RosterRefusal
+  | { readonly sheets: readonly RosterSheet[]; readonly encoding: Encoding | null };
 
 /** `chosen`: the encoding that the user chose, instead of the guess. */
 export async function openRoster(file: Blob, chosen?: Encoding): Promise<RosterFile> {
@@ -53,7 +55,7 @@ const TEXT_FORMATS: readonly (readonly [UnsupportedFormat, RegExp])[] = [
   ['MHTML', /^(MIME-Version:|From: <Saved by)/i],
 ];
 
-function opened(all: readonly Sheet[], encoding: Encoding | null): RosterFile {
+function opened(all: readonly RosterSheet[], encoding: Encoding | null): RosterFile {
   const sheets = all.filter(({ text, refused }) => refused !== undefined || /[^\s,;]/.test(text));
   return sheets.every(({ refused }) => refused) ? { refused: sheets[0]?.refused ?? 'empty' } : { sheets, encoding };
 }
@@ -69,7 +71,7 @@ function compoundFile(bytes: Uint8Array): RosterRefusal {
 const WIDEST_SPAN = 100;
 
 /** The innermost tables of a web page. The parsed document is inert: it runs no script and loads nothing. */
-function tablesIn(html: string): readonly Sheet[] {
+function tablesIn(html: string): readonly RosterSheet[] {
   // The page's security policy would report every inline style, even in an inert document.
   const plain = html.replaceAll(/<style\b[^]*?(<\/style>|$)|\sstyle=/gi, ' ').replaceAll(/<br\b[^<>]*>/gi, ' ');
   const tables = [...new DOMParser().parseFromString(plain, 'text/html').querySelectorAll('table')];

@@ -4,7 +4,7 @@ import { MOST_NAMES } from '../../../../shared/engine/room/names.ts';
 import { countHeadings, isCjk, isId, isMail, isSectionHeading, isWords, type Cells } from './roster-columns.ts';
 import { isStatusColumn, isStatusHeading } from './roster-status.ts';
 
-export interface Sheet {
+export interface RosterSheet {
   readonly name: string;
   readonly text: string;
   /** The lines, from 1, whose rows the workbook hides or filters out. Missing if there are none. */
@@ -54,8 +54,8 @@ export const MAX_SHEET_LINE_LENGTH = 100_000;
 const LINE_BREAK = /\r\n?|[\n\v\u0085\u2028\u2029]/g;
 
 /** Every text passes this check before it is parsed or shown, because a browser takes minutes to lay out a huge one. */
-export function checkedSheet(name: string, whole: string): Sheet {
-  const refuse = (refused: Oversize): Sheet => ({ name, text: '', refused });
+export function checkedSheet(name: string, whole: string): RosterSheet {
+  const refuse = (refused: Oversize): RosterSheet => ({ name, text: '', refused });
   if (sizeFault('roster', whole.length) !== null) return refuse('too-large');
   const text = withoutEmptyEnd(whole);
   const lines = text.split(LINE_BREAK, MAX_SHEET_LINES + 1);
@@ -137,7 +137,7 @@ export class SheetWriter {
   }
 
   /** Builds a sheet from the cells that `fill` adds with `put`. Interrupts `fill` as soon as the row limit is exceeded. */
-  sheet(name: string, fill: () => void): Sheet {
+  sheet(name: string, fill: () => void): RosterSheet {
     try {
       fill();
       const hidden = this.#hidden.filter((row) => this.#rows.has(row)).map((row) => row + 1);

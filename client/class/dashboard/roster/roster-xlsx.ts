@@ -5,12 +5,12 @@
 import { unzipSync } from 'fflate';
 import { Parser } from 'saxen';
 import { sizeFault, unicodeOf } from '../../../../shared/files/text-file.ts';
-import { SheetWriter, SheetTooLargeError, type RosterRefusal, type Sheet } from './roster-table.ts';
+import { SheetWriter, SheetTooLargeError, type RosterRefusal, type RosterSheet } from './roster-table.ts';
 
 /** The files of the archive by their paths, in lower case and without a leading slash. */
 type Parts = ReadonlyMap<string, Uint8Array>;
 
-export function readWorkbook(bytes: Uint8Array): readonly Sheet[] | RosterRefusal {
+export function readWorkbook(bytes: Uint8Array): readonly RosterSheet[] | RosterRefusal {
   try {
     const names: string[] = [];
     let size = 0;
@@ -44,7 +44,7 @@ function otherFormat(names: readonly string[]): RosterRefusal | null {
 }
 
 /** Null if the archive holds no workbook. Chart sheets and macro sheets are left out. */
-function sheetsOf(parts: Parts, book: string): readonly Sheet[] | null {
+function sheetsOf(parts: Parts, book: string): readonly RosterSheet[] | null {
   const links = linksOf(parts, book);
   const partOf = (wanted: string): Uint8Array | undefined =>
     parts.get([...links.values()].find(({ type }) => type === wanted)?.path ?? pathOf(book, `${wanted}.xml`));

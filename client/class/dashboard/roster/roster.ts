@@ -22,13 +22,13 @@ import {
   layoutOf,
   mostly,
   type Cells,
-  type Layout,
+  type ColumnLayout,
   type ColumnRole,
 } from './roster-columns.ts';
 import { areGroupsReadable } from './roster-groups.ts';
 import { IDENTIFIER_FIELDS, isIdentified, mergeStudentRows, rowsByStudent, withoutRepeats } from './roster-repeats.ts';
 import { statusFlaggerFor, isStatusColumn, mentionsLeaving, type StatusFlag } from './roster-status.ts';
-import { MAX_SHEET_ROWS, splitIntoRows, type SheetRow, type Sheet } from './roster-table.ts';
+import { MAX_SHEET_ROWS, splitIntoRows, type SheetRow, type RosterSheet } from './roster-table.ts';
 
 type Skip = 'blank' | 'no-student' | 'test-student' | 'nameless' | 'unreadable' | 'too-long' | 'duplicate' | 'unclear';
 /** Why a student who is on the roster needs a second look. */
@@ -140,12 +140,12 @@ export function parseRoster(text: string, options: RosterOptions = {}): Roster {
 }
 
 /** Whether the name is read from its parts, and the row has only one of them. */
-function lacksPart(cells: Cells, { roles, columnFor }: Layout): boolean {
+function lacksPart(cells: Cells, { roles, columnFor }: ColumnLayout): boolean {
   return !roles.includes('name') && !cells[columnFor('first')] !== !cells[columnFor('last')];
 }
 
 /** The index of the sheet to show first: the one with most students, among those with known headings if there are any. */
-export function likeliestSheet(sheets: readonly Sheet[]): number {
+export function likeliestSheet(sheets: readonly RosterSheet[]): number {
   if (sheets.length === 1) return 0;
   const scores = sheets.slice(0, SHEETS_COMPARED).map(({ text, refused }) => {
     // Rank a refused sheet highly, so that a cover sheet doesn't hide the refusal of the real list.
@@ -200,7 +200,7 @@ function stacked(head: Cells | null, body: readonly SheetRow[]): readonly [Cells
 }
 
 /** A row as it is written, before anything is checked. */
-export interface Line extends SheetRow {
+export interface RosterLine extends SheetRow {
   readonly name: string;
   /** The family name. Empty unless the row gives it separately. */
   readonly family: string;
@@ -214,7 +214,7 @@ export interface Line extends SheetRow {
 /** What people write for "none". Two students who have it must not count as one. */
 const PLACEHOLDER = /^([-–—.?/]+|0|#?n\/?a|none|null|nan|tb[ad]|unknown|pending|#[a-z/0]+[!?]|#+|无|無|暂无)$/i;
 
-export function rosterLineOf({ line, cells }: SheetRow, { roles, columnFor }: Layout): Line {
+export function rosterLineOf({ line, cells }: SheetRow, { roles, columnFor }: ColumnLayout): RosterLine {
   const cell = (role: ColumnRole): string => cells[columnFor(role)] ?? '';
   // Brightspace puts a # before ids and usernames.
   const identifier = (role: ColumnRole): string => {
@@ -236,14 +236,14 @@ export function rosterLineOf({ line, cells }: SheetRow, { roles, columnFor }: La
   return { line, cells, name, family: parts[1] ?? '', id, email, username, canvasId, section };
 }
 
-interface FlaggedLine extends Line {
+interface FlaggedLine extends RosterLine {
   readonly flags: readonly StatusFlag[];
 }
 
 /** A status may also follow the name, as in "Bo Lee (dropped)". `readers` flag the cells of each column of statuses. */
 function flaggedLine(
   row: SheetRow,
-  layout: Layout,
+  layout: ColumnLayout,
   readers: readonly (ReturnType<typeof statusFlaggerFor> | null)[],
 ): FlaggedLine {
   const flags = readers.flatMap((read, i) => read?.(row.cells[i] ?? '') ?? []);
@@ -297,7 +297,11 @@ const NOTE =
 export const TEST_STUDENT = /^(test student|(zz)?demo (zz)?student|测试学生|学生测试|測試學生)$|_previewuser$/i;
 
 /** `notesStandOut`: most names have no digits or colons, so a text that has some is a note. */
-function isNoStudent({ cells, name, id, email, username }: Line, head: Cells | null, notesStandOut: boolean): boolean {
+function isNoStudent(
+  { cells, name, id, email, username }: RosterLine,
+  head: Cells | null,
+  notesStandOut: boolean,
+): boolean {
   const texts = cells.filter((cell) => cell !== '');
   if (isMail(email)) return false;
   if (isSummary(name) || name.startsWith('```')) return true;
@@ -398,7 +402,7 @@ function keptOf(rows: readonly [Listed, ...Listed[]]): Kept {
 }
 
 /** A rounded id would send the grade to nobody, or to somebody else, so the student has none instead. */
-function entryOf({ family: written, id, email, username, ...ofCanvas }: Line, name: string): RosterEntry {
+function entryOf({ family: written, id, email, username, ...ofCanvas }: RosterLine, name: string): RosterEntry {
   const canvasId = isScientific(ofCanvas.canvasId) ? null : tidyText(ofCanvas.canvasId, LONGEST_ID);
   const family = tidyName(written);
   return {

@@ -6,7 +6,7 @@
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import { shownName } from '../../rooms/people-words.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Notice from '../../../game/room/notices/Notice.svelte';
   import Fault from '../../../ui/parts/Fault.svelte';
@@ -14,7 +14,7 @@
   let { model, damaged }: { model: Pick<ClassModel, 'request'>; damaged: readonly DamagedRecord[] } = $props();
 
   let opened = $state<RecordId | null>(null);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   const shown = $derived(damaged.find(({ record }) => record === opened));
 

@@ -5,7 +5,7 @@
   import type { Requests } from '../../../../shared/wire/schemas.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { LiveQuery } from '../../../platform/net/fetched.svelte.ts';
-  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import { listed } from '../../../ui/words/text.ts';
   import { byName } from '../../model/by-name.ts';
@@ -22,7 +22,7 @@
     () => model.request('waitingAccounts', {}),
     () => (model.status.state === 'online' ? view.records.changes : null),
   );
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   const accounts = $derived(waiting.answer?.accounts.toSorted(byName));
   const students = $derived((records.all ?? []).toSorted(byName));

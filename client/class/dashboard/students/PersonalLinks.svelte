@@ -4,7 +4,7 @@
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { inviteAddress, isLoopback, personalLink } from '../../../platform/net/invite-address.svelte.ts';
-  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import AddressChoice from '../../../ui/parts/AddressChoice.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { csvText } from '../../model/csv-text.ts';
@@ -20,7 +20,7 @@
 
   const home = $derived(inviteAddress(view.lan));
   let section = $state<string | null>(null);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
   let printed = $state.raw<readonly LinkCard[] | null>(null);
 
   /** Fetched for each press, so that a replaced link is never given out. */

@@ -2,7 +2,7 @@
   import type { RecordId } from '../../../../shared/class/model/people.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import { refusalWords } from '../../../ui/words/refusals.ts';
 
@@ -16,7 +16,7 @@
 
   const uid = $props.id();
 
-  let outcome = $state.raw<Refusal | 'done' | null>(null);
+  let outcome = $state.raw<Failure | 'done' | null>(null);
 
   async function restart(): Promise<void> {
     outcome = null;

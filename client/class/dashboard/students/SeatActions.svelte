@@ -5,7 +5,7 @@
   import type { StudentOfClass } from '../../../../shared/wire/class-view.ts';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
   import { useCast } from '../../../ui/parts/cast.ts';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
@@ -17,7 +17,7 @@
     /** Their name in games and on the projector. */
     typed: string;
     /** Runs an action and reports its outcome. Without `words` there is no success message, since the list shows the change. */
-    run: (action: () => Promise<Refusal | null>, words?: () => string) => unknown;
+    run: (action: () => Promise<Failure | null>, words?: () => string) => unknown;
   }
   let { model, view, one, typed, run }: Props = $props();
 

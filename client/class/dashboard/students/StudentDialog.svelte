@@ -6,7 +6,7 @@
   import { identifiersOf } from '../../../../shared/class/students/roster.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import Fold from '../../../ui/parts/Fold.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
@@ -43,7 +43,7 @@
   const records = untrack(() => watchRecords(model));
 
   let done = $state.raw<(() => string) | null>(null);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
   let outcome = $state<HTMLElement>();
   let showsRecord = $state(untrack(() => isReview));
   let restarting = $state<number | null>(null);
@@ -60,7 +60,7 @@
   const failure = $derived(refusal ?? records.refusal);
 
   /** Without `words`, success closes the dialog. */
-  async function attempt(action: () => Promise<Refusal | null>, words?: () => string): Promise<boolean> {
+  async function attempt(action: () => Promise<Failure | null>, words?: () => string): Promise<boolean> {
     if (isBusy) return false;
     [isBusy, done, refusal] = [true, null, null];
     refusal = await action();

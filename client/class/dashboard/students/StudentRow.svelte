@@ -1,17 +1,21 @@
 <script lang="ts">
-  import type { ClassProtocol } from '../../model/class-protocols.ts';
+  import type { ClassPageProtocol } from '../../model/class-protocols.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import Badge from '../../../ui/parts/Badge.svelte';
   import Icon from '../../../ui/parts/Icon.svelte';
   import { formatGameTime } from '../../../ui/words/events.ts';
   import { studentActivityWords, missedWords } from '../../rooms/people-words.ts';
-  import { presenceWords, roleWords } from '../../rooms/seat-options.ts';
-  import { FILTERS, type Row } from './student-list.ts';
+  import { presenceWords, seatPlaceWords } from '../../rooms/seat-options.ts';
+  import { FILTERS, type StudentEntry } from './student-list.ts';
   import { ruleWords } from '../../../ui/words/by-id.ts';
 
   /** `since`: seconds since this view of the class arrived. */
-  let { protocol, row, since, onopen }: { protocol: ClassProtocol; row: Row; since: number; onopen: () => void } =
-    $props();
+  let {
+    protocol,
+    row,
+    since,
+    onopen,
+  }: { protocol: ClassPageProtocol; row: StudentEntry; since: number; onopen: () => void } = $props();
 
   const { present, stored } = $derived(row);
   const trouble = $derived(present?.trouble ?? null);
@@ -20,7 +24,7 @@
   const details = $derived(
     [
       stored?.section,
-      present?.place && roleWords(protocol.cast, present.place),
+      present?.place && seatPlaceWords(protocol.cast, present.place),
       present && presenceWords(present, since),
       present && studentActivityWords(protocol, present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),

@@ -15,10 +15,17 @@
   import { studentStatuses } from '../../rooms/people.ts';
   import { watchRooms } from '../../rooms/room-card-model.svelte.ts';
   import RosterCard from '../roster/RosterCard.svelte';
-  import { waitingIn } from '../../rooms/seat-options.ts';
+  import { waitingStudents } from '../../rooms/seat-options.ts';
   import PersonalLinks from './PersonalLinks.svelte';
   import { watchRecords } from '../../model/records.svelte.ts';
-  import { FILTERS, matchesSearch, groupsOf, studentListRows, type StudentFilter, type Row } from './student-list.ts';
+  import {
+    FILTERS,
+    matchesSearch,
+    groupsOf,
+    studentListRows,
+    type StudentFilter,
+    type StudentEntry,
+  } from './student-list.ts';
   import StudentDialog from './StudentDialog.svelte';
   import StudentRow from './StudentRow.svelte';
   import { hasSeats, campaignOutline } from '../../../../shared/engine/game/outline.ts';
@@ -47,7 +54,7 @@
 
   let section = $state<string | null>(null);
   let search = $state('');
-  let opened = $state.raw<Row | null>(null);
+  let opened = $state.raw<StudentEntry | null>(null);
 
   const protocol = $derived(protocolIn(subjects, view.settings.room));
   const since = $derived(Math.max(0, clock.now - Math.ceil(model.seenAt / 1000)));
@@ -72,7 +79,7 @@
   /** Updated optimistically, so a change can build on one that the server has not confirmed yet. */
   let settings = $derived(view.settings);
 
-  const waiting = $derived(waitingIn(view).length);
+  const waiting = $derived(waitingStudents(view).length);
 
   async function settle(next: ClassSettings): Promise<void> {
     settings = next;

@@ -8,27 +8,27 @@ import { grouped } from '../../../../shared/class/collections.ts';
 import { plainKey } from '../../../../shared/engine/room/names.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { withIdentifier } from '../../../ui/words/identities.ts';
-import { needsHelp, type Person } from '../../rooms/people.ts';
+import { needsHelp, type PersonInRoom } from '../../rooms/people.ts';
 import { nameWords, roomWords } from '../../rooms/seat-options.ts';
 import { byName } from '../../model/by-name.ts';
 import { fitsSearch } from './search.ts';
 import { isGuest } from '../../../../shared/class/state/sittings.ts';
 
-export interface Row {
+export interface StudentEntry {
   /** A student's pseudonym, or the record of someone who is absent. */
   readonly id: string;
   readonly record: RecordId;
   /** With an identifier, if someone else has the same name. */
   readonly name: string;
   /** Missing for someone who hasn't come to this meeting. */
-  readonly present?: Omit<StudentOfClass, 'struggle'> & Person;
+  readonly present?: Omit<StudentOfClass, 'struggle'> & PersonInRoom;
   /** Missing until the records have arrived. */
   readonly stored?: RecordView | undefined;
 }
 
 interface Group {
   readonly heading: string;
-  readonly rows: readonly Row[];
+  readonly rows: readonly StudentEntry[];
   readonly room?: { readonly code: string; readonly free: readonly Seat[] };
 }
 
@@ -37,19 +37,19 @@ export const FILTERS = {
   help: ({ present }) => present !== undefined && needsHelp(present),
   away: ({ present }) => present?.is !== 'here',
   review: ({ stored }) => stored?.asksDeletion === true || stored?.unlisted !== undefined,
-} satisfies Record<string, (row: Row) => boolean>;
+} satisfies Record<string, (row: StudentEntry) => boolean>;
 export type StudentFilter = keyof typeof FILTERS;
 
 /** `people` are in the order of `students`. */
 export function studentListRows(
   { students }: DashboardView,
-  people: readonly Person[],
+  people: readonly PersonInRoom[],
   records: readonly RecordView[],
-): readonly Row[] {
+): readonly StudentEntry[] {
   const byId = new Map(records.map((one) => [one.record, one]));
   const come = new Set(students.map(({ record }) => record));
   const called = grouped(records, (one) => [plainKey(nameWords(one))]);
-  const rowOf = (id: string, { record, name }: Pick<RecordView, 'record' | 'name'>): Row => {
+  const rowOf = (id: string, { record, name }: Pick<RecordView, 'record' | 'name'>): StudentEntry => {
     const stored = byId.get(record);
     const hasNamesake = (called.get(plainKey(stored?.name ?? ''))?.length ?? 0) > 1;
     return {
@@ -71,21 +71,21 @@ export function studentListRows(
   ].sort(byName);
 }
 
-export function matchesSearch({ name, stored }: Row, search: string): boolean {
+export function matchesSearch({ name, stored }: StudentEntry, search: string): boolean {
   return stored === undefined ? plainKey(name).includes(plainKey(search)) : fitsSearch(stored, search);
 }
 
 /** Those who wait, then each room in the order of its seats, then those who are absent. */
-export function groupsOf(outline: Outline, view: DashboardView, rows: readonly Row[]): readonly Group[] {
+export function groupsOf(outline: Outline, view: DashboardView, rows: readonly StudentEntry[]): readonly Group[] {
   const sitting = view.sittings?.at(-1) ?? { section: null };
-  const whyAway = (stored: Row['stored']) => (isGuest(sitting, stored?.section ?? null) ? 'other' : 'absent');
+  const whyAway = (stored: StudentEntry['stored']) => (isGuest(sitting, stored?.section ?? null) ? 'other' : 'absent');
   const at = grouped(rows, ({ present, stored }) => [
     present === undefined ? whyAway(stored) : (present.place?.room ?? 'waiting'),
   ]);
   const taken = new Set(view.students.map(({ place }) => `${place?.room} ${place?.seat}`));
   const rooms = view.rooms.map((code) => {
     const seats = seatsIn(outline, view.settings.room, view.students, code);
-    const rank = ({ present }: Row): number =>
+    const rank = ({ present }: StudentEntry): number =>
       present?.seat ? 2 * seats.indexOf(present.seat) + Number(present.place?.role === 'partner') : 2 * seats.length;
     const room = { code, free: seats.filter((seat) => !taken.has(`${code} ${seat}`)) };
     return { heading: roomWords(view, code), room, rows: (at.get(code) ?? []).toSorted((a, b) => rank(a) - rank(b)) };

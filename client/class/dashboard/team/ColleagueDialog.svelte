@@ -7,7 +7,7 @@
   import { linkOf } from '../../../platform/net/instructor-credentials.ts';
   import { inviteAddress } from '../../../platform/net/invite-address.svelte.ts';
   import { newToken } from '../../../platform/net/new-token.ts';
-  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
@@ -33,7 +33,7 @@
   let role = $state(before?.role ?? 'assistant');
   let chosen = $state([...(before?.sections ?? [])]);
   let hasLink = $state(false);
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   const isAssistant = $derived(role !== 'co-instructor');
   const offered = $derived(new Set([...(view.sections ?? []), ...(before?.sections ?? [])]));

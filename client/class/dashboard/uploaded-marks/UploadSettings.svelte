@@ -6,7 +6,7 @@
   import { decimalIn } from '../../../../shared/engine/room/typed-text.ts';
   import type { ClassModel } from '../../model/class-model.svelte.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
-  import { withRetry, type Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import { withRetry, type Failure } from '../../../platform/net/retry-when-busy.ts';
   import Dialog from '../../../ui/parts/Dialog.svelte';
   import SureButton from '../../../ui/parts/SureButton.svelte';
   import TextField from '../../../ui/parts/TextField.svelte';
@@ -31,7 +31,7 @@
   const typed = $state<{ title?: string; weight?: string; missingIsZero?: boolean }>({});
   let scale = $state<string>();
   let bonus = $state<UploadChoices['bonus']>();
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
 
   const hasTitle = $derived(tidyText(typed.title ?? column.title, LONGEST_COLUMN_TITLE) !== null);
   const weight = $derived(typed.weight === undefined ? column.weight : decimalIn(typed.weight));

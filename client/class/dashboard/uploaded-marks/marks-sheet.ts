@@ -12,7 +12,7 @@ import {
   type ColumnRole,
 } from '../roster/roster-columns.ts';
 import { splitIntoRows } from '../roster/roster-table.ts';
-import { isSummary, rosterLineOf, type Line } from '../roster/roster.ts';
+import { isSummary, rosterLineOf, type RosterLine } from '../roster/roster.ts';
 import { isMaximumHeading, isMaximumRow, maximaInHeading, maximumColumn, parseMaximum } from './stated-scale.ts';
 
 /** Why a row gives no mark. `shifted`: it has more cells than there are headings, as after an unquoted decimal comma. */
@@ -26,7 +26,7 @@ export interface ParsedScore {
   readonly isAbsolute: boolean;
 }
 
-export interface MarkLine extends Line {
+export interface MarkLine extends RosterLine {
   readonly written: string;
   readonly mark: ParsedScore | 'excused' | MarkFault;
 }
@@ -173,7 +173,7 @@ function gradeRoles(head: Cells): readonly ColumnRole[] {
  * The `grade` command reports the number in a submission's name as its id. From Moodle, that number is specific to the
  * assignment and is dropped. From Canvas, it is the student's Canvas id.
  */
-function withLmsId(line: Line, submission: string): Line {
+function withLmsId(line: RosterLine, submission: string): RosterLine {
   if (submission.includes('_assignsubmission_')) return { ...line, id: '' };
   const isCanvas = line.id !== '' && submission === `${line.name}_${line.id}`;
   return isCanvas ? { ...line, id: '', canvasId: line.id } : line;

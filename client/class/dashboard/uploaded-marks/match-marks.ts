@@ -5,7 +5,7 @@ import { looseKeys } from '../../../../shared/class/students/identify.ts';
 import type { RecordView } from '../../../../shared/class/students/records.ts';
 import { identifierKey, IDENTIFIERS, identifiersOf } from '../../../../shared/class/students/roster.ts';
 import { nameKey, withoutNumber } from '../../../../shared/engine/room/names.ts';
-import { TEST_STUDENT, type Line } from '../roster/roster.ts';
+import { TEST_STUDENT, type RosterLine } from '../roster/roster.ts';
 import { isColumnInfoRow, isUsableMark, type MarkFault, type MarkLine } from './marks-sheet.ts';
 
 /** `mismatch`: the row's name and identifiers don't belong to one student. */
@@ -64,7 +64,7 @@ const common = (sets: readonly Students[]): Students =>
 /** Spreadsheets drop the zeros in front of a number. */
 const unpadded = (identifier: string): string => identifierKey(identifier).replace(/^0+(?=\d+$)/, '');
 
-function finderOf(students: Students): (line: Line) => RecordView | Unmatched {
+function finderOf(students: Students): (line: RosterLine) => RecordView | Unmatched {
   const exact = grouped(students, (one) => identifiersOf(one).map(identifierKey));
   const loose = grouped(students, (one) => identifiersOf(one).map(unpadded));
   const inCanvas = grouped(students, ({ canvasId }) => [canvasId]);
@@ -91,7 +91,7 @@ function onlyOf([student, ...others]: Students): RecordView | Unmatched {
 }
 
 /** Called when none of the line's identifiers matched. A student with an identifier of the same kind then only shares the name. */
-function isSomebodyElse(student: RecordView, line: Line): boolean {
+function isSomebodyElse(student: RecordView, line: RosterLine): boolean {
   return (
     line.id !== student.canvasId && [...IDENTIFIERS, 'canvasId' as const].some((field) => student[field] && line[field])
   );

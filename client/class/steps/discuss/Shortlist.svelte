@@ -10,7 +10,7 @@
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
   import { namedCast } from '../../../ui/words/named-cast.ts';
-  import { dashboardProtocols, type ClassProtocol } from '../../model/class-protocols.ts';
+  import { dashboardProtocols, type ClassPageProtocol } from '../../model/class-protocols.ts';
   import { offeredProtocols } from '../../../protocol.ts';
   import OptionStamps from '../../../learning/questions/OptionStamps.svelte';
   import PositionView from '../../../learning/questions/PositionView.svelte';
@@ -27,7 +27,7 @@
   import Fault from '../../../ui/parts/Fault.svelte';
 
   interface Props extends DashboardProps {
-    protocol: ClassProtocol;
+    protocol: ClassPageProtocol;
     onroom: (code: string) => void;
   }
   let { model, view, protocol, onroom }: Props = $props();

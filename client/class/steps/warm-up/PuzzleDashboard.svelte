@@ -9,7 +9,7 @@
   import { byName } from '../../model/by-name.ts';
   import NamesSwitch from '../../rooms/NamesSwitch.svelte';
   import type { DashboardProps } from '../../model/class-model.svelte.ts';
-  import { studentStatuses, type Person } from '../../rooms/people.ts';
+  import { studentStatuses, type PersonInRoom } from '../../rooms/people.ts';
   import { shownName } from '../../rooms/people-words.ts';
   import StepLayout from '../../rooms/StepLayout.svelte';
   import { atMove, shownAttemptTitle } from './attempt-frame.ts';
@@ -45,7 +45,7 @@
   const clock = new PolledValue(() => performance.now());
   const isLate = $derived((view.agenda.elapsed ?? 0) + clock.now - model.seenAt >= BEGIN_MS);
   const people = $derived(
-    studentStatuses({ students, claims: view.claims }, []).map((one): Person => {
+    studentStatuses({ students, claims: view.claims }, []).map((one): PersonInRoom => {
       const { status, why = status === 'not-begun' && isLate ? status : undefined } = attempts.get(one.student) ?? {};
       return {
         ...one,
@@ -79,7 +79,7 @@
   }
 </script>
 
-{#snippet board(one: Person)}
+{#snippet board(one: PersonInRoom)}
   {@const moves = attempts.get(one.student)?.moves}
   {#if moves === undefined}<p class="small">{m.attempts_none()}</p>{:else}
     <LiveAttempt {kit} {puzzle} {moves} onproject={(attempt: ShownAttempt) => void project(attempt)} />

@@ -2,12 +2,12 @@
 import { actingSeatOf } from '../../../../shared/class/marks/acts-spreadsheet.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
-import { seatingAt, type Move } from '../../../../shared/engine/replay/account.ts';
+import { seatingAt, type MoveRef } from '../../../../shared/engine/replay/account.ts';
 import type { NightView, RoomView } from '../../../../shared/wire/room-view.ts';
 import { library } from '../../../replay/library/library.ts';
 import type { StoredBody } from '../../../replay/library/stored-session.ts';
 import type { RoomModel } from '../../model/room-model.svelte.ts';
-import { seatsIn, openSession, type ReplayProtocols } from '../../../replay/viewer/open-session.ts';
+import { sessionSeats, openSession, type ReplayProtocols } from '../../../replay/viewer/open-session.ts';
 import { replayPartOf } from '../../../replay/viewer/replay-part.ts';
 
 export interface PlayerConduct {
@@ -55,7 +55,7 @@ export async function nightConductIn(protocols: ReplayProtocols, body: StoredBod
   const judged = judge([protocol], { ok: true, record });
   if (!judged.ok) return null;
   const account = replayPartOf(protocol).account(judged.verdict, index);
-  const isByHand = (move: Move): boolean => seatingAt(account, move)?.player !== null;
+  const isByHand = (move: MoveRef): boolean => seatingAt(account, move)?.player !== null;
 
   function conduct(seat: Seat): PlayerConduct {
     const own = account.mistakes.filter(({ by, seq }) => by === seat && isByHand({ seat, seq }));
@@ -72,7 +72,7 @@ export async function nightConductIn(protocols: ReplayProtocols, body: StoredBod
     };
   }
   return {
-    seats: new Map(seatsIn(opened.session).map((seat) => [seat, conduct(seat)])),
+    seats: new Map(sessionSeats(opened.session).map((seat) => [seat, conduct(seat)])),
     catches: account.catches.length,
   };
 }

@@ -6,7 +6,7 @@
   import { withBase } from '../../../platform/browser/base.ts';
   import { m } from '../../../platform/i18n/generated/messages.js';
   import { claimMembership, enterByName } from '../../../platform/net/join-requests.ts';
-  import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+  import type { Failure } from '../../../platform/net/retry-when-busy.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import type { JoinQuestions, JoinAnswer } from './join-questions.svelte.ts';
   import JoinQuestion from './JoinQuestion.svelte';
@@ -33,7 +33,7 @@
   };
   const words = $derived(WORDS[of]);
 
-  let refusal = $state.raw<Refusal | null>(null);
+  let refusal = $state.raw<Failure | null>(null);
   let isPersonal = $state(false);
   let closed = false;
   onDestroy(() => {
@@ -48,7 +48,7 @@
   });
 
   /** Null while nobody has answered. */
-  async function ask(said: SelfIdentification, again: boolean): Promise<{ readonly ok: true } | Refusal | null> {
+  async function ask(said: SelfIdentification, again: boolean): Promise<{ readonly ok: true } | Failure | null> {
     const reply = await claimMembership(of, code, said, again);
     if (reply.ok) isPersonal = reply.personal === true;
     if (reply.ok) return reply.in ? reply : null;
@@ -58,7 +58,7 @@
   }
 
   /** The request expired while this page slept, unless it was approved. A retry would revive it, perhaps a week later. */
-  async function afterSleep(said: SelfIdentification): Promise<{ readonly ok: true } | Refusal> {
+  async function afterSleep(said: SelfIdentification): Promise<{ readonly ok: true } | Failure> {
     const reply = await enterByName(of, code, said);
     return reply.ok ? reply : refused('claim-over');
   }

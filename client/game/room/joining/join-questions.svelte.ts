@@ -1,6 +1,6 @@
 /** The questions that the server may ask before it lets somebody in, and the answers given so far. */
 import type { SelfIdentification } from '../../../../shared/class/students/identify.ts';
-import type { Refusal } from '../../../platform/net/retry-when-busy.ts';
+import type { Failure } from '../../../platform/net/retry-when-busy.ts';
 
 const QUESTIONS = ['which-student', 'name-taken', 'ask-host'] as const;
 
@@ -49,7 +49,7 @@ export class JoinQuestions {
   }
 
   /** Returns false if the refusal is not a question. */
-  take({ code, params }: Refusal): boolean {
+  take({ code, params }: Failure): boolean {
     const asked = QUESTIONS.find((one) => one === (code === 'wrong-identifier' ? 'which-student' : code));
     if (code === 'wrong-identifier') this.fault = 'wrong';
     else this.fault = code === 'which-student' && this.#question?.code === code ? 'missing' : null;

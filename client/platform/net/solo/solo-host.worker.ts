@@ -10,7 +10,7 @@ import { fallbackStore } from './fallback-store.ts';
 import { browserStore } from './indexeddb-store.ts';
 import { newSoloRoomCode } from '../solo-room-code.ts';
 import type { WorkerConnect, WorkerUnsaved } from '../solo-worker-messages.ts';
-import { SoloSession, type SoloDeps } from './solo-request-handlers.ts';
+import { SoloCaller, type SoloDeps } from './solo-request-handlers.ts';
 import { createRoomHost, type RoomHost } from '../../../../shared/host/room-host.ts';
 import type { Store } from '../../../../shared/host/base/store.ts';
 import { hosted as march } from '../../../../shared/compat/march/hosted.ts';
@@ -72,5 +72,5 @@ async function start(): Promise<SoloDeps> {
 
 const started = start();
 self.onmessage = ({ data }: MessageEvent<WorkerConnect>) => {
-  void started.then((deps) => new SoloSession(data.port, deps));
+  void started.then((deps) => new SoloCaller(data.port, deps));
 };

@@ -1,8 +1,8 @@
-/** Serves the page's requests for games that run in this browser. It is the counterpart of the server's session. */
+/** Serves the page's requests for games that run in this browser. It is the counterpart of the server's `Caller`. */
 import { RawJson } from '../../../../shared/host/base/json-text.ts';
 import { sendResult, type HandlerReply, type Result } from '../../../../shared/host/requests/result.ts';
 import { EnteredRooms } from '../../../../shared/host/requests/entered-rooms.ts';
-import { ROOM_HANDLERS, type RoomSession } from '../../../../shared/host/requests/room-requests.ts';
+import { ROOM_HANDLERS, type RoomCaller } from '../../../../shared/host/requests/room-requests.ts';
 import type { RoomSubscriber } from '../../../../shared/host/room/room-presence.ts';
 import type { Member } from '../../../../shared/engine/room/events.ts';
 import { tidyName } from '../../../../shared/engine/room/names.ts';
@@ -25,19 +25,19 @@ type Payloads = Pick<Requests, keyof typeof ROOM_HANDLERS | 'open'> & {
 type Served = Result<RequestName>;
 
 const HANDLERS: {
-  readonly [Name in keyof Payloads]: (session: SoloSession, payload: Payloads[Name]) => Served | Promise<Served>;
+  readonly [Name in keyof Payloads]: (caller: SoloCaller, payload: Payloads[Name]) => Served | Promise<Served>;
 } = {
   ...ROOM_HANDLERS,
-  open: (session, payload) => session.open(payload),
-  fork: (session, fork) => session.fork(fork),
-  record: (session, { session: id }) => (id === undefined ? session.record() : session.recordOf(id)),
-  recordOf: (session, id) => session.recordOf(id),
+  open: (caller, payload) => caller.open(payload),
+  fork: (caller, fork) => caller.fork(fork),
+  record: (caller, { session: id }) => (id === undefined ? caller.record() : caller.recordOf(id)),
+  recordOf: (caller, id) => caller.recordOf(id),
 };
 
 const isServed = (name: string): name is keyof Payloads => Object.hasOwn(HANDLERS, name);
 
-export class SoloSession implements RoomSession {
-  readonly deps: RoomSession['deps'];
+export class SoloCaller implements RoomCaller {
+  readonly deps: RoomCaller['deps'];
   readonly places = new EnteredRooms(this, 1);
   readonly #port: MessagePort;
   readonly #host: RoomHost;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { decisionAt } from '../../../../shared/learning/lessons/decisions.ts';
-  import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
+  import type { KeyDecision } from '../../../../shared/learning/lessons/lesson.ts';
   import { actIn } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
   import { isRequest } from '../../../../shared/protocols/paxos/letters.ts';
   import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
@@ -12,7 +12,7 @@
   import { planHighlightOf, type PseudocodeStep } from '../words/plan-steps.ts';
 
   /** The line of pseudocode that the player is carrying out, from their own view alone. `due`: the move to make now. */
-  let { play, due, decisions }: { play: PlayerGame; due: PlayerCommand | null; decisions: readonly Decision[] } =
+  let { play, due, decisions }: { play: PlayerGame; due: PlayerCommand | null; decisions: readonly KeyDecision[] } =
     $props();
 
   const step = $derived(stepOf(play.view));

@@ -3,7 +3,7 @@ import { quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import type { Account } from '../../../../shared/protocols/paxos/account/account.ts';
 import type { StallReason } from '../../../../shared/protocols/paxos/account/cause.ts';
 import type { Mistake } from '../../../../shared/protocols/paxos/account/mistakes.ts';
-import type { Point } from '../../../../shared/protocols/paxos/account/points.ts';
+import type { StoryPoint } from '../../../../shared/protocols/paxos/account/points.ts';
 import type { Letter } from '../../../../shared/protocols/paxos/letters.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
 import type { StoryBeat, Reader } from '../../../replay/viewer/story.ts';
@@ -23,11 +23,11 @@ export function narrationContextOf(account: Account, reader: Reader): Narration 
 }
 
 /** Describes a turning point for a reader who doesn't see the board. */
-export function turningPointWords(point: Point, telling: Narration): string {
+export function turningPointWords(point: StoryPoint, telling: Narration): string {
   return point.type === 'stall' ? stallWords(point.stall, telling) : beatOf(point, telling).words;
 }
 
-export function beatOf(point: Point, telling: Narration): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
+export function beatOf(point: StoryPoint, telling: Narration): Pick<StoryBeat, 'words' | 'seats' | 'tone'> {
   const { who, all } = telling;
   const { seq } = point;
   switch (point.type) {

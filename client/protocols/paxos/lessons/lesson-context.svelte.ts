@@ -6,7 +6,7 @@ import { promptedMove } from '../../../../shared/protocols/paxos/play/scene/move
 import type { PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import { decisionAt } from '../../../../shared/learning/lessons/decisions.ts';
 import { actIn, classDecisions, missionDecisions } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
-import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
+import type { KeyDecision } from '../../../../shared/learning/lessons/lesson.ts';
 import { noteChoice } from '../../../learning/lessons/choices.ts';
 import { hasOtherPlayers } from '../../../game/model/room-view.ts';
 import type { RoomModel } from '../../../game/model/room-model.svelte.ts';
@@ -14,10 +14,10 @@ import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
 
 export class LessonContext {
   readonly #part: () => LessonPartView | null;
-  readonly #decisions: () => readonly Decision[];
+  readonly #decisions: () => readonly KeyDecision[];
   readonly #company: () => boolean;
 
-  constructor(part: () => LessonPartView | null, decisions: () => readonly Decision[], company: () => boolean) {
+  constructor(part: () => LessonPartView | null, decisions: () => readonly KeyDecision[], company: () => boolean) {
     this.#part = part;
     this.#decisions = decisions;
     this.#company = company;
@@ -34,7 +34,7 @@ export class LessonContext {
   }
 
   /** The decisions that teach the lesson's main idea. */
-  get decisions(): readonly Decision[] {
+  get decisions(): readonly KeyDecision[] {
     return this.#decisions();
   }
 

@@ -3,11 +3,11 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { definePage } from '../../../protocol.ts';
 import { lecture } from '../class/lecture.ts';
 import dashboard from './class/dashboard.ts';
-import table from './table.ts';
+import live from './live.ts';
 import road from './replay/road.ts';
 import { marchReplay } from './viewer.ts';
 
-export default definePage(march, table, {
+export default definePage(march, live, {
   dashboard,
   lecture: { ...lecture, task: () => [m.wall_march(), m.wall_march_rule()] },
   road,

@@ -10,7 +10,7 @@
   import { recallName } from '../../../platform/net/credentials.ts';
   import { forksToStart, openFork, type ForkReply } from '../../../platform/net/fork-game.ts';
   import { useShownGame, type ShownGame } from '../../../replay/library/on-screen.ts';
-  import { seatsIn, type Session } from '../../../replay/viewer/open-session.ts';
+  import { sessionSeats, type Session } from '../../../replay/viewer/open-session.ts';
   import { useCast } from '../../../ui/parts/cast.ts';
   import Choice from '../../../ui/parts/Choice.svelte';
   import Dialog from '../../../ui/parts/Dialog.svelte';
@@ -60,7 +60,7 @@
       legend={m.fork_seat()}
       options={[
         [null, m.fork_watch(), m.fork_hint_watch()],
-        ...seatsIn(session).map((one) => [one, cast.seat(one), m.fork_hint_seat()] as const),
+        ...sessionSeats(session).map((one) => [one, cast.seat(one), m.fork_hint_seat()] as const),
       ]}
       value={seat}
       onchange={(one: Seat | null) => (seat = one)}

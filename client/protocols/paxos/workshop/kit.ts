@@ -8,11 +8,11 @@ import type { Types } from '../../../../shared/protocols/paxos/puzzles/model.ts'
 import { WORKSHOP_DEMANDS, workshop } from '../../../../shared/protocols/paxos/puzzles/workshop.ts';
 import { keepsLocks, readDesign, writeDesign } from '../../../../shared/learning/puzzles/workshop.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import { editableLines, nearestAnswer, type Task, type WorkshopKit } from '../../../learning/workshop/kit.ts';
+import { editableLines, nearestAnswer, type WorkshopTask, type WorkshopKit } from '../../../learning/workshop/kit.ts';
 import { blankSavedWork, type SavedWork } from '../../../learning/workshop/stored-work.ts';
 import board from '../puzzles/kit.ts';
 
-export const WORKSHOP_TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, Task>> = {
+export const WORKSHOP_TASKS: Readonly<Record<keyof typeof WORKSHOP_DEMANDS, WorkshopTask>> = {
   workshop: {
     ...WORKSHOP_DEMANDS.workshop,
     answers: [{}, { accept: 'exactly' }, { accept: 'exactly', raise: 'no' }],
@@ -94,7 +94,7 @@ export const kit: WorkshopKit<Types, Design> = {
 const EARLIER_START = 'numbers=shared,ask=3,value=own,raise=no';
 
 /** Earlier releases stored `SEED BATTLES AIDED DESIGN`, even if the student had only looked at the starting design. */
-function readEarlierWork(stored: string, task: Task, isDone: boolean): SavedWork | null {
+function readEarlierWork(stored: string, task: WorkshopTask, isDone: boolean): SavedWork | null {
   const [, count = '', aided, text] = stored.split(' ');
   if (text === undefined) return null;
   const { design, faults } = readDesign(workshop, text);

@@ -7,7 +7,7 @@ import { WORKSHOP_DEMANDS, workshop } from '../../../../shared/protocols/raft/wo
 import { m } from '../../../platform/i18n/generated/messages.js';
 import { withGap, type PlanLine, type PlanSection } from '../../../ui/parts/plan-sections.ts';
 import { messageFor } from '../../../ui/words/by-id.ts';
-import type { Task, WorkshopKit } from '../../../learning/workshop/kit.ts';
+import type { WorkshopTask, WorkshopKit } from '../../../learning/workshop/kit.ts';
 import board from '../puzzles/kit.ts';
 import { PLAN_SECTIONS } from '../puzzles/plan.ts';
 
@@ -26,7 +26,7 @@ function notes({ votes, store, commit }: AnyDesign): readonly string[] {
   ];
 }
 
-export const raftWorkshopTask: Task = {
+export const raftWorkshopTask: WorkshopTask = {
   ...WORKSHOP_DEMANDS['raft-workshop'],
   // These lines are prefilled, because their puzzles come after the workshop.
   given: ['follow', 'store'],

@@ -16,7 +16,7 @@ import { moveForCue, type Cue } from '../../../../shared/protocols/two-phase-com
 import type { PlayerView } from '../../../../shared/protocols/two-phase-commit/view.ts';
 
 /** The tasks of a scene's cues, which also arise in free play. */
-export type Task = Exclude<Cue['task'], 'ask' | 'play'>;
+export type DeskTask = Exclude<Cue['task'], 'ask' | 'play'>;
 
 /** Whether a letter calls for an answer, or for an entry in the notebook. */
 export function needsResponse({ duty }: PlayerView, { kind }: Letter): boolean {
@@ -24,7 +24,7 @@ export function needsResponse({ duty }: PlayerView, { kind }: Letter): boolean {
 }
 
 /** The move that the player can't put off. Null while they may wait. `directed`: a scene says whose turn it is. */
-export function deskTaskOf(view: PlayerView, directed: boolean): Task | null {
+export function deskTaskOf(view: PlayerView, directed: boolean): DeskTask | null {
   const cued = (view.cue as Cue | null)?.task;
   if (cued !== undefined && cued !== 'ask' && cued !== 'play') return cued;
   if (directed || isAcceptor(view.seat)) return null;
@@ -69,7 +69,7 @@ interface Stamps {
 }
 
 /** The moves that a player would weigh at this point, right or wrong. `letter` is the one on the desk. */
-export function deskChoices(view: PlayerView, letter: Letter | null, task: Task | null, directed: boolean): Stamps {
+export function deskChoices(view: PlayerView, letter: Letter | null, task: DeskTask | null, directed: boolean): Stamps {
   const { seat, duty, sent, down } = view;
   const states = writableStates(seat).filter((state) => state !== 'working');
   if (letter !== null) return { states, kinds: [] };
@@ -83,7 +83,12 @@ export function deskChoices(view: PlayerView, letter: Letter | null, task: Task 
 }
 
 /** Those of `all` that belong to a scene's step. They include the wrong choice, and every move if the step is open. */
-export function stampsOfStep({ cue, duty }: PlayerView, letter: Letter | null, task: Task | null, all: Stamps): Stamps {
+export function stampsOfStep(
+  { cue, duty }: PlayerView,
+  letter: Letter | null,
+  task: DeskTask | null,
+  all: Stamps,
+): Stamps {
   const without = (state: NotebookState) => all.states.filter((one) => one !== state);
   if (letter?.kind === 'prepare') return { ...all, states: without('committed') };
   if (letter === null ? task === 'obey' : isDecision(letter.kind)) return { ...all, states: without('prepared') };
@@ -94,6 +99,6 @@ export function stampsOfStep({ cue, duty }: PlayerView, letter: Letter | null, t
 }
 
 /** The correct move for a player who doesn't want to wait any longer. */
-export function adviceFor(view: PlayerView, task: Task | null): PlayerCommand | null {
+export function adviceFor(view: PlayerView, task: DeskTask | null): PlayerCommand | null {
   return task !== null && view.cue?.task === task ? moveForCue(view, task) : nextMove(view, view.at, 0);
 }

@@ -7,7 +7,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import { messageFor } from '../../../ui/words/by-id.ts';
 import type { Cast } from '../../../ui/words/protocol-words.ts';
 import { listed } from '../../../ui/words/text.ts';
-import { generalsYetToVote, type Task } from './turn.ts';
+import { generalsYetToVote, type DeskTask } from './turn.ts';
 
 export function answerPrompt({ header, duty }: PlayerView, { kind }: Letter): string {
   if (kind === 'ask') return m.tpc_prompt_asked();
@@ -16,7 +16,7 @@ export function answerPrompt({ header, duty }: PlayerView, { kind }: Letter): st
   return header.ready === false ? m.tpc_prompt_vote_unready() : m.tpc_prompt_vote_ready();
 }
 
-export function movePrompt({ duty }: PlayerView, task: Task): string {
+export function movePrompt({ duty }: PlayerView, task: DeskTask): string {
   return task === 'tell' && duty.decision === null ? m.tpc_prompt_decide() : messageFor(`tpc_prompt_${task}`);
 }
 

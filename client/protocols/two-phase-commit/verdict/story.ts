@@ -1,6 +1,6 @@
 /** Puts the account of a game of two-phase commit into words. Each call reads the current language, so callers redraw. */
 import { isAcceptor, type Seat } from '../../../../shared/engine/game/seats.ts';
-import { seatingAt, type Move } from '../../../../shared/engine/replay/account.ts';
+import { seatingAt, type MoveRef } from '../../../../shared/engine/replay/account.ts';
 import type { Account, AccountPoint } from '../../../../shared/protocols/two-phase-commit/account.ts';
 import type { Decision, Letter } from '../../../../shared/protocols/two-phase-commit/letters.ts';
 import { OFFICER } from '../../../../shared/protocols/two-phase-commit/outline.ts';
@@ -14,7 +14,7 @@ import { kindWords } from '../words.ts';
 const seatsIn = ({ decided }: Account): readonly Seat[] => Object.keys(decided) as Seat[];
 
 /** The generals who made this decision, each with the event's `seq`. That is Infinity for those who never decided. */
-const generalsWho = (account: Account, decision: Decision | undefined): readonly Move[] =>
+const generalsWho = (account: Account, decision: Decision | undefined): readonly MoveRef[] =>
   seatsIn(account)
     .filter((seat) => isAcceptor(seat) && account.decided[seat]?.value === decision)
     .map((seat) => ({ seat, seq: account.decided[seat]?.seq ?? Infinity }));

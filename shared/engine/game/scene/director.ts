@@ -92,6 +92,6 @@ export function cue<Task extends Omit<Cue, 'step'>>(scene: SceneState, seat: Sea
   return [{ type: 'cue', seat, cue: { step: scene.index, ...task } }, WORLD];
 }
 
-export function play({ seat }: { readonly seat: Seat }, move: Command): DirectorAction {
+export function playAs({ seat }: { readonly seat: Seat }, move: Command): DirectorAction {
   return [move, { role: 'player', seat }];
 }

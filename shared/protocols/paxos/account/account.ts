@@ -1,7 +1,7 @@
 /** The account of a game of Paxos. What was chosen, who knew it and what the armies did are three separate facts. */
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import { armyOf, quorumOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { partiesIn, type Account as AnyAccount, type Move } from '../../../engine/replay/account.ts';
+import { partiesIn, type Account as AnyAccount, type MoveRef } from '../../../engine/replay/account.ts';
 import type { Violation } from '../finding.ts';
 import { starsOf } from '../judge/judge.ts';
 import { findingsAsPlayed, repairGame } from '../judge/repair.ts';
@@ -11,12 +11,12 @@ import type { ChosenPair, ValueSince, Verdict } from '../judge/verdict.ts';
 import type { Pair } from '../letters.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
 import type { RuleId } from '../rules.ts';
-import { analyseGame, type Game } from './ballots.ts';
+import { analyseGame, type IndexedGame } from './ballots.ts';
 import { taintedProposals, unawareArmies, repairBlamedMove, type BlameRepair } from './cause.ts';
 import { contributionsIn, type PaxosContribution } from './credits.ts';
 import { insightOf, type Insight } from './insight.ts';
 import { mistakeDetailsOf, type Mistake } from './mistakes.ts';
-import { keyMomentsIn, sceneMomentsIn, type Point } from './points.ts';
+import { keyMomentsIn, sceneMomentsIn, type StoryPoint } from './points.ts';
 import type { GameHeader } from '../play/header.ts';
 import type { FortNote } from '../march/fort-game.ts';
 
@@ -57,9 +57,9 @@ export interface Account extends AnyAccount<RuleId> {
   readonly fort: FortNote | null;
   readonly chosen: readonly ChosenPair[];
   /** Who had proof, the first one first. */
-  readonly known: readonly (ValueSince & Move)[];
+  readonly known: readonly (ValueSince & MoveRef)[];
   /** Who received an announcement, which is not proof. */
-  readonly told: readonly (ValueSince & Move)[];
+  readonly told: readonly (ValueSince & MoveRef)[];
   readonly armies: readonly ArmyAttack[];
   /** The time at which a majority of the armies attacked. */
   readonly attacked: string | null;
@@ -78,12 +78,12 @@ export interface Account extends AnyAccount<RuleId> {
   /** What correcting the one blamed move would have changed. */
   readonly whatIf: BlameRepair | null;
   /** Unless agreement broke, why the armies fell short, or how they succeeded. */
-  readonly cause: readonly Point[];
-  readonly points: readonly Point[];
+  readonly cause: readonly StoryPoint[];
+  readonly points: readonly StoryPoint[];
   readonly deeds: readonly PaxosContribution[];
   readonly insights: Readonly<Record<Seat, Insight | null>>;
   /** The move that sent the last letter. */
-  readonly lastLetter: Move | null;
+  readonly lastLetter: MoveRef | null;
 }
 
 /** `index` is null for a reader who may not have the record. The account then has only what the verdict shows. */
@@ -165,7 +165,7 @@ function alsoBlamed(
   return suspects.filter(({ seq }) => agreementHolds(repairGame(header, protocol, played, new Set([seq])).referee));
 }
 
-function endingOf(verdict: Verdict, game: Game | null): Ending {
+function endingOf(verdict: Verdict, game: IndexedGame | null): Ending {
   const { outcome, chosen, battle, knows, told } = verdict;
   if (outcome === 'broken') return 'broken';
   if (outcome === 'undecided') return battle.value === null ? 'undecided' : 'guessed';
@@ -185,14 +185,14 @@ function endingOf(verdict: Verdict, game: Game | null): Ending {
  * No order was given, and dawn never came. A scene may stop anywhere after the choice, and any other game at the proof.
  * A fort, a campaign's night and a room's battle are always played to the attack.
  */
-function endsBeforeBattle({ index: { header, events }, verdict, trails, fort }: Game): boolean {
+function endsBeforeBattle({ index: { header, events }, verdict, trails, fort }: IndexedGame): boolean {
   if (events.some(({ type }) => type === 'ordered' || type === 'dawn')) return false;
   if (header['scene'] !== undefined) return true;
   if (fort !== null || header['campaign'] !== undefined || header['battle'] === true) return false;
   return inOrder(verdict.knows).length > 0 && trails.every(({ letter }) => letter.kind !== 'announce');
 }
 
-function inOrder(seats: Verdict['knows']): readonly (ValueSince & Move)[] {
+function inOrder(seats: Verdict['knows']): readonly (ValueSince & MoveRef)[] {
   return Object.entries(seats)
     .flatMap(([seat, since]) => (since === null ? [] : [{ ...since, seat: seat as Seat }]))
     .sort((a, b) => a.seq - b.seq || armyOf(a.seat) - armyOf(b.seat));

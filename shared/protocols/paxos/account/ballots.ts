@@ -1,6 +1,6 @@
 /** A finished game, round by round: who asked, whose promises were relied on, what was proposed, and who accepted. */
 import { quorumOf, type Acceptor, type Proposer } from '../../../engine/game/seats.ts';
-import type { Move } from '../../../engine/replay/account.ts';
+import type { MoveRef } from '../../../engine/replay/account.ts';
 import { arrivedBy, trailsOf, type Trail } from '../../../engine/replay/letter-trails.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
@@ -24,13 +24,13 @@ export interface Ballot {
   readonly gaveUp: string | null;
 }
 
-export interface Game {
+export interface IndexedGame {
   readonly index: SessionIndex;
   readonly verdict: Verdict;
   readonly quorum: number;
   readonly trails: readonly Trail<Letter>[];
   /** Every answer that counts as an acceptance, in order. */
-  readonly votes: readonly (Move & Pair)[];
+  readonly votes: readonly (MoveRef & Pair)[];
   /** In the order in which they began. */
   readonly ballots: readonly Ballot[];
   readonly fort: FortNote | null;
@@ -40,7 +40,7 @@ export interface Game {
   readonly tonight: readonly Ballot[];
 }
 
-export function analyseGame(index: SessionIndex, verdict: Verdict): Game {
+export function analyseGame(index: SessionIndex, verdict: Verdict): IndexedGame {
   const trails = trailsOf<Letter>(index);
   const groups = new Map<string, Trail<Letter>[]>();
   for (const trail of trails) {
@@ -97,13 +97,13 @@ export function wantedTimeOf(header: object, officer: Proposer): string | null {
   return typeof wish === 'string' ? wish : null;
 }
 
-export function ballotFor({ ballots }: Game, pair: Pair): Ballot | undefined {
+export function ballotFor({ ballots }: IndexedGame, pair: Pair): Ballot | undefined {
   return ballots.find(({ trails }) => trails.some(({ letter }) => letter.kind === 'accept' && samePair(letter, pair)));
 }
 
 /** The generals who accepted a pair, in order, up to the one who made it chosen. */
 export function votesFor(
-  { index, quorum }: Pick<Game, 'index' | 'quorum'>,
+  { index, quorum }: Pick<IndexedGame, 'index' | 'quorum'>,
   pair: Pair,
 ): readonly { by: Acceptor; seq: number }[] {
   return index.seen
@@ -120,10 +120,10 @@ export interface Proof {
   readonly letters: readonly Letter[];
 }
 
-export const firstProof = (game: Game): Proof | null => nthProof(game, 0);
+export const firstProof = (game: IndexedGame): Proof | null => nthProof(game, 0);
 
 /** The proof of the `nth` officer to learn the chosen time, counted from 0. */
-export function nthProof({ verdict, trails }: Game, nth: number): Proof | null {
+export function nthProof({ verdict, trails }: IndexedGame, nth: number): Proof | null {
   const known = Object.entries(verdict.knows)
     .flatMap(([seat, since]) => (since === null ? [] : [{ officer: seat as Proposer, ...since }]))
     .sort((a, b) => a.seq - b.seq)[nth];

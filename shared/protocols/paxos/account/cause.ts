@@ -15,7 +15,7 @@ import type { Verdict } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
 import { isProtocolEvent } from '../play/record.ts';
 import type { RuleId } from '../rules.ts';
-import { ballotFor, firstProof, votesFor, type Ballot, type Game } from './ballots.ts';
+import { ballotFor, firstProof, votesFor, type Ballot, type IndexedGame } from './ballots.ts';
 
 /** The right move in place of the blamed one. */
 type Instead =
@@ -34,7 +34,7 @@ export interface BlameRepair {
 }
 
 /** Replays the game with the blamed move repaired, as the judge did to find it. */
-export function repairBlamedMove({ index: { header, events } }: Game, blamed: Violation): BlameRepair {
+export function repairBlamedMove({ index: { header, events } }: IndexedGame, blamed: Violation): BlameRepair {
   const played = (events as readonly RecordEvent[]).filter(isProtocolEvent);
   const repaired = repairGame(header, played, findingsAsPlayed(header, played), new Set([blamed.seq])).events;
   const now = new Map(repaired.map((event) => [event.seq, event]));
@@ -69,7 +69,7 @@ function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: Pro
 }
 
 /** The last unsafe move that a pair's round relied on. If there is none, the unsafe move behind the time that the round adopted. */
-export function lastUnsafeBehind(game: Game, pair: Pair): Violation | undefined {
+export function lastUnsafeBehind(game: IndexedGame, pair: Pair): Violation | undefined {
   const ballot = ballotFor(game, pair);
   if (ballot === undefined) return undefined;
   const { promises, proposal } = ballot;
@@ -84,7 +84,7 @@ export function lastUnsafeBehind(game: Game, pair: Pair): Violation | undefined 
 export function taintedProposals({
   ballots,
   verdict,
-}: Game): readonly { readonly pair: Pair; readonly mistake: Violation }[] {
+}: IndexedGame): readonly { readonly pair: Pair; readonly mistake: Violation }[] {
   const unsafe = verdict.violations.filter(({ severity, world }) => severity === 'unsafe' && world !== true);
   const bySeq = new Map(unsafe.map((one) => [one.seq, one]));
   const tainted: { readonly pair: Pair; readonly mistake: Violation }[] = [];
@@ -134,7 +134,7 @@ export interface Outbid {
 }
 
 /** The rounds that chose nothing, and that a general rejected because of another officer's higher number. */
-export function outbidRoundsIn({ ballots, tonight, verdict }: Game): readonly Outbid[] {
+export function outbidRoundsIn({ ballots, tonight, verdict }: IndexedGame): readonly Outbid[] {
   return tonight
     .filter(({ n }) => !verdict.chosen.some((pair) => pair.n === n))
     .flatMap((ballot) =>
@@ -149,7 +149,7 @@ export function outbidRoundsIn({ ballots, tonight, verdict }: Game): readonly Ou
 }
 
 /** Why no time was chosen. Only the highest number could still have succeeded, so its fate is what counts. */
-export function whyUndecided(game: Game): readonly StallReason[] {
+export function whyUndecided(game: IndexedGame): readonly StallReason[] {
   const [highest] = game.tonight.toSorted((a, b) => b.n - a.n);
   if (highest === undefined) return [{ type: 'unasked', seq: 0 }];
   const outbid = outbidRoundsIn(game).filter(({ rival }) => game.tonight.includes(rival));
@@ -161,7 +161,7 @@ export function whyUndecided(game: Game): readonly StallReason[] {
   return [...(outbid.length > 1 ? [duel] : earlier), ...stallsOf(game, highest)].slice(0, 2);
 }
 
-function stallsOf(game: Game, ballot: Ballot): readonly StallReason[] {
+function stallsOf(game: IndexedGame, ballot: Ballot): readonly StallReason[] {
   const { officer, n, proposal, promises, trails } = ballot;
   if (proposal === null && promises.length >= game.quorum) {
     const seq = Math.max(...promises.map(({ arrived = 0 }) => arrived));
@@ -187,7 +187,7 @@ function stallsOf(game: Game, ballot: Ballot): readonly StallReason[] {
 const TIME_TO_ACT_MS = 15_000;
 
 /** Whether the night ended soon after this event. An ordinary game has a deadline only once dawn is called. */
-export function isLastMinute({ index: { events }, fort }: Game, seq: number): boolean {
+export function isLastMinute({ index: { events }, fort }: IndexedGame, seq: number): boolean {
   if (fort === null && !events.some((event) => event.type === 'dawn' && event.seq < seq)) return false;
   // On the march, the time after last orders are called is only for announcements and votes, so that call is the deadline.
   const end = (fort && events.find(({ type }) => type === 'dawn')) ?? events.at(-1);
@@ -195,7 +195,7 @@ export function isLastMinute({ index: { events }, fort }: Game, seq: number): bo
 }
 
 /** Tonight's letters between these seats that were captured, or destroyed by a raid before they were answered. */
-function lossesBetween({ tonight }: Game, officer: Seat, general?: Seat): readonly Hitch<Letter>[] {
+function lossesBetween({ tonight }: IndexedGame, officer: Seat, general?: Seat): readonly Hitch<Letter>[] {
   return tonight
     .filter((ballot) => ballot.officer === officer)
     .flatMap(({ trails }) =>
@@ -209,7 +209,7 @@ function lossesBetween({ tonight }: Game, officer: Seat, general?: Seat): readon
 
 /** Blames the officer for the omission, unless a raid or the deadline explains it. */
 function excused(
-  game: Game,
+  game: IndexedGame,
   since: number,
   omission: StallReason & { readonly officer: Proposer },
 ): readonly StallReason[] {
@@ -222,7 +222,7 @@ function excused(
 }
 
 /** Why these requests brought no reply. A general is blamed only if the request was worth answering, and there was time. */
-function hitchesIn(game: Game, requests: readonly Trail<Letter>[]): readonly StallReason[] {
+function hitchesIn(game: IndexedGame, requests: readonly Trail<Letter>[]): readonly StallReason[] {
   const hurried: StallReason[] = [];
   const isMoot = game.fort !== null && game.verdict.battle.outcome !== 'stalemate';
   const hitches = requests.flatMap((request): readonly (Hitch<Letter> | null)[] => {
@@ -239,7 +239,7 @@ function hitchesIn(game: Game, requests: readonly Trail<Letter>[]): readonly Sta
   return [...mainFailures(hitches), ...hurried.slice(0, 1)];
 }
 
-function isAnsweredCopy({ trails }: Game, { letter: copy }: Trail<Letter>, { letter }: Trail<Letter>): boolean {
+function isAnsweredCopy({ trails }: IndexedGame, { letter: copy }: Trail<Letter>, { letter }: Trail<Letter>): boolean {
   const isCopy =
     'n' in copy && 'n' in letter && copy.n === letter.n && copy.kind === letter.kind && copy.to === letter.to;
   return isCopy && trails.some((reply) => 're' in reply.letter && reply.letter.re === copy.id);
@@ -252,13 +252,13 @@ function lastRequests({ trails }: Ballot, kind: 'prepare' | 'accept'): Ballot['t
   return [...new Map(inOrder.map((trail) => [trail.letter.to, trail])).values()];
 }
 
-export function raidStallOf({ index }: Game, officer: Proposer, since: number): StallReason | undefined {
+export function raidStallOf({ index }: IndexedGame, officer: Proposer, since: number): StallReason | undefined {
   const raid = index.events.find((event) => event.type === 'crashed' && event.seat === officer && event.seq > since);
   return raid && { type: 'cut-off', seq: raid.seq, officer };
 }
 
 /** Why some armies never heard of the chosen time. */
-export function whyUnheard(game: Game): readonly StallReason[] {
+export function whyUnheard(game: IndexedGame): readonly StallReason[] {
   const { verdict, trails } = game;
   const [chosen] = verdict.chosen;
   const unaware = unawareArmies(verdict);
@@ -288,7 +288,7 @@ export function unawareArmies({ battle: { armies }, knows, told }: Verdict): rea
 }
 
 /** An announcement without proof of a time that was never chosen, which an army believed. */
-export function falseNews({ verdict, trails }: Game): Violation | null {
+export function falseNews({ verdict, trails }: IndexedGame): Violation | null {
   const { violations, chosen, battle } = verdict;
   for (const slip of violations.filter(({ rule }) => rule === 'O8')) {
     const letter = trails.find(({ sent }) => sent === slip.seq)?.letter;

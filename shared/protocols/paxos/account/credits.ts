@@ -1,10 +1,10 @@
 /** Whose letters mattered to a victory. A letter that was lost, came too late or broke a rule earns nothing. */
 import { armyOf, seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import type { Move } from '../../../engine/replay/account.ts';
+import type { MoveRef } from '../../../engine/replay/account.ts';
 import type { Pair } from '../letters.ts';
-import { ballotFor, firstProof, votesFor, type Ballot, type Game } from './ballots.ts';
+import { ballotFor, firstProof, votesFor, type Ballot, type IndexedGame } from './ballots.ts';
 
-export type PaxosContribution = Move &
+export type PaxosContribution = MoveRef &
   (
     | { readonly type: 'promised' | 'accepted' | 'vouched' | 'proved' | 'announced' }
     | { readonly type: 'proposed' | 'reported' | 'adopted'; readonly value: string }
@@ -12,7 +12,7 @@ export type PaxosContribution = Move &
   );
 
 /** In the order of the protocol's steps, each deed once. */
-export function contributionsIn(game: Game): readonly PaxosContribution[] {
+export function contributionsIn(game: IndexedGame): readonly PaxosContribution[] {
   const [first] = game.verdict.chosen;
   if (first === undefined) return [];
   const proof = firstProof(game);
@@ -32,7 +32,7 @@ export function contributionsIn(game: Game): readonly PaxosContribution[] {
   return deeds.filter((deed, i) => deeds.findIndex(({ seat, type }) => seat === deed.seat && type === deed.type) === i);
 }
 
-function deedsOfRound(game: Game, pair: Pair): readonly PaxosContribution[] {
+function deedsOfRound(game: IndexedGame, pair: Pair): readonly PaxosContribution[] {
   const ballot = ballotFor(game, pair);
   const { value } = pair;
   // A later round's votes decide nothing. They are credited if they are part of the proof.
@@ -57,7 +57,10 @@ function deedsOfRound(game: Game, pair: Pair): readonly PaxosContribution[] {
   ];
 }
 
-function proposalIn(game: Game, { officer: seat, proposal, report, gaveUp }: Ballot): readonly PaxosContribution[] {
+function proposalIn(
+  game: IndexedGame,
+  { officer: seat, proposal, report, gaveUp }: Ballot,
+): readonly PaxosContribution[] {
   if (proposal === null || !isFair(game, proposal.seq)) return [];
   const { value, seq } = proposal;
   if (gaveUp !== null) return [{ seat, seq, type: 'gave-up', wish: gaveUp, value }];
@@ -66,7 +69,7 @@ function proposalIn(game: Game, { officer: seat, proposal, report, gaveUp }: Bal
 }
 
 /** The announcements from which the armies that attacked at the time first heard of it. */
-function announcements(game: Game, value: string): readonly PaxosContribution[] {
+function announcements(game: IndexedGame, value: string): readonly PaxosContribution[] {
   const { knows, told, battle } = game.verdict;
   const learned = (seat: Seat) =>
     [knows[seat], told[seat]].flatMap((since) => (since?.value === value ? [since.seq] : []));
@@ -83,5 +86,5 @@ function announcements(game: Game, value: string): readonly PaxosContribution[] 
     });
 }
 
-const isFair = ({ verdict }: Game, seq: number): boolean =>
+const isFair = ({ verdict }: IndexedGame, seq: number): boolean =>
   !verdict.violations.some((one) => one.seq === seq && one.severity === 'unsafe');

@@ -1,7 +1,7 @@
 /** What the ending shows of a finished game: its table of rounds, the decisive move, and how each army got its attack time. */
 import type { GameEvent } from '../../../engine/game/events.ts';
 import { acceptorsOf, armyOf, proposerOf, type Seat } from '../../../engine/game/seats.ts';
-import { blamedMovesIn, seatingAt, type Move } from '../../../engine/replay/account.ts';
+import { blamedMovesIn, seatingAt, type MoveRef } from '../../../engine/replay/account.ts';
 import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
 import { perspectiveOf } from '../../../engine/replay/perspective.ts';
 import { valueAt } from '../../../engine/replay/value-timeline.ts';
@@ -13,14 +13,14 @@ import { mayHaveBeenChosen } from '../table/seen.ts';
 import { coversRound, type Round, type Table } from '../table/table.ts';
 import { votersOf, wholeGameTable } from '../table/whole.ts';
 import type { Account, ArmyAttack } from './account.ts';
-import type { Game } from './ballots.ts';
+import type { IndexedGame } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
 import { tableHitOf, commanderMovesIn, trickStrikeIn, withHits, type CommanderMove, type Strike } from './strike.ts';
 
 /** A general's report that carried the chosen time from one round into a later one. */
 export interface CarriedReport {
-  readonly general: Move;
-  readonly officer: Move;
+  readonly general: MoveRef;
+  readonly officer: MoveRef;
   readonly from: Pair;
   readonly into: number;
   /**
@@ -35,7 +35,7 @@ export interface CarriedReport {
 
 export interface ArmyOrderSource extends ArmyAttack {
   /** The basis of the army's order: its officer's own proof, another army's announcement, or a guess. Null if it stayed in camp. */
-  readonly source: 'proof' | Move | 'guess' | null;
+  readonly source: 'proof' | MoveRef | 'guess' | null;
   /** One of its players claimed, announced or ordered a time without proof. */
   readonly hasErred: boolean;
 }
@@ -43,7 +43,7 @@ export interface ArmyOrderSource extends ArmyAttack {
 export interface DawnSummary {
   readonly table: Table;
   /** For each of its rows, who accepted the proposal. */
-  readonly voters: readonly (readonly Move[])[];
+  readonly voters: readonly (readonly MoveRef[])[];
   /** The table with only the red army's marks on it. */
   readonly struck: Table;
   /** The mistakes that broke agreement, or else sent an army to its loss or to the wrong time. */
@@ -56,12 +56,12 @@ export interface DawnSummary {
   /** A lower-numbered proposal of another time, which some generals accepted, but too few. */
   readonly overtaken: Pair | null;
   /** A general who held another time after the choice, without having been told. */
-  readonly unaware: (Move & { readonly pair: Pair }) | null;
+  readonly unaware: (MoveRef & { readonly pair: Pair }) | null;
   readonly armies: readonly ArmyOrderSource[];
 }
 
 /** `reader` only decides which of the red army's actions is shown, if its trick had several. */
-export function dawnSummaryOf(game: Game, account: Account, reader: Seat | null = null): DawnSummary {
+export function dawnSummaryOf(game: IndexedGame, account: Account, reader: Seat | null = null): DawnSummary {
   const { outcome, mistakes } = account;
   const [strike, sorties] = [trickStrikeIn(game, reader), commanderMovesIn(game)];
   const hits = strike ? [strike] : sorties.flatMap((one) => tableHitOf(game, one) ?? []);
@@ -102,7 +102,7 @@ export const isSameGuess = (a: Mistake, b: Mistake): boolean =>
   a.severity === 'belief' && b.severity === 'belief' && a.by === b.by && a.value === b.value;
 
 /** Traces the time of each army that attacked wrongly back through the announcements, to the player who guessed it. */
-function misleadersIn(game: Game, { mistakes, armies, chosen, attacked }: Account): readonly Mistake[] {
+function misleadersIn(game: IndexedGame, { mistakes, armies, chosen, attacked }: Account): readonly Mistake[] {
   const mistakeAt = (seq: number): Mistake | undefined =>
     mistakes.find((one) => [one, ...one.sequels].some((move) => move.seq === seq));
   function originOf(value: string, isHearer: (seat: Seat) => boolean, until: number): Mistake | undefined {
@@ -123,7 +123,7 @@ function misleadersIn(game: Game, { mistakes, armies, chosen, attacked }: Accoun
  * Picks the report to show. Prefers a round whose officer gave up their own time, then one that preserved a chosen time,
  * then one that was chosen, and then one between people.
  */
-function carryIn(game: Game, account: Account, agreed: Pair): CarriedReport | null {
+function carryIn(game: IndexedGame, account: Account, agreed: Pair): CarriedReport | null {
   const { chosen, violations } = game.verdict;
   const isFair = (seq: number): boolean => !violations.some((one) => one.seq === seq && one.severity === 'unsafe');
   const carries = game.ballots.flatMap(({ officer, n, proposal, report, gaveUp }) => {
@@ -144,7 +144,7 @@ function carryIn(game: Game, account: Account, agreed: Pair): CarriedReport | nu
   return { general, officer, from, into, fate };
 }
 
-function viewBefore({ index }: Game, { seat, seq }: Move): PlayerView {
+function viewBefore({ index }: IndexedGame, { seat, seq }: MoveRef): PlayerView {
   const past = index.events.filter((one) => one.seq < seq) as readonly GameEvent[];
   const { header, events } = perspectiveOf({ ...index, events: past }, seat);
   return (events as readonly PlayerEvent[]).reduce(viewEvent, newView(header as PlayerHeader, seat));
@@ -196,7 +196,7 @@ function overtakenIn(table: Table, agreed: Pair): Pair | null {
   return lost?.value ? { n: lost.n, value: lost.value } : null;
 }
 
-function unawareIn({ index, verdict }: Game, agreed: Pair & { readonly seq: number }): DawnSummary['unaware'] {
+function unawareIn({ index, verdict }: IndexedGame, agreed: Pair & { readonly seq: number }): DawnSummary['unaware'] {
   const stale = acceptorsOf(index.header.armies).flatMap((seat) => {
     const votes = index.seen.flatMap(({ event, vote }) =>
       vote !== null && event.type === 'answered' && event.by === seat ? [{ seat, seq: event.seq, pair: vote }] : [],
@@ -211,7 +211,7 @@ function unawareIn({ index, verdict }: Game, agreed: Pair & { readonly seq: numb
   return stale[0] ?? null;
 }
 
-function sourceOf(game: Game, { army, value }: ArmyAttack): ArmyOrderSource['source'] {
+function sourceOf(game: IndexedGame, { army, value }: ArmyAttack): ArmyOrderSource['source'] {
   if (value === null) return null;
   const [order, mind] = [orderedAt(game, army), game.index.minds.get(proposerOf(army))];
   if (mind !== undefined && valueAt(mind, order).known.includes(value)) return 'proof';
@@ -222,13 +222,13 @@ function sourceOf(game: Game, { army, value }: ArmyAttack): ArmyOrderSource['sou
   return news === undefined ? 'guess' : { seat: news.letter.from, seq: news.sent };
 }
 
-const orderedAt = ({ index }: Game, army: number): number =>
+const orderedAt = ({ index }: IndexedGame, army: number): number =>
   index.events.findLast((event) => event.type === 'ordered' && event.army === army)?.seq ?? 0;
 
 const announces = (letter: Letter, value: string): boolean => letter.kind === 'announce' && letter.value === value;
 
 /** The announcements of a time that had arrived by the event `until`, in order of arrival. */
-function newsOf({ trails }: Game, value: string, until: number): readonly Trail<Letter>[] {
+function newsOf({ trails }: IndexedGame, value: string, until: number): readonly Trail<Letter>[] {
   return trails
     .filter((trail) => announces(trail.letter, value) && arrivedBy(trail, until))
     .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0));

@@ -1,8 +1,8 @@
 /** What each player did right in a battle, won or lost, and the one thing for which a set credits each person. */
-import { seatingAt, type Move } from '../../../engine/replay/account.ts';
+import { seatingAt, type MoveRef } from '../../../engine/replay/account.ts';
 import { isMistake } from '../../../engine/game/verdict.ts';
 import type { Account } from './account.ts';
-import { wantedTimeOf, type Game } from './ballots.ts';
+import { wantedTimeOf, type IndexedGame } from './ballots.ts';
 
 /**
  * The most creditable first.
@@ -30,19 +30,19 @@ export const TEACHING_FEATS = {
 } as const satisfies Record<string, readonly Feat['type'][]>;
 export type TeachingFeat = (typeof TEACHING_FEATS)[keyof typeof TEACHING_FEATS][number];
 
-export interface Feat extends Move {
+export interface Feat extends MoveRef {
   readonly type: (typeof FEATS)[number];
   readonly n: number;
   /** Empty if the move had no time. */
   readonly value: string;
 }
 
-export function featsIn(game: Game): readonly Feat[] {
+export function featsIn(game: IndexedGame): readonly Feat[] {
   const faults = new Set(game.verdict.violations.filter(isMistake).map(({ seq }) => seq));
   return [...officersFeats(game), ...generalsFeats(game)].filter(({ seq }) => !faults.has(seq));
 }
 
-function officersFeats({ ballots, index, verdict }: Game): readonly Feat[] {
+function officersFeats({ ballots, index, verdict }: IndexedGame): readonly Feat[] {
   return ballots.flatMap(({ officer: seat, n, seq, proposal, promises, report, gaveUp }) => {
     const asked: Feat = { type: 'asked', seat, seq, n, value: '' };
     if (proposal === null) return asked;
@@ -57,7 +57,7 @@ function officersFeats({ ballots, index, verdict }: Game): readonly Feat[] {
   });
 }
 
-function generalsFeats({ trails, index }: Game): readonly Feat[] {
+function generalsFeats({ trails, index }: IndexedGame): readonly Feat[] {
   const held = new Map<string, string>();
   return trails.flatMap(({ letter, sent: seq }): Feat | [] => {
     if (!('re' in letter)) return [];
@@ -82,7 +82,9 @@ export interface Credit extends Feat {
 }
 
 /** Prefers a battle that was won, and then a kind of feat that nobody else is credited with. A bot's moves earn nothing. */
-export function creditsIn(battles: readonly { readonly game: Game; readonly account: Account }[]): readonly Credit[] {
+export function creditsIn(
+  battles: readonly { readonly game: IndexedGame; readonly account: Account }[],
+): readonly Credit[] {
   const all = battles.flatMap(({ game, account }, battle) =>
     featsIn(game).flatMap((feat) => {
       const player = seatingAt(account, feat)?.player ?? null;

@@ -4,7 +4,7 @@ import {
   sortViolations,
   type SortedViolations,
   type Mistake as AnyMistake,
-  type Move,
+  type MoveRef,
 } from '../../../engine/replay/account.ts';
 import { arrivedBy } from '../../../engine/replay/letter-trails.ts';
 import { countUpTo } from '../../../engine/replay/value-timeline.ts';
@@ -14,12 +14,12 @@ import { samePair, voteIn, type Letter, type Pair } from '../letters.ts';
 import { isOwnNumber } from '../own-numbers.ts';
 import type { SessionIndex } from '../replay/session-index.ts';
 import type { RuleId } from '../rules.ts';
-import type { Game } from './ballots.ts';
+import type { IndexedGame } from './ballots.ts';
 
 /** The second officer to use a ballot number violates O6, even if that officer owns the number. */
 interface Reuse {
   readonly n: number;
-  readonly first: Move;
+  readonly first: MoveRef;
   readonly meantFor: Proposer;
 }
 
@@ -49,7 +49,7 @@ export interface Mistake extends AnyMistake<RuleId> {
   /** A general's reply had arrived twice when the officer counted a majority. */
   readonly hasCopy?: boolean;
   /** The highest-numbered report that the officer held, and didn't follow. */
-  readonly ignored?: (Move & { readonly pair: Pair }) | undefined;
+  readonly ignored?: (MoveRef & { readonly pair: Pair }) | undefined;
   readonly order?: UnprovenOrder;
   readonly reuse?: Reuse;
   readonly switched?: Switch;
@@ -60,7 +60,7 @@ const SPOIL_NOTEBOOK: readonly RuleId[] = ['G2', 'G3', 'G7', 'G8', 'G9', 'G10'];
 
 export function mistakeDetailsOf(
   { violations, blame, battle }: Verdict,
-  game: Game | null,
+  game: IndexedGame | null,
 ): SortedViolations<RuleId> & { readonly mistakes: readonly Mistake[] } {
   const blamed = new Set(blame.map(({ seq }) => seq));
   const faults = sortViolations(violations, ({ seq, rule, root }) => {
@@ -85,7 +85,7 @@ function withOrders(mistakes: readonly Mistake[], armies: number): readonly Mist
     .map((one) => ({ ...one, sequels: [...one.sequels, ...ordersOf(one)] }));
 }
 
-function detailed(game: Game, mistake: Mistake): Mistake {
+function detailed(game: IndexedGame, mistake: Mistake): Mistake {
   const { events, seqs } = game.index;
   const event = events[countUpTo(seqs, mistake.seq - 1)];
   switch (event?.type) {
@@ -118,7 +118,7 @@ function detailed(game: Game, mistake: Mistake): Mistake {
   }
 }
 
-function unprovenOrder({ trails }: Game, { by, seq, n, value }: Claimed): UnprovenOrder {
+function unprovenOrder({ trails }: IndexedGame, { by, seq, n, value }: Claimed): UnprovenOrder {
   const held = trails
     .filter((trail) => trail.letter.to === by && arrivedBy(trail, seq) && voteIn(trail.letter)?.value === value)
     .map(({ letter }) => letter);
@@ -131,7 +131,7 @@ function unprovenOrder({ trails }: Game, { by, seq, n, value }: Claimed): Unprov
   };
 }
 
-function highestReport({ ballots }: Game, { by, seq }: Mistake, n: number): Mistake['ignored'] {
+function highestReport({ ballots }: IndexedGame, { by, seq }: Mistake, n: number): Mistake['ignored'] {
   return ballots
     .find((one) => one.n === n && one.officer === by)
     ?.trails.filter((trail) => arrivedBy(trail, seq))
@@ -143,7 +143,7 @@ function highestReport({ ballots }: Game, { by, seq }: Mistake, n: number): Mist
 
 /** It takes two letters under one number to break O5 or O6. This finds what the first one said. */
 function clashOf(
-  { ballots, tonight, index: { header } }: Game,
+  { ballots, tonight, index: { header } }: IndexedGame,
   { rule }: Mistake,
   letter: Letter,
 ): Pick<Mistake, 'reuse' | 'switched'> {
@@ -169,7 +169,7 @@ function officersIn(header: SessionIndex['header']): readonly Proposer[] {
 
 /** Whether one general's reply reached the officer twice before the mistake: as a copy, or as the answer to one. */
 function repliedTwice(
-  { index }: Game,
+  { index }: IndexedGame,
   { by, seq }: Mistake,
   kind: 'promise' | 'accepted',
   about: { readonly n?: number; readonly value?: string },

@@ -16,7 +16,7 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { generalIn } from '../referee.ts';
 import { highestReported } from '../safe-values.ts';
 import { subsets } from '../tally.ts';
-import { votesFor, wantedTimeOf, type Game } from './ballots.ts';
+import { votesFor, wantedTimeOf, type IndexedGame } from './ballots.ts';
 import type { Mistake } from './mistakes.ts';
 
 interface Proposal extends Pair {
@@ -76,7 +76,7 @@ interface Search {
 const [MOST_STARTS, MOST_PHASES, MOST_VERDICTS] = [16, 600, 3];
 
 /** Null if the search finds none. `times` are the values that an officer can propose. */
-export function nearMissAfter(game: Game, mistake: Mistake, times: readonly string[]): NearMiss | null {
+export function nearMissAfter(game: IndexedGame, mistake: Mistake, times: readonly string[]): NearMiss | null {
   const { header } = game.index;
   const { seq } = mistake;
   const past = eventsUpTo(game, seq);
@@ -91,12 +91,12 @@ export function nearMissAfter(game: Game, mistake: Mistake, times: readonly stri
   return null;
 }
 
-const eventsUpTo = ({ index }: Game, seq: number): SessionRecord['events'] =>
+const eventsUpTo = ({ index }: IndexedGame, seq: number): SessionRecord['events'] =>
   (index.events as SessionRecord['events']).filter((event) => event.seq <= seq);
 
 /** Unjudged plans that get a second value chosen, shortest first. A `believed` value counts as the first. */
 export function nearMissPlans(
-  game: Game,
+  game: IndexedGame,
   mistake: Pick<Mistake, 'seq' | 'letter'>,
   times: readonly string[],
   believed?: string,
@@ -137,7 +137,7 @@ function survives(trail: Trail<Letter>, seq: number): boolean {
   return sent <= seq && raided > seq && (captured > seq || arrivedBy(trail, seq));
 }
 
-function openRounds({ tonight }: Game, seq: number): readonly Round[] {
+function openRounds({ tonight }: IndexedGame, seq: number): readonly Round[] {
   return tonight
     .filter((ballot) => ballot.seq <= seq && (ballot.proposal?.seq ?? Infinity) > seq)
     .map(({ officer, n, trails }) => {
@@ -151,7 +151,7 @@ function openRounds({ tonight }: Game, seq: number): readonly Round[] {
 
 /** A rival's number just below the mistake's, and two numbers above all others. Only their order matters. */
 function newRounds(
-  { ballots, index: { header } }: Game,
+  { ballots, index: { header } }: IndexedGame,
   { seq, letter }: Pick<Mistake, 'seq' | 'letter'>,
 ): readonly Round[] {
   const begun = ballots.filter((ballot) => ballot.seq <= seq);
@@ -166,7 +166,7 @@ function newRounds(
   return [...officers.flatMap((_, i) => free(own - i - 1)).slice(0, 1), ...free(highest + 1), ...free(highest + 2)];
 }
 
-function proposalsBy(game: Game, seq: number): readonly Proposal[] {
+function proposalsBy(game: IndexedGame, seq: number): readonly Proposal[] {
   const accepts = game.trails.flatMap(({ letter, ...trail }) =>
     letter.kind === 'accept' && trail.sent <= seq ? [{ ...trail, letter }] : [],
   );

@@ -1,11 +1,11 @@
 /** The moments of a game of Paxos that explain it: its cause, and the turning points that dawn and the replay show. */
 import { armyOf, type Seat } from '../../../engine/game/seats.ts';
-import { MOST_TURNING_POINTS, turningPoints, type Move } from '../../../engine/replay/account.ts';
+import { MOST_TURNING_POINTS, turningPoints, type MoveRef } from '../../../engine/replay/account.ts';
 import { deliveryFailure, lastRedCapture, raidsIn, type Trail } from '../../../engine/replay/letter-trails.ts';
 import type { Violation } from '../finding.ts';
 import type { ChosenPair } from '../judge/verdict.ts';
 import { samePair, type Letter, type Pair } from '../letters.ts';
-import { ballotFor, firstProof, nthProof, votesFor, type Ballot, type Game, type Proof } from './ballots.ts';
+import { ballotFor, firstProof, nthProof, votesFor, type Ballot, type IndexedGame, type Proof } from './ballots.ts';
 import {
   falseNews,
   lastUnsafeBehind,
@@ -19,20 +19,20 @@ import type { Mistake } from './mistakes.ts';
 import { isReplyToVanguard } from '../march/fort-game.ts';
 
 /** `letters` are those that the moment is about. */
-export type Point = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
+export type StoryPoint = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
   | { readonly type: 'asked'; readonly ballot: Ballot }
   | { readonly type: 'proposed'; readonly ballot: Ballot; readonly value: string }
   | { readonly type: 'outbid'; readonly outbid: Outbid }
   /** Only these generals, too few, ever accepted the pair. */
-  | { readonly type: 'minority'; readonly pair: Pair; readonly votes: readonly Move[] }
+  | { readonly type: 'minority'; readonly pair: Pair; readonly votes: readonly MoveRef[] }
   /** `before`: another time, which was chosen already. */
-  | { readonly type: 'chosen'; readonly pair: Pair; readonly votes: readonly Move[]; readonly before: string | null }
+  | { readonly type: 'chosen'; readonly pair: Pair; readonly votes: readonly MoveRef[]; readonly before: string | null }
   /** `announced`: the seq of the officer's first announcement after it. `reports`: the promises among its letters. */
   | {
       readonly type: 'proved';
       readonly proof: Proof;
       readonly announced: number | null;
-      readonly reports: readonly Move[];
+      readonly reports: readonly MoveRef[];
     }
   | { readonly type: 'mistake'; readonly mistake: Mistake }
   /** `forgot`: the first wrong answer from a notebook that the rain erased. */
@@ -43,12 +43,12 @@ export type Point = { readonly seq: number; readonly letters: readonly Letter[];
 );
 
 interface Moments {
-  readonly cause: readonly Point[];
-  readonly points: readonly Point[];
+  readonly cause: readonly StoryPoint[];
+  readonly points: readonly StoryPoint[];
 }
 
 export function keyMomentsIn(
-  game: Game,
+  game: IndexedGame,
   mistakes: readonly Mistake[],
   { won, isFought }: { readonly won: boolean; readonly isFought: boolean },
 ): Moments {
@@ -56,12 +56,12 @@ export function keyMomentsIn(
   if (index.header.letters === 'announcements') {
     return { cause: [], points: turningPoints([], crossings(game).toReversed()) };
   }
-  const pointOf = ({ seq, by, world }: Violation): readonly Point[] =>
+  const pointOf = ({ seq, by, world }: Violation): readonly StoryPoint[] =>
     world === true
       ? [{ type: 'rain', seq, letters: [], seat: by as Seat }]
       : mistakes.filter((one) => one.seq === seq || one.sequels.some((later) => later.seq === seq)).map(erred);
   // A turning point that is also a mistake is shown as the mistake.
-  const blamed = (point: Point): Point => {
+  const blamed = (point: StoryPoint): StoryPoint => {
     const mistake =
       point.type === 'proposed' || point.type === 'asked' ? mistakes.find(({ seq }) => seq === point.seq) : undefined;
     return mistake === undefined ? point : erred(mistake);
@@ -69,7 +69,7 @@ export function keyMomentsIn(
   const choices = firstOfEachValue(verdict.chosen).slice(0, 2);
   const chosen = choices.map((pair) => choice(game, pair));
   const proposals = choices.flatMap((pair) => proposal(ballotFor(game, pair)));
-  const raids = raidsThatCount(game).map((raid): Point => ({ type: 'raid', letters: [], ...raid }));
+  const raids = raidsThatCount(game).map((raid): StoryPoint => ({ type: 'raid', letters: [], ...raid }));
   const catches = lastRedCapture(game.trails).map(stalled);
   const outbid = outbidRoundsIn(game).filter(({ seq }) => seq < (choices[0]?.seq ?? Infinity));
   // A game with competing officers gets more turning points.
@@ -92,7 +92,9 @@ export function keyMomentsIn(
   const stalls = (verdict.outcome === 'undecided' ? whyUndecided(game) : isFought ? whyUnheard(game) : [])
     .map(stalled)
     // A late letter is shown after the last event, because only then is it known to be late.
-    .map((one): Point => (one.stall.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0, result: true } : one));
+    .map((one): StoryPoint =>
+      one.stall.type === 'late' ? { ...one, seq: index.seqs.at(-1) ?? 0, result: true } : one,
+    );
   const troubles = [...(lie === null ? [] : pointOf(lie)), ...stalls];
   const proof = firstProof(game);
   const settled = won ? settlement(game) : [];
@@ -138,7 +140,7 @@ export function keyMomentsIn(
 const MOST_SCENE_POINTS = 40;
 
 /** A scene of the story is told in full, and ends with the proof that was found last. */
-export function sceneMomentsIn(game: Game, mistakes: readonly Mistake[]): Moments {
+export function sceneMomentsIn(game: IndexedGame, mistakes: readonly Mistake[]): Moments {
   const { ballots, verdict } = game;
   const proofs = verdict.battle.armies.flatMap((_, nth) => proved(game, nthProof(game, nth)));
   const choices = verdict.chosen.map((pair) => choice(game, pair));
@@ -160,7 +162,7 @@ export function sceneMomentsIn(game: Game, mistakes: readonly Mistake[]): Moment
 }
 
 /** Every fort's record has all the night's raids. A raid counts there only if it cost a letter before the attack. */
-function raidsThatCount({ index, fort, trails, vanguard }: Game): readonly Move[] {
+function raidsThatCount({ index, fort, trails, vanguard }: IndexedGame): readonly MoveRef[] {
   if (fort === null) return raidsIn(index);
   const attack = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;
   const costly = new Set(
@@ -172,7 +174,7 @@ function raidsThatCount({ index, fort, trails, vanguard }: Game): readonly Move[
 }
 
 /** How a contest between officers was settled, if there was one. */
-function settlement(game: Game): readonly Point[] {
+function settlement(game: IndexedGame): readonly StoryPoint[] {
   const [first] = game.verdict.chosen;
   const deciding = first && ballotFor(game, first);
   // Without the officers' wishes, an earlier proposal shows what one of them wanted.
@@ -198,21 +200,29 @@ const lettersOf = ({ trails }: Ballot, kind: Letter['kind']): readonly Letter[] 
     .map(({ letter }) => letter)
     .filter((letter, i, all) => all.findIndex((one) => one.kind === kind && one.to === letter.to) === i);
 
-function asked(ballot: Ballot): Point {
+function asked(ballot: Ballot): StoryPoint {
   const [opening] = ballot.trails[0]?.letter.kind === 'accept' ? proposal(ballot) : [];
   return opening ?? { type: 'asked', seq: ballot.seq, letters: lettersOf(ballot, 'prepare'), ballot };
 }
 
-function proposal(ballot: Ballot | undefined): readonly Point[] {
+function proposal(ballot: Ballot | undefined): readonly StoryPoint[] {
   if (!ballot?.proposal) return [];
   const letters =
     ballot.gaveUp !== null && ballot.report !== null ? [ballot.report.letter] : lettersOf(ballot, 'accept');
   return [{ type: 'proposed', ...ballot.proposal, letters, ballot }];
 }
 
-const outbidden = (outbid: Outbid): Point => ({ type: 'outbid', seq: outbid.seq, letters: [outbid.rejection], outbid });
+const outbidden = (outbid: Outbid): StoryPoint => ({
+  type: 'outbid',
+  seq: outbid.seq,
+  letters: [outbid.rejection],
+  outbid,
+});
 
-function acceptances(game: Game, pair: Pair): Pick<Extract<Point, { type: 'chosen' }>, 'pair' | 'votes' | 'letters'> {
+function acceptances(
+  game: IndexedGame,
+  pair: Pair,
+): Pick<Extract<StoryPoint, { type: 'chosen' }>, 'pair' | 'votes' | 'letters'> {
   const votes = votesFor(game, pair)
     .map(({ by, seq }) => ({ seat: by, seq }))
     .sort((a, b) => armyOf(a.seat) - armyOf(b.seat));
@@ -221,7 +231,7 @@ function acceptances(game: Game, pair: Pair): Pick<Extract<Point, { type: 'chose
 }
 
 /** The first proposal that some generals accepted before the choice, but never a majority. */
-function minority(game: Game): readonly Point[] {
+function minority(game: IndexedGame): readonly StoryPoint[] {
   const { index, verdict, vanguard } = game;
   const pair = index.seen.find(
     ({ event: { seq }, vote }) =>
@@ -236,24 +246,24 @@ function minority(game: Game): readonly Point[] {
 }
 
 /** The proposal that an officer later contradicted under the same number. */
-function firstValue(game: Game, { switched }: Mistake): readonly Point[] {
+function firstValue(game: IndexedGame, { switched }: Mistake): readonly StoryPoint[] {
   return switched === undefined ? [] : proposal(ballotFor(game, { n: switched.n, value: switched.before }));
 }
 
-function rainIn({ verdict }: Game): readonly Point[] {
-  return [true, false].flatMap((isRoot): Point[] => {
+function rainIn({ verdict }: IndexedGame): readonly StoryPoint[] {
+  return [true, false].flatMap((isRoot): StoryPoint[] => {
     const first = verdict.violations.find(({ world, root }) => world === true && root === isRoot);
     return first ? [{ type: isRoot ? 'rain' : 'forgot', seq: first.seq, letters: [], seat: first.by as Seat }] : [];
   });
 }
 
-function choice(game: Game, pair: ChosenPair): Point {
+function choice(game: IndexedGame, pair: ChosenPair): StoryPoint {
   const first = game.verdict.chosen[0]?.value ?? null;
   const before = first === pair.value ? null : first;
   return { type: 'chosen', seq: pair.seq, result: true, ...acceptances(game, pair), before };
 }
 
-function proved({ trails }: Game, proof: Proof | null): readonly Point[] {
+function proved({ trails }: IndexedGame, proof: Proof | null): readonly StoryPoint[] {
   if (proof === null) return [];
   const news = trails
     .filter(({ letter, sent }) => letter.kind === 'announce' && letter.from === proof.officer && sent > proof.seq)
@@ -265,35 +275,35 @@ function proved({ trails }: Game, proof: Proof | null): readonly Point[] {
   return [{ type: 'proved', seq: proof.seq, letters, proof, reports, announced: news[0]?.sent ?? null }];
 }
 
-function erred(mistake: Mistake): Point {
+function erred(mistake: Mistake): StoryPoint {
   return { type: 'mistake', seq: mistake.seq, letters: mistake.letter ? [mistake.letter] : [], mistake };
 }
 
-function stalled(stall: StallReason): Extract<Point, { type: 'stall' }> {
+function stalled(stall: StallReason): Extract<StoryPoint, { type: 'stall' }> {
   const letters = 'letter' in stall && stall.type !== 'raided' ? [stall.letter] : [];
   return { type: 'stall', seq: stall.seq, letters, stall };
 }
 
 /** The letters of these kinds that were captured and never arrived. */
-function lostLetters({ trails }: Game, isWanted: (kind: Letter['kind']) => boolean): readonly Point[] {
+function lostLetters({ trails }: IndexedGame, isWanted: (kind: Letter['kind']) => boolean): readonly StoryPoint[] {
   return trails
     .flatMap((trail) => (isWanted(trail.letter.kind) ? (deliveryFailure(trail) ?? []) : []))
     .filter(({ type, letter }) => type === 'captured' && !isReplyToVanguard(letter))
     .map(stalled);
 }
 
-function firstCopy({ trails }: Game): readonly Point[] {
+function firstCopy({ trails }: IndexedGame): readonly StoryPoint[] {
   return trails
-    .flatMap((trail): Point[] =>
+    .flatMap((trail): StoryPoint[] =>
       trail.again ? [{ type: 'copied', seq: trail.again, letters: [trail.letter], trail }] : [],
     )
     .slice(0, 1);
 }
 
-function crossings({ trails }: Game): readonly Point[] {
+function crossings({ trails }: IndexedGame): readonly StoryPoint[] {
   return trails
     .filter(({ letter }) => armyOf(letter.from) !== armyOf(letter.to))
-    .flatMap((trail): readonly Point[] => {
+    .flatMap((trail): readonly StoryPoint[] => {
       if (trail.arrived !== undefined) return [{ type: 'arrived', seq: trail.arrived, letters: [trail.letter], trail }];
       const hitch = deliveryFailure(trail);
       return hitch?.type === 'captured' ? [stalled(hitch)] : [];

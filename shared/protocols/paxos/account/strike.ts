@@ -5,7 +5,7 @@ import type { Trail } from '../../../engine/replay/letter-trails.ts';
 import { isRequest, type Letter } from '../letters.ts';
 import type { GameHeader } from '../play/header.ts';
 import type { RedArmyAction, Table, TrickAction } from '../table/table.ts';
-import type { Game } from './ballots.ts';
+import type { IndexedGame } from './ballots.ts';
 
 export interface Strike {
   readonly blow: TrickAction;
@@ -17,7 +17,7 @@ export interface Strike {
 }
 
 /** Null outside a set, and if the battle ended before the trick. If the trick hit several times, prefers a hit on the reader. */
-export function trickStrikeIn(game: Game, reader: Seat | null): Strike | null {
+export function trickStrikeIn(game: IndexedGame, reader: Seat | null): Strike | null {
   const { trails, index } = game;
   const hits = (blow: TrickAction, kind: Letter['kind'], isHit: (trail: Trail<Letter>) => boolean): readonly Strike[] =>
     trails.flatMap((trail) => {
@@ -46,14 +46,14 @@ export function trickStrikeIn(game: Game, reader: Seat | null): Strike | null {
 }
 
 /** Whether a request arrived after its general had promised a higher number. */
-function isOvertaken({ trails }: Game, { letter: late, arrived = 0 }: Trail<Letter>): boolean {
+function isOvertaken({ trails }: IndexedGame, { letter: late, arrived = 0 }: Trail<Letter>): boolean {
   return trails.some(
     ({ letter, sent }) =>
       letter.kind === 'promise' && letter.from === late.to && isRequest(late) && letter.n > late.n && sent < arrived,
   );
 }
 
-function raidIn({ index, ballots }: Game, reader: Seat | null): Strike | null {
+function raidIn({ index, ballots }: IndexedGame, reader: Seat | null): Strike | null {
   const raids = index.events.flatMap((event) => (event.type === 'crashed' ? event : []));
   const { seat, seq = 0 } = raids.find((one) => isProposer(one.seat)) ?? {};
   const round = ballots.findLast(
@@ -70,7 +70,7 @@ export type CommanderMove = { readonly seq: number } & (
   | { readonly move: 'capture' | 'hold' | 'copy'; readonly letter: Letter }
 );
 
-export function commanderMovesIn({ index, trails }: Game): readonly CommanderMove[] {
+export function commanderMovesIn({ index, trails }: IndexedGame): readonly CommanderMove[] {
   return index.events.flatMap((event): CommanderMove | [] => {
     const [move, { seq }] = [redMoveIn(event), event];
     if (move === null) return [];
@@ -84,7 +84,7 @@ export function commanderMovesIn({ index, trails }: Game): readonly CommanderMov
 export type TableHit = Pick<Strike, 'n' | 'officer' | 'general'> & { readonly blow: RedArmyAction };
 
 /** A raid hits the latest round, or its officer's. Null for an announcement, and for a raid before any round. */
-export function tableHitOf({ ballots }: Game, sortie: CommanderMove): TableHit | null {
+export function tableHitOf({ ballots }: IndexedGame, sortie: CommanderMove): TableHit | null {
   if (sortie.move === 'raid') {
     const { seat, seq } = sortie;
     const general = isProposer(seat) ? null : seat;

@@ -4,7 +4,7 @@ import { judgeRecord } from '../judge/judge.ts';
 import type { SessionRecord } from '../play/record.ts';
 import { repairedGame } from '../replay/repaired-game.ts';
 import type { Account } from './account.ts';
-import type { Game } from './ballots.ts';
+import type { IndexedGame } from './ballots.ts';
 import { isSameGuess } from './dawn.ts';
 import { withAllInformed, type LoneAttack } from './lone-attack.ts';
 import type { Mistake } from './mistakes.ts';
@@ -37,7 +37,7 @@ export interface DebriefReader {
 }
 
 export function playerDebriefOf(
-  game: Game,
+  game: IndexedGame,
   account: Account,
   culprits: readonly Mistake[],
   reader: DebriefReader,

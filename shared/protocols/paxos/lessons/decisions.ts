@@ -7,7 +7,7 @@ import type { LetterKind } from '../letters.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { Hint } from '../play/hint.ts';
 import type { PlayerView } from '../play/view.ts';
-import type { Decision, DecisionAct } from './lesson.ts';
+import type { KeyDecision, DecisionAct } from './lesson.ts';
 
 /** A player's act, in the form that decisions use. Null stands for an act that cannot be a decision. */
 export interface Act {
@@ -33,16 +33,16 @@ export function actIn(command: PlayerCommand, { received }: Pick<PlayerView, 're
 }
 
 /** The decisions in a class game without a lesson: which time to propose, and whether to promise. */
-export function classDecisions(armies: number): readonly Decision[] {
-  return armiesOf(armies).flatMap((army): readonly Decision[] => [
+export function classDecisions(armies: number): readonly KeyDecision[] {
+  return armiesOf(armies).flatMap((army): readonly KeyDecision[] => [
     { by: proposerOf(army), act: 'accept' },
     { by: acceptorOf(army), act: 'answer-prepare' },
   ]);
 }
 
 /** In a mission, every move of the protocol is a decision. */
-export function missionDecisions(armies: number): readonly Decision[] {
-  return armiesOf(armies).flatMap((army): readonly Decision[] => [
+export function missionDecisions(armies: number): readonly KeyDecision[] {
+  return armiesOf(armies).flatMap((army): readonly KeyDecision[] => [
     ...(['prepare', 'accept', 'claim'] as const).map((act) => ({ by: proposerOf(army), act })),
     ...(['answer-prepare', 'answer-accept'] as const).map((act) => ({ by: acceptorOf(army), act })),
   ]);

@@ -21,7 +21,7 @@ export const SABOTAGE_RULES = ['O3', 'O4'] as const;
 /** What every version of the format has. */
 export interface Lesson extends Omit<Common.Lesson, 'protocol' | 'scene' | 'questions'>, PaxosSettings {
   readonly scene?: Scene;
-  readonly decisions?: readonly Decision[];
+  readonly decisions?: readonly KeyDecision[];
   readonly goals: readonly Goal[];
   readonly expect: Expectation;
 }
@@ -30,7 +30,7 @@ export const DECISION_ACTS = ['prepare', 'accept', 'claim', 'answer-prepare', 'a
 export type DecisionAct = (typeof DECISION_ACTS)[number];
 
 /** `n` is a ballot number. */
-export interface Decision extends Common.Decision {
+export interface KeyDecision extends Common.KeyDecision {
   readonly act: DecisionAct;
 }
 

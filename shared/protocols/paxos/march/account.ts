@@ -1,9 +1,9 @@
 /** The account of a night. It combines the ordinary accounts of its forts, and adds only what spans several forts. */
 import { seatsOf } from '../../../engine/game/seats.ts';
-import { partiesIn, seatingAt, type Account, type Mistake, type Move } from '../../../engine/replay/account.ts';
+import { partiesIn, seatingAt, type Account, type Mistake, type MoveRef } from '../../../engine/replay/account.ts';
 import type { SessionIndex } from '../../../engine/replay/session-index.ts';
 import * as Paxos from '../account/account.ts';
-import { analyseGame, type Game } from '../account/ballots.ts';
+import { analyseGame, type IndexedGame } from '../account/ballots.ts';
 import { nearMissAfter, type NearMiss } from '../account/near-miss.ts';
 import { sessionIndexOf } from '../replay/session-index.ts';
 import { deedsAt, refusesLetter, type NightDeed } from './deeds.ts';
@@ -24,7 +24,7 @@ export interface FortAccount {
   /** Maps the fort's seq to the night's seq, for each event that broke a rule. */
   readonly seqs: ReadonlyMap<number, number>;
   /** The order that took the fort. Null if it wasn't taken. */
-  readonly taker: Move | null;
+  readonly taker: MoveRef | null;
   /** How an unsafe move that did no harm could have split the fort. */
   readonly nearMiss: NearMiss | null;
 }
@@ -44,7 +44,7 @@ export interface NightAccount extends Account, Pick<MarchVerdict, 'night' | 'goa
   /** Null if the night has no long letters, or if the record is unavailable. */
   readonly longLetters: LongLetterSummary | null;
   /** The order that won the race for the citadel, if the army got that far. */
-  readonly citadel: Move | null;
+  readonly citadel: MoveRef | null;
   readonly treason: TreasonReport | null;
   readonly deeds: readonly NightDeed[];
   /** Bots made moves, and no person did. Always false without the record. */
@@ -135,7 +135,7 @@ function violationSeqs({ forts, violations }: MarchVerdict, fort: number): FortA
 /** Limited because each near miss takes a search. */
 const MOST_NEAR_MISSES = 3;
 
-function nearMissIn(game: Game, { mistakes }: Paxos.Account): NearMiss | null {
+function nearMissIn(game: IndexedGame, { mistakes }: Paxos.Account): NearMiss | null {
   for (const mistake of mistakes.filter(({ severity }) => severity === 'unsafe').slice(0, MOST_NEAR_MISSES)) {
     const found = nearMissAfter(game, mistake, TIMES);
     if (found !== null) return found;

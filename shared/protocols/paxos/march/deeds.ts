@@ -1,8 +1,8 @@
 /** What tonight's players did at a fort that deserves a mention. The vanguard earns nothing. */
 import type { Proposer, Seat } from '../../../engine/game/seats.ts';
-import type { Move } from '../../../engine/replay/account.ts';
+import type { MoveRef } from '../../../engine/replay/account.ts';
 import type { Account } from '../account/account.ts';
-import type { Game } from '../account/ballots.ts';
+import type { IndexedGame } from '../account/ballots.ts';
 import { outbidRoundsIn } from '../account/cause.ts';
 import { envelopeOf, type MarchEvent } from './events.ts';
 import { longLetterRounds } from './long-letters.ts';
@@ -36,7 +36,7 @@ export const DEEDS = [
   'served',
 ] as const;
 
-interface Deed extends Move {
+interface Deed extends MoveRef {
   readonly type: (typeof DEEDS)[number];
 }
 
@@ -48,20 +48,20 @@ export interface NightDeed extends Deed {
  * The deeds at one fort. They count even beyond the gap, where the fort scores nothing. A player gets none where they
  * made a mistake.
  */
-export function deedsAt(game: Game, account: Account, owner: Proposer | null): readonly Deed[] {
+export function deedsAt(game: IndexedGame, account: Account, owner: Proposer | null): readonly Deed[] {
   const victory = account.won ? [...conquest(game, owner), ...leadership(game), ...support(game, account)] : [];
   return [...victory, ...refusals(game), ...service(game)].filter(
     ({ type, seat }) => type === 'took' || account.mistakes.every(({ by }) => by !== seat),
   );
 }
 
-function leadership(game: Game): readonly Deed[] {
+function leadership(game: IndexedGame): readonly Deed[] {
   return longLetterRounds(game)
     .filter(({ n, proposal }) => proposal === null || game.verdict.chosen.some((pair) => pair.n === n))
     .map(({ officer, seq }) => ({ type: 'led', seat: officer, seq }));
 }
 
-function conquest(game: Game, owner: Proposer | null): readonly Deed[] {
+function conquest(game: IndexedGame, owner: Proposer | null): readonly Deed[] {
   const order = game.index.events.find((event) => event.type === 'ordered');
   if (order === undefined) return [];
   const { by: seat, seq } = order;
@@ -76,7 +76,7 @@ function conquest(game: Game, owner: Proposer | null): readonly Deed[] {
   return types.map((type) => ({ type, seat, seq }));
 }
 
-function support({ trails }: Game, { deeds, chosen }: Account): readonly Deed[] {
+function support({ trails }: IndexedGame, { deeds, chosen }: Account): readonly Deed[] {
   const isPromise = (seq: number): boolean =>
     trails.some(({ sent, letter }) => sent === seq && letter.kind === 'promise');
   return deeds
@@ -88,7 +88,7 @@ function support({ trails }: Game, { deeds, chosen }: Account): readonly Deed[] 
     .filter((deed, i, all) => all.findIndex(({ type, seat }) => type === deed.type && seat === deed.seat) === i);
 }
 
-function service({ index, vanguard }: Game): readonly Deed[] {
+function service({ index, vanguard }: IndexedGame): readonly Deed[] {
   return index.events.flatMap((event): Deed[] => {
     const seat = event.type === 'answered' ? event.by : event.type === 'sent' ? event.letter.from : null;
     return seat === null || event.seq <= vanguard ? [] : [{ type: 'served', seat, seq: event.seq }];
@@ -96,7 +96,7 @@ function service({ index, vanguard }: Game): readonly Deed[] {
 }
 
 /** Only the first answer to a letter counts, and only if it kept every rule. */
-function refusals({ index, verdict, vanguard }: Game): readonly Deed[] {
+function refusals({ index, verdict, vanguard }: IndexedGame): readonly Deed[] {
   const all = index.events.filter((event) => event.type === 'answered');
   return all
     .filter(({ seq, reply }) => seq > vanguard && reply?.kind === 'reject' && reply.n < reply.promised)

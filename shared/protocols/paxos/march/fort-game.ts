@@ -1,6 +1,6 @@
 /** What sets a fort's game apart from other games of Paxos, for the code that displays or explains it. */
 import { isObject, isPositive } from '../../../engine/game/record-validation.ts';
-import type { Move } from '../../../engine/replay/account.ts';
+import type { MoveRef } from '../../../engine/replay/account.ts';
 import type { GameEvent } from '../play/events.ts';
 import { isVanguards } from './events.ts';
 import { MOST_FORTS, type MarchRules } from './header.ts';
@@ -15,7 +15,7 @@ export interface FortNote {
 }
 
 /** Its `seq` counts that fort's events. */
-export interface FortMove extends Move {
+export interface FortMove extends MoveRef {
   readonly fort: number;
 }
 

@@ -1,6 +1,6 @@
 /** Summarises a night's long letters: who led at which fort, how many letters that saved, and who was outbid. */
 import { quorumOf } from '../../../engine/game/seats.ts';
-import type { Ballot, Game } from '../account/ballots.ts';
+import type { Ballot, IndexedGame } from '../account/ballots.ts';
 import { outbidRoundsIn } from '../account/cause.ts';
 import { envelopeOf } from './events.ts';
 import { isLongLetterPage, type FortMove } from './fort-game.ts';
@@ -36,7 +36,7 @@ const longPromises = ({ trails, promises }: Ballot): number =>
  * Each officer's last round that used a long letter's promises: in a proposal, or in an order that their reports proved.
  * A proposal that a higher number overtook before it was chosen doesn't count.
  */
-export function longLetterRounds({ tonight, quorum, verdict, index }: Game): readonly Ballot[] {
+export function longLetterRounds({ tonight, quorum, verdict, index }: IndexedGame): readonly Ballot[] {
   function isUsed({ n, officer, proposal, seq }: Ballot): boolean {
     const higher = tonight.filter((other) => other.n > n);
     if (proposal !== null) return higher.length === 0 || verdict.chosen.some((pair) => pair.n === n);
@@ -51,7 +51,7 @@ export function longLetterRounds({ tonight, quorum, verdict, index }: Game): rea
     .filter((one, _, all) => all.findLast(({ officer }) => officer === one.officer) === one);
 }
 
-export function summariseLongLetters(games: readonly Game[], armies: number): LongLetterSummary {
+export function summariseLongLetters(games: readonly IndexedGame[], armies: number): LongLetterSummary {
   const letters = games.flatMap(({ trails }) => trails.map(({ letter }) => letter));
   const pages = new Set(
     letters.flatMap((letter) => (letter.kind === 'prepare' && isLongLetterPage(letter) ? [letter.id] : [])),

@@ -1,7 +1,7 @@
 /** Lists the turncoat's suspicious moves in a night's record. It can't tell whether they were deliberate. */
 import type { Proposer, Seat } from '../../../engine/game/seats.ts';
-import type { Move } from '../../../engine/replay/account.ts';
-import type { Ballot, Game } from '../account/ballots.ts';
+import type { MoveRef } from '../../../engine/replay/account.ts';
+import type { Ballot, IndexedGame } from '../account/ballots.ts';
 import { isLastMinute, outbidRoundsIn, raidStallOf } from '../account/cause.ts';
 import type { MarchEvent } from './events.ts';
 import type { FortMove } from './fort-game.ts';
@@ -25,11 +25,11 @@ export interface Trick {
 }
 
 interface Vote {
-  readonly by: Move;
-  readonly of: Move;
+  readonly by: MoveRef;
+  readonly of: MoveRef;
 }
 
-export interface TreasonReport extends Move {
+export interface TreasonReport extends MoveRef {
   readonly at: number;
   /** Only the first edition has ambushes. */
   readonly catches: number;
@@ -44,7 +44,7 @@ export interface TreasonReport extends Move {
 export function treasonReportOf(
   verdict: MarchVerdict,
   events: readonly MarchEvent[],
-  games: readonly Game[],
+  games: readonly IndexedGame[],
 ): TreasonReport | null {
   const { turncoat, accusation, edition, night, goals, forts } = verdict;
   if (turncoat === null) return null;
@@ -80,7 +80,7 @@ export function treasonReportOf(
 /** A move that was put off for this long counts as withheld. */
 const STALLED_MS = 20_000;
 
-function tricksAt(game: Game, fort: number, seat: Proposer, until: number): readonly Trick[] {
+function tricksAt(game: IndexedGame, fort: number, seat: Proposer, until: number): readonly Trick[] {
   const { index, tonight, quorum, verdict } = game;
   const timeOf = (seq: number): number => (index.events[seq - 1] ?? index.events.at(-1))?.at ?? 0;
   const fell = index.events.find(({ type }) => type === 'ordered')?.seq ?? Infinity;

@@ -10,7 +10,7 @@ import {
   type Seat,
 } from '../../../engine/game/seats.ts';
 import { Dice } from '../../../engine/game/dice.ts';
-import { withTests, type Game as LabGame } from '../../../learning/lab/role.ts';
+import { withTests, type TestGame as LabGame } from '../../../learning/lab/role.ts';
 import { repeatUntilActedOn, probeProposerMemory, punishNumberReuse, programMessagesSince } from './adversary.ts';
 import {
   CRASH,

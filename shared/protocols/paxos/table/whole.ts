@@ -9,10 +9,10 @@ import {
   type Seat,
 } from '../../../engine/game/seats.ts';
 import { isHeld } from '../../../engine/diagram/messenger-progress.ts';
-import type { Move } from '../../../engine/replay/account.ts';
+import type { MoveRef } from '../../../engine/replay/account.ts';
 import { arrivedBy, type Trail } from '../../../engine/replay/letter-trails.ts';
 import { valueAt } from '../../../engine/replay/value-timeline.ts';
-import type { Game } from '../account/ballots.ts';
+import type { IndexedGame } from '../account/ballots.ts';
 import type { Mistake } from '../account/mistakes.ts';
 import { isRequest, samePair, voteIn, type Letter, type Pair, type Request } from '../letters.ts';
 import {
@@ -27,7 +27,7 @@ import {
 
 /** The game as it stood after the event `until`, which reveals nothing later. With `numbers`, only those rounds. */
 export function wholeGameTable(
-  game: Game,
+  game: IndexedGame,
   mistakes: readonly Mistake[],
   until = Infinity,
   numbers?: ReadonlySet<number>,
@@ -72,13 +72,13 @@ export function wholeGameTable(
 }
 
 /** The generals who accepted a round's proposal, in the order of their armies, each with the move that first did so. */
-export function votersOf({ index, votes }: Game, { n, value }: Pick<Round, 'n' | 'value'>): readonly Move[] {
+export function votersOf({ index, votes }: IndexedGame, { n, value }: Pick<Round, 'n' | 'value'>): readonly MoveRef[] {
   const own = votes.filter((vote) => vote.n === n && vote.value === value).map(({ seat, seq }) => ({ seat, seq }));
   return acceptorsOf(index.header.armies).flatMap((general) => own.find(({ seat }) => seat === general) ?? []);
 }
 
 /** The id of the request that a general's mistake answered. A write by itself goes with the last answer, whose entry it spoilt. */
-function requestBehind({ index }: Game, { by, seq }: Mistake): string | undefined {
+function requestBehind({ index }: IndexedGame, { by, seq }: Mistake): string | undefined {
   const answered = index.events.flatMap((event) =>
     event.type === 'answered' && event.by === by && event.seq <= seq ? event.re : [],
   );
@@ -119,7 +119,7 @@ function cellOf(general: Acceptor, exchange: Exchange, until: number, fateOf: Fa
 type Fates = (trails: readonly Trail<Letter>[]) => CellState;
 
 /** Once the game is over, a letter that is still on its way has been delayed for good. */
-function fatesIn({ events, walkers }: Game['index'], until: number): Fates {
+function fatesIn({ events, walkers }: IndexedGame['index'], until: number): Fates {
   const last = events.at(-1);
   const isOver = until === Infinity || (last?.type === 'ended' && until >= last.seq);
   const underWay = valueAt(walkers, until);
@@ -141,7 +141,7 @@ function fatesIn({ events, walkers }: Game['index'], until: number): Fates {
 }
 
 /** The officers who learned the time from this round. A proof that is completed after they already knew the time doesn't count. */
-function proversOf(game: Game, pair: Pair, voters: readonly Seat[], until: number): readonly Proposer[] {
+function proversOf(game: IndexedGame, pair: Pair, voters: readonly Seat[], until: number): readonly Proposer[] {
   const { armies, tent } = game.index.header;
   const evidence = game.trails.filter((trail) => samePair(voteIn(trail.letter), pair));
   return proposersOf(armies).filter((officer) => {

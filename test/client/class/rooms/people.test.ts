@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   sortedHelpQueue,
   studentStatuses,
-  type Person,
+  type PersonInRoom,
   type RoomSnapshot,
 } from '../../../../client/class/rooms/people.ts';
 import {
@@ -74,8 +74,8 @@ function roomWith(
 
 const people = (events: readonly GameEvent[], game?: Game) =>
   studentStatuses({ students: STUDENTS, claims: [] }, [roomWith(events, game)]);
-const at = (seat: Seat, all: readonly Person[]) => all.find((one) => one.seat === seat);
-const troubles = (all: readonly Person[]) =>
+const at = (seat: Seat, all: readonly PersonInRoom[]) => all.find((one) => one.seat === seat);
+const troubles = (all: readonly PersonInRoom[]) =>
   sortedHelpQueue(all).map(({ seat, trouble }) => [
     seat,
     trouble.kind === 'task' ? trouble.todo : trouble.kind,
@@ -166,7 +166,7 @@ describe('a student needs help', () => {
       if (one === undefined) throw new Error('nobody');
       return { ...one, student, trouble: { kind: 'task', todo: 'letter', key: student, ms } } as const;
     };
-    const names = (all: readonly Person[], before?: readonly string[]) =>
+    const names = (all: readonly PersonInRoom[], before?: readonly string[]) =>
       sortedHelpQueue(all, before).map(({ student }) => student);
     expect(names([stuck('a', 70_000), stuck('b', 70_001)])).toEqual(['b', 'a']);
     expect(names([stuck('a', 71_000), stuck('b', 70_999), stuck('c', 90_000), stuck('d', 60_000)], ['b', 'a'])).toEqual(

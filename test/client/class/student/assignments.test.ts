@@ -2,7 +2,7 @@ import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { attemptsCsv } from '../../../../client/class/dashboard/gradebook/attempts-csv.ts';
 import { bestAttempts, withStudents } from '../../../../client/class/dashboard/gradebook/best-attempts.ts';
-import type { Result } from '../../../../shared/learning/lessons/result.ts';
+import type { LessonResult } from '../../../../shared/learning/lessons/result.ts';
 import type { LessonAssignmentView, AttemptView } from '../../../../shared/wire/class-view.ts';
 
 const ASSIGNMENT: LessonAssignmentView = {
@@ -16,7 +16,7 @@ const ASSIGNMENT: LessonAssignmentView = {
   },
   ...{ until: null, open: true, attempts: 3, scored: 2 },
 };
-const RESULT: Result = {
+const RESULT: LessonResult = {
   ...{ ended: 61_000, lasted: 42_500, outcome: 'broken', goals: [false, true, true] },
   broken: [
     { rule: 'G1', root: true },
@@ -25,10 +25,15 @@ const RESULT: Result = {
   ],
   answers: ['right', null],
 };
-const attempt = (person: string, number: number, result: Result | null, name: string | null = null): AttemptView => ({
+const attempt = (
+  person: string,
+  number: number,
+  result: LessonResult | null,
+  name: string | null = null,
+): AttemptView => ({
   ...{ person, name, number, role: 'P1', room: `ROOM${number}`, session: 's1', kept: true, begun: 1000, result },
 });
-const better = (change: Partial<Result>): Result => ({ ...RESULT, ...change });
+const better = (change: Partial<LessonResult>): LessonResult => ({ ...RESULT, ...change });
 
 const cells = (csv: string) =>
   Papa.parse<Record<string, string>>(csv.replace(/^\uFEFF/, ''), { header: true, skipEmptyLines: true }).data;
@@ -82,7 +87,7 @@ describe('attempts as CSV', () => {
 });
 
 describe('the best attempt', () => {
-  const best = (...results: (Result | null)[]): readonly number[] =>
+  const best = (...results: (LessonResult | null)[]): readonly number[] =>
     [...bestAttempts(results.map((result, i) => attempt('p1', i + 1, result)))].map(({ number }) => number);
 
   test('has the most goals, then the fewest mistakes of its own, then the most right answers, and then is the first', () => {

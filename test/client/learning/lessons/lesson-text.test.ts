@@ -1,7 +1,13 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import { offsetOf, rangeOfPath, valueAt, withAt, writeJson } from '../../../../client/learning/lessons/json-text.ts';
+import {
+  offsetOf,
+  rangeOfPath,
+  valueAtPath,
+  withAt,
+  writeJson,
+} from '../../../../client/learning/lessons/json-text.ts';
 
 const found = (text: string, path: string) => {
   const { from, to } = rangeOfPath(text, path);
@@ -31,7 +37,11 @@ describe('a lesson as text', () => {
     expect(changed('d.e', undefined)).toEqual(value);
     expect(changed('d.e', 1)).toEqual({ ...value, d: { e: 1 } });
     expect(changed('c.e', 1)).toEqual({ ...value, c: { e: 1 } });
-    expect([valueAt(value, 'a.1.b'), valueAt(value, 'a.7.b'), valueAt(value, '')]).toEqual([2, undefined, value]);
+    expect([valueAtPath(value, 'a.1.b'), valueAtPath(value, 'a.7.b'), valueAtPath(value, '')]).toEqual([
+      2,
+      undefined,
+      value,
+    ]);
   });
 
   test('withAt keeps the formatting of the rest of the text', () => {

@@ -9,7 +9,7 @@ import { hasSeenEvent, timesSeen } from '../../../../shared/compat/lessons/quest
 import { scriptedCommand, scriptedStep } from '../../../../client/compat/lessons/script.ts';
 import { cardRulesOf } from '../../../../client/protocols/paxos/lessons/rule-cards.ts';
 import type { ScriptCue } from '../../../../shared/compat/lessons/script.ts';
-import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
+import type { KeyDecision } from '../../../../shared/learning/lessons/lesson.ts';
 import { RULES } from '../../../../shared/protocols/paxos/rules.ts';
 import type { LessonPartView } from '../../../../shared/engine/room/hosting.ts';
 import { accept, GENERALS, paxos, prepare, promised, type SeatedGame } from '../../support/seated-game.ts';
@@ -37,7 +37,7 @@ describe('the next step', () => {
   function stepIn(
     { play: { view } }: SeatedGame,
     given: LessonPartView | null,
-    { decisions = [] as Decision[], company = false, letter = null } = {},
+    { decisions = [] as KeyDecision[], company = false, letter = null } = {},
   ) {
     const here = new LessonContext(
       () => given,

@@ -8,7 +8,7 @@ import { turnWords } from '../../../../client/protocols/paxos/puzzles/words.ts';
 import { planLines } from '../../../../client/protocols/paxos/words/plan.ts';
 import { kit, WORKSHOP_TASKS } from '../../../../client/protocols/paxos/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/paxos/workshop/PaxosWorkshop.svelte';
-import { WorkshopSession } from '../../../../client/learning/workshop/bench.svelte.ts';
+import { Workbench } from '../../../../client/learning/workshop/bench.svelte.ts';
 import { designFaultWords } from '../../../../client/learning/workshop/kit.ts';
 import { blankSavedWork } from '../../../../client/learning/workshop/stored-work.ts';
 import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.ts';
@@ -52,7 +52,7 @@ function battle(design, down) {
 }
 
 const IDS = Object.keys(WORKSHOP_TASKS);
-const benchFor = (id, isDone = false) => new WorkshopSession(kit, id, WORKSHOP_TASKS[id], isDone);
+const benchFor = (id, isDone = false) => new Workbench(kit, id, WORKSHOP_TASKS[id], isDone);
 
 function fill(bench, changes = {}) {
   for (const line of bench.blanks) bench.write(line, { ...TEXTBOOK, ...changes }[line]);

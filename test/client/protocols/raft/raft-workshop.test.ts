@@ -5,7 +5,7 @@ import { PuzzleSearch } from '../../../../client/learning/puzzles/search.svelte.
 import { playMoves } from '../../../../client/protocols/raft/course/played.ts';
 import { raftWorkshopKit, raftWorkshopTask } from '../../../../client/protocols/raft/workshop/kit.ts';
 import Workshop from '../../../../client/protocols/raft/workshop/RaftWorkshop.svelte';
-import { WorkshopSession } from '../../../../client/learning/workshop/bench.svelte.ts';
+import { Workbench } from '../../../../client/learning/workshop/bench.svelte.ts';
 import { designFaultWords } from '../../../../client/learning/workshop/kit.ts';
 import { blankSavedWork } from '../../../../client/learning/workshop/stored-work.ts';
 import { trackWith } from '../../../../shared/learning/course/course.ts';
@@ -67,18 +67,16 @@ test('each blank is a rule that the core path teaches, and the other lines are g
   const puzzles = trackWith('raft').items.filter(({ core, kind }) => core && kind === 'puzzle');
   // The first election, in `quiet-term`, teaches how many votes a leader needs.
   const taught = new Set(['need', ...puzzles.map(({ id }) => raftWorkshopKit.model.puzzle(id).flaw.line)]);
-  expect(new Set(new WorkshopSession(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).blanks)).toEqual(
-    taught,
-  );
+  expect(new Set(new Workbench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).blanks)).toEqual(taught);
   render(Workshop, { id: 'raft-workshop' });
   await tap(screen.getByRole('button', { name: /^Save to disk your term, vote and log.*Given/ }));
   await tap(screen.getByRole('button', { name: /^only your term and log/ }));
   expect(screen.getAllByText('Given')).toHaveLength(1);
-  expect(new WorkshopSession(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).design.store).toBe('lose-vote');
+  expect(new Workbench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false).design.store).toBe('lose-vote');
 });
 
 test('a hint after a defeat repairs a faulty line, and not a given one', () => {
-  const bench = new WorkshopSession(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false);
+  const bench = new Workbench(raftWorkshopKit, 'raft-workshop', raftWorkshopTask, false);
   for (const line of bench.blanks) bench.write(line, { ...RAFT, write: 'cut' }[line]);
   bench.face();
   bench.lose({ line: 'write', goal: 'split' });

@@ -7,7 +7,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { library } from '../../../../client/replay/library/library.ts';
 import { OFFERED_PROTOCOLS } from '../../../../client/protocols/registry.ts';
 import SideBySide from '../../../../client/replay/viewer/SideBySide.svelte';
-import { seatsIn } from '../../../../client/replay/viewer/open-session.ts';
+import { sessionSeats } from '../../../../client/replay/viewer/open-session.ts';
 import { judge } from '../../../../shared/engine/judge/judge.ts';
 import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { exampleText } from '../../../support/example-text.ts';
@@ -26,7 +26,7 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
   const session = exampleSession(name);
 
   test('every event has a caption, from every seat', () => {
-    for (const as of ['all', ...seatsIn(session)]) {
+    for (const as of ['all', ...sessionSeats(session)]) {
       const track = gameOf(session).track(as);
       const told = track.seqs.map((seq) => track.words(seq, castOf(session.record.header)));
       expect(told.filter((words) => /^$|undefined|Something happens/.test(words))).toEqual([]);

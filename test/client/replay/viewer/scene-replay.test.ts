@@ -7,7 +7,7 @@ import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import VerdictPanel from '../../../../client/replay/viewer/VerdictPanel.svelte';
 import { namedCast } from '../../../../client/ui/words/named-cast.ts';
 import replay from '../../../../client/protocols/paxos/replay/replay.ts';
-import { trackOfRecord, trackOfSeat, type Track } from '../../../../client/replay/viewer/track.ts';
+import { trackOfRecord, trackOfSeat, type ReplayTrack } from '../../../../client/replay/viewer/track.ts';
 import OwnVerdict from '../../../../client/game/room/OwnVerdict.svelte';
 import type { RecordEvent } from '../../../../shared/engine/game/record.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
@@ -36,7 +36,7 @@ function played(id: string, person: Seat) {
 
 const cast = namedCast(castOf({}));
 const stopWords = (stop) => stop.words(cast).replaceAll('\u00a0', ' ');
-const rowsOf = ({ seqs, words }: Track): readonly string[] => seqs.map((seq) => words(seq, cast));
+const rowsOf = ({ seqs, words }: ReplayTrack): readonly string[] => seqs.map((seq) => words(seq, cast));
 const storyFor = (verdict, index, seat) => replay.story(replay.account(verdict, index), { seat, cast });
 
 test('a scene that stops when a time is chosen ends on the choice, without a battle', () => {

@@ -4,13 +4,13 @@ import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/comm
 import { decisionAt, hasActed, hasDecidedRight } from '../../../../shared/learning/lessons/decisions.ts';
 import { actIn, isCorrectMove } from '../../../../shared/protocols/paxos/lessons/decisions.ts';
 import { LESSONS } from '../../../support/built-in-lessons.ts';
-import type { Decision } from '../../../../shared/learning/lessons/lesson.ts';
+import type { KeyDecision } from '../../../../shared/learning/lessons/lesson.ts';
 import { stubbornOfficer } from '../../../../shared/protocols/paxos/lessons/ladder/stubborn-officer.ts';
 import { crossingLesson } from '../../../../shared/protocols/paxos/lessons/ladder/crossing.ts';
 import { playLesson } from '../../../support/lesson-play.ts';
 import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
-const THIRD: readonly Decision[] = [{ by: 'P1', act: 'accept', n: 3 }];
+const THIRD: readonly KeyDecision[] = [{ by: 'P1', act: 'accept', n: 3 }];
 
 describe('hasDecided', () => {
   test('is false for the stubborn officer, who breaks O4, and true for the crossing’s officer', () => {

@@ -7,7 +7,7 @@ import {
   goalsReached,
   ownViolations,
   type OwnContribution,
-  type Role,
+  type LessonRole,
 } from '../../../../shared/learning/lessons/goals.ts';
 import type { Goal } from '../../../../shared/learning/lessons/lesson.ts';
 import { exampleText } from '../../../support/example-text.ts';
@@ -21,7 +21,7 @@ function game(name: string) {
 
 const ACTED: OwnContribution = { acted: true, decided: false, answered: null };
 
-function reached(name: string, goal: Goal, role: Role = 'P1', own = ACTED): boolean | null {
+function reached(name: string, goal: Goal, role: LessonRole = 'P1', own = ACTED): boolean | null {
   const { verdict, clock } = game(name);
   return goalsReached(paxos, [goal], role, verdict, clock, own)[0]?.reached ?? null;
 }
@@ -45,7 +45,7 @@ describe('goalsReached', () => {
   test('"clean" fails for the player who broke O3, "break" holds for them, and the red army is always clean', () => {
     const { verdict } = game('break-o3');
     const guilty = verdict.violations.filter(({ severity }) => severity === 'unsafe').map(({ by }) => by);
-    const [culprit] = guilty as Role[];
+    const [culprit] = guilty as LessonRole[];
     expect(reached('break-o3', { kind: 'clean' }, culprit)).toBe(false);
     expect(reached('break-o3', { kind: 'clean' }, 'red')).toBe(true);
     expect(reached('break-o3', { kind: 'break', rule: 'O3' }, culprit)).toBe(true);
@@ -56,7 +56,7 @@ describe('goalsReached', () => {
   test('X1: an unproven order counts against both players of the army', () => {
     const { verdict } = game('order-unproven');
     const army = verdict.violations.find(({ rule }) => rule === 'X1')?.by.slice(-1);
-    const rules = (role: Role) => ownViolations(role, verdict).map(({ rule }) => rule);
+    const rules = (role: LessonRole) => ownViolations(role, verdict).map(({ rule }) => rule);
     expect(rules(`A${Number(army)}`)).toContain('X1');
     expect(rules(`P${Number(army)}`)).toContain('X1');
   });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { newView, viewEvent, type PlayerView } from '../../../../shared/protocols/paxos/play/view.ts';
 import type { PlayerEvent } from '../../../../shared/protocols/paxos/play/redact.ts';
 import { FIXED_QUESTION_KINDS } from '../../../../shared/compat/lessons/format.ts';
-import { isRightReply, fixedAnswerKey, type Answer } from '../../../../shared/compat/lessons/questions.ts';
+import { isRightReply, fixedAnswerKey, type OldAnswer } from '../../../../shared/compat/lessons/questions.ts';
 import type { Pair, Reply } from '../../../../shared/protocols/paxos/letters.ts';
 import type { Seat } from '../../../../shared/engine/game/seats.ts';
 
@@ -34,7 +34,7 @@ function seen(seat: Seat, events: readonly PlayerEvent[] = [], header = HEADER):
 }
 
 const right = (view: PlayerView, ask: (typeof FIXED_QUESTION_KINDS)[number]) =>
-  ([true, false, null] satisfies Answer[]).filter((answer) => isRightReply(view, ask, answer));
+  ([true, false, null] satisfies OldAnswer[]).filter((answer) => isRightReply(view, ask, answer));
 
 describe('has a time been chosen?', () => {
   test('silence proves nothing', () => {

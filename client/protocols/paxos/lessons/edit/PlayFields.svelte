@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Role } from '../../../../../shared/learning/lessons/goals.ts';
+  import type { LessonRole } from '../../../../../shared/learning/lessons/goals.ts';
   import { OUTCOMES, type Outcome } from '../../../../../shared/protocols/paxos/lessons/lesson.ts';
   import { seatsOf } from '../../../../../shared/engine/game/seats.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
@@ -13,8 +13,8 @@
 
   let { editing }: { editing: EditedLesson } = $props();
 
-  const chosen = $derived(editing.listAt('seats').filter((one): one is Role => typeof one === 'string'));
-  const roles: readonly Role[] = $derived([...seatsOf(editing.settings.armies), 'red']);
+  const chosen = $derived(editing.listAt('seats').filter((one): one is LessonRole => typeof one === 'string'));
+  const roles: readonly LessonRole[] = $derived([...seatsOf(editing.settings.armies), 'red']);
 </script>
 
 <section class="stack-4" aria-labelledby="play-heading">
@@ -25,7 +25,7 @@
       label={m.own_lesson_first_seat()}
       value={chosen[0] ?? ''}
       options={[...new Set(chosen)].map((role) => [role, roleWords(role, cast)] as const)}
-      onchoose={(first: Role) => editing.set('seats', [first, ...chosen.filter((role) => role !== first)])}
+      onchoose={(first: LessonRole) => editing.set('seats', [first, ...chosen.filter((role) => role !== first)])}
     />
   {/if}
   <SettingsFields draft={editing} />

@@ -1,6 +1,6 @@
 /** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
-import { offsetOf, rangeOfPath, valueAt, withAt, type TextRange } from '../../../../learning/lessons/json-text.ts';
+import { offsetOf, rangeOfPath, valueAtPath, withAt, type TextRange } from '../../../../learning/lessons/json-text.ts';
 import { jsonIn } from '../../../../learning/lessons/own-lessons.svelte.ts';
 import type { EditableSettings } from '../../../../game/room/settings/settings-editor.svelte.ts';
 import { CALM_VALLEY } from '../../../../../shared/engine/game/network.ts';
@@ -62,7 +62,7 @@ export class EditedLesson implements EditableSettings {
   }
 
   at(path: string): unknown {
-    return valueAt(this.#value, path);
+    return valueAtPath(this.#value, path);
   }
 
   textAt(path: string): string {

@@ -6,7 +6,7 @@ import type { Lesson } from '../../../../../shared/protocols/paxos/lessons/lesso
 import { lessons } from '../../../../../shared/protocols/paxos/lessons/lessons.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import { localized } from '../../../../ui/words/lesson-texts.ts';
-import { writeJson, valueAt, withAt } from '../../../../learning/lessons/json-text.ts';
+import { writeJson, valueAtPath, withAt } from '../../../../learning/lessons/json-text.ts';
 import {
   lessonIdIn,
   jsonIn,
@@ -65,7 +65,7 @@ export function withFreeId(text: string, own: OwnLessons): string {
 export function nameOf({ text }: Pick<OwnLesson, 'text'>): string {
   const value = jsonIn(text);
   const given = (path: string): string | undefined => {
-    const words = valueAt(value, path);
+    const words = valueAtPath(value, path);
     return typeof words === 'string' && words.trim() !== '' ? words : undefined;
   };
   const [en, zh] = [given('title.en'), given('title.zh')];

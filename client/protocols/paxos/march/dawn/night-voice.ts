@@ -2,7 +2,7 @@
 import type { NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
 import type { FortMove } from '../../../../../shared/protocols/paxos/march/fort-game.ts';
 import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
-import type { Move } from '../../../../../shared/engine/replay/account.ts';
+import type { MoveRef } from '../../../../../shared/engine/replay/account.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { Reader } from '../../../../replay/viewer/story.ts';
 import { storyPhrases } from '../../../../replay/viewer/voice.ts';
@@ -19,11 +19,11 @@ export function nightVoice(account: NightAccount, reader: Reader) {
     const names = [...new Set(numbers)].map(fort);
     return names.length > NAMED_FORTS ? m.march_forts({ count: names.length }) : listed(names);
   }
-  function who(move: Move | FortMove): string {
+  function who(move: MoveRef | FortMove): string {
     const counted = 'fort' in move ? atFort(account.forts, move.fort).account : account;
     return storyPhrases(counted, reader, letterLabel).who(move.seat, move.seq);
   }
-  const all = (moves: readonly (Move | FortMove)[]): string => listed([...new Set(moves.map(who))]);
+  const all = (moves: readonly (MoveRef | FortMove)[]): string => listed([...new Set(moves.map(who))]);
   return { fort, forts, who, all, sentence: reader.cast.sentence };
 }
 

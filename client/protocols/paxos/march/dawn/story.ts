@@ -3,7 +3,7 @@ import { armyOf } from '../../../../../shared/engine/game/seats.ts';
 import type { FortAccount, NightAccount } from '../../../../../shared/protocols/paxos/march/account.ts';
 import { DEEDS } from '../../../../../shared/protocols/paxos/march/deeds.ts';
 import { atFort } from '../../../../../shared/protocols/paxos/march/header.ts';
-import { seatingAt, type Move } from '../../../../../shared/engine/replay/account.ts';
+import { seatingAt, type MoveRef } from '../../../../../shared/engine/replay/account.ts';
 import { m } from '../../../../platform/i18n/generated/messages.js';
 import type { RuleCharge, PlayerCredit, Reader, Story } from '../../../../replay/viewer/story.ts';
 import { moverNameAt } from '../../../../replay/viewer/voice.ts';
@@ -176,7 +176,7 @@ const PHRASES = 3;
 
 /** One for each person, the reader's first. Bots are credited only on a night that they played by themselves. */
 function creditsOf(account: NightAccount, reader: Reader, voice: NightVoice): readonly PlayerCredit[] {
-  const playerOf = (move: Move): string => `${move.seat} ${seatingAt(account, move)?.player}`;
+  const playerOf = (move: MoveRef): string => `${move.seat} ${seatingAt(account, move)?.player}`;
   const hasPeople = account.seatings.some(({ player }) => player !== null);
   return [...new Map(account.deeds.map((deed) => [playerOf(deed), deed]))]
     .filter(([, deed]) => !hasPeople || seatingAt(account, deed)?.player !== null)

@@ -11,7 +11,7 @@
   import WithProtocol from '../../../../ui/parts/WithProtocol.svelte';
   import { ruleWords } from '../../../../ui/words/by-id.ts';
   import RetrySeat from './RetrySeat.svelte';
-  import { isSolved, noteSolved, ownRetryTasks, tasksIn, type Task } from './tasks.ts';
+  import { isSolved, noteSolved, ownRetryTasks, tasksIn, type RetryTask } from './tasks.ts';
 
   /** The mistakes of one game, one at a time. Without an id, those of every game that this browser has played. */
   const protocols = playableProtocols();
@@ -19,11 +19,11 @@
   const found = $derived(open(id, queryParam('as') ?? ''));
   const replay = $derived(id === undefined ? '/replay' : `/replay/${encodeURIComponent(id)}`);
 
-  let all = $state.raw<readonly Task[]>([]);
+  let all = $state.raw<readonly RetryTask[]>([]);
   let rule = $state('any');
-  const solved = new SvelteSet<Task>();
+  const solved = new SvelteSet<RetryTask>();
 
-  const rulesOf = ({ mistake }: Task): readonly string[] => mistake.remarks.map((remark) => remark.rule);
+  const rulesOf = ({ mistake }: RetryTask): readonly string[] => mistake.remarks.map((remark) => remark.rule);
   const rules = $derived(
     [...new Set(all.flatMap(rulesOf))].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
   );
@@ -41,13 +41,13 @@
     return listed !== null;
   }
 
-  async function go(to: Task | undefined): Promise<void> {
+  async function go(to: RetryTask | undefined): Promise<void> {
     task = to;
     await tick();
     focusContent();
   }
 
-  function solve(one: Task): void {
+  function solve(one: RetryTask): void {
     solved.add(one);
     noteSolved(one);
   }
@@ -70,7 +70,7 @@
   {/if}
 {/snippet}
 
-{#snippet step(to: Task | undefined, label: string, sign: string)}
+{#snippet step(to: RetryTask | undefined, label: string, sign: string)}
   <button class="button plain square large" aria-label={label} disabled={!to} onclick={() => go(to)}>{sign}</button>
 {/snippet}
 

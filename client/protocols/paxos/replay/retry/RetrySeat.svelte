@@ -23,11 +23,11 @@
   import type { PlayerGame } from '../../player-game.ts';
   import { adviceWords } from '../../words/advice.ts';
   import { letterWords } from '../../words/letters.ts';
-  import type { Task } from './tasks.ts';
+  import type { RetryTask } from './tasks.ts';
 
   /** The player's seat as it was just before one mistake. Nothing is sent: a move is judged here, and drawn once it is right. */
   interface Props {
-    task: Task;
+    task: RetryTask;
     /** Called when the player has found a right move without being shown it. */
     onsolved: () => void;
     /** Snippets for the page's menu, for above the board, and for the desk once the move has been corrected. */

@@ -18,7 +18,7 @@ import { openSession, type ReplayProtocols } from '../../../../replay/viewer/ope
 import type { Names } from '../../../../ui/words/named-cast.ts';
 import { paxosLogOf } from '../../replayed-session.ts';
 
-export interface Task {
+export interface RetryTask {
   /** The id under which results are stored. */
   readonly session: string;
   readonly log: PlayerLog;
@@ -29,21 +29,25 @@ export interface Task {
 }
 
 /** The mistakes in every game that this browser has played, newest first. */
-export async function ownRetryTasks(protocols: ReplayProtocols): Promise<readonly Task[]> {
-  const tasks: Task[] = [];
+export async function ownRetryTasks(protocols: ReplayProtocols): Promise<readonly RetryTask[]> {
+  const tasks: RetryTask[] = [];
   for (const { id, about } of ownLogsIn(await library.list()))
     if (about?.rules.length !== 0) tasks.push(...((await tasksIn(protocols, id, '')) ?? []));
   return tasks;
 }
 
 /** `as` is the seat to take in a whole record. Null if the game can't be read, or has no such seat. */
-export async function tasksIn(protocols: ReplayProtocols, id: string, as: string): Promise<readonly Task[] | null> {
+export async function tasksIn(
+  protocols: ReplayProtocols,
+  id: string,
+  as: string,
+): Promise<readonly RetryTask[] | null> {
   const kept = await library.find(id);
   if (kept === null) return null;
   // The teaching team's dashboard may be hiding names.
   const names = playerNamesOf(dashboardCredential(kept.card) === null ? kept.card : {});
 
-  async function read(session: string, body: StoredBody): Promise<readonly Task[] | null> {
+  async function read(session: string, body: StoredBody): Promise<readonly RetryTask[] | null> {
     const opened = await openSession(protocols, body);
     if (!opened.ok) return null;
     const game = opened.session;
@@ -62,8 +66,8 @@ export async function tasksIn(protocols: ReplayProtocols, id: string, as: string
   return read(id, kept.body);
 }
 
-function tasksOf(session: string, log: PlayerLog, names: Names): readonly Task[] {
-  const tasks: (Task & { readonly counts: number[] })[] = [];
+function tasksOf(session: string, log: PlayerLog, names: Names): readonly RetryTask[] {
+  const tasks: (RetryTask & { readonly counts: number[] })[] = [];
   for (const mistake of mistakesIn(log)) {
     const last = tasks.at(-1);
     if (last !== undefined && continuesMistake(mistake, last.mistake)) last.counts.push(mistake.count);
@@ -72,11 +76,11 @@ function tasksOf(session: string, log: PlayerLog, names: Names): readonly Task[]
   return tasks;
 }
 
-export function isSolved({ session, counts }: Task): boolean {
+export function isSolved({ session, counts }: RetryTask): boolean {
   return solvedIn(session).some((count) => counts.includes(count));
 }
 
-export function noteSolved({ session, counts }: Task): void {
+export function noteSolved({ session, counts }: RetryTask): void {
   remember(`retry/${session}`, JSON.stringify([...new Set([...solvedIn(session), ...counts])]));
 }
 

@@ -5,7 +5,7 @@
   import { boardAfter } from '../../../../../shared/protocols/paxos/replay/analysis-board.ts';
   import { m } from '../../../../platform/i18n/generated/messages.js';
   import type { GameAnalysis } from '../../../../replay/viewer/analysis.svelte.ts';
-  import { seatsIn, type FullSession } from '../../../../replay/viewer/open-session.ts';
+  import { sessionSeats, type FullSession } from '../../../../replay/viewer/open-session.ts';
   import type { ReplayPosition } from '../../../../replay/viewer/position.svelte.ts';
   import Badge from '../../../../ui/parts/Badge.svelte';
   import { useCast } from '../../../../ui/parts/cast.ts';
@@ -24,7 +24,7 @@
   const cast = useCast();
   const { game, head } = $derived(analysis);
   const record = $derived((game.session as FullSession).record as SessionRecord);
-  const seats = $derived(seatsIn(game.session).filter((seat) => !cast.offstage(game.setting).includes(seat)));
+  const seats = $derived(sessionSeats(game.session).filter((seat) => !cast.offstage(game.setting).includes(seat)));
 
   // Building a board replays the whole game, so it waits for a drag to end.
   let rested = 0;

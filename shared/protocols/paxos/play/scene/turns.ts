@@ -1,7 +1,7 @@
 /** Paxos's part in directing a scene: it plays the bots, cues people, and holds back letters that are out of turn. */
 import { nextArrival } from '../../../../engine/game/delivery.ts';
 import type { DirectorAction, LetterFate } from '../../../../engine/game/protocol.ts';
-import { cue, play } from '../../../../engine/game/scene/director.ts';
+import { cue, playAs } from '../../../../engine/game/scene/director.ts';
 import { isTurn } from '../../../../engine/game/scene/scene.ts';
 import { acceptorOf, armiesOf, proposerOf, type Acceptor, type Seat } from '../../../../engine/game/seats.ts';
 import { viewAt } from '../../../../engine/game/state.ts';
@@ -34,7 +34,7 @@ export function directNow(state: GameState, scene: SceneState, step: SceneStep):
   const { people, views } = scene;
   for (const view of views.values()) {
     const [letter] = people.has(view.seat) ? [] : unansweredRequests(view);
-    if (letter !== undefined) return play(view, correctAnswerTo(view, letter));
+    if (letter !== undefined) return playAs(view, correctAnswerTo(view, letter));
   }
   if (step.do === 'play') return playFreely(state, scene);
   const early = scene.scene.together === true ? scene.scene.officers.find((seat) => isIdle(scene, seat)) : undefined;
@@ -65,7 +65,7 @@ function playFreely(state: GameState, scene: SceneState): DirectorAction {
   const [view, move] = moves.find(([, one]) => one?.type === 'accept') ?? (isStalled ? moves[0] : undefined) ?? [];
   return view === undefined || move === null || move === undefined
     ? 'wait'
-    : play(view, inCharacter(state, view, move));
+    : playAs(view, inCharacter(state, view, move));
 }
 
 /** Whether the seat is a person who has neither sent a letter nor been cued to. */
@@ -87,7 +87,7 @@ function moveInTurn(state: GameState, scene: SceneState, turn: Turn): DirectorAc
   const command = moveForCue(view, task, wishOf(state, view));
   const givesUp = scene.sent >= MOST_TRIES * state.header.armies || scene.offstage.directed >= MOST_MESSENGERS;
   if (command === null || givesUp) return 'done';
-  return play(view, inCharacter(state, view, command));
+  return playAs(view, inCharacter(state, view, command));
 }
 
 /** An accept goes to the generals who promised, and to any others that the turn is meant to reach. */
@@ -132,7 +132,7 @@ function lastOrders({ header, referee }: GameState, scene: SceneState): Director
     }
     const [bot] = informed.some(({ seat }) => scene.people.has(seat)) ? [] : informed;
     const order = bot === undefined ? null : moveForCue(bot, { task: 'obey' }, '');
-    if (bot !== undefined && order !== null) return play(bot, order);
+    if (bot !== undefined && order !== null) return playAs(bot, order);
   }
   return waiting ? 'wait' : 'done';
 }

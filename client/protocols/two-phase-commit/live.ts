@@ -3,7 +3,7 @@ import { countNewLetters } from '../../../shared/engine/game/view.ts';
 import type { PlayerView } from '../../../shared/protocols/two-phase-commit/view.ts';
 import { lessons } from '../../../shared/protocols/two-phase-commit/lessons/lessons.ts';
 import { protocol } from '../../../shared/protocols/two-phase-commit/protocol.ts';
-import { defineTable } from '../../protocol.ts';
+import { defineLive } from '../../protocol.ts';
 import classWords from './class/class-words.ts';
 import desk from './desk/Desk.svelte';
 import { needsResponse } from './desk/turn.ts';
@@ -15,4 +15,4 @@ function lettersWaiting(view: PlayerView): number {
   return [...view.received.values()].filter(({ letter, answered }) => !answered && needsResponse(view, letter)).length;
 }
 
-export default defineTable(protocol, { lessons, classWords, desk, howToPlay, lettersWaiting, words });
+export default defineLive(protocol, { lessons, classWords, desk, howToPlay, lettersWaiting, words });

@@ -6,7 +6,7 @@ import type { PlayerView } from '../../../shared/protocols/paxos/play/view.ts';
 import { lessons } from '../../../shared/protocols/paxos/lessons/lessons.ts';
 import { protocol } from '../../../shared/protocols/paxos/protocol.ts';
 import { mistakesIn, type PlayerLog } from '../../../shared/protocols/paxos/replay/retry.ts';
-import { defineTable } from '../../protocol.ts';
+import { defineLive } from '../../protocol.ts';
 import classWords from './class/class-words.ts';
 import desk from './desk/Desk.svelte';
 import howToPlay from './HowToPlay.svelte';
@@ -22,7 +22,7 @@ function lettersWaiting(view: PlayerView): number {
   return due === null ? 0 : Math.max(1, countNewLetters(view));
 }
 
-export default defineTable(protocol, {
+export default defineLive(protocol, {
   lessons,
   classWords,
   desk,

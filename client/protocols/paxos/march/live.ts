@@ -2,7 +2,7 @@ import { isAcceptor } from '../../../../shared/engine/game/seats.ts';
 import { countNewLetters } from '../../../../shared/engine/game/view.ts';
 import { pendingEnvelopes, type MarchView } from '../../../../shared/protocols/paxos/march/view.ts';
 import { protocol } from '../../../../shared/compat/march/protocol.ts';
-import { defineTable } from '../../../protocol.ts';
+import { defineLive } from '../../../protocol.ts';
 import howToPlay from './HowToPlay.svelte';
 import desk from './seat/Seat.svelte';
 import words from './words.ts';
@@ -14,4 +14,4 @@ function lettersWaiting(night: MarchView): number {
   return begun.reduce((sum, { view }) => sum + countNewLetters(view), 0);
 }
 
-export default defineTable(protocol, { desk, howToPlay, lettersWaiting, words });
+export default defineLive(protocol, { desk, howToPlay, lettersWaiting, words });

@@ -1,4 +1,4 @@
-/** The session of one socket. It rate-limits and dispatches requests, and tracks the entered rooms and class. */
+/** The caller on one socket. It rate-limits and dispatches requests, and tracks the entered rooms and class. */
 import * as v from 'valibot';
 import { DamagedStream } from '../../shared/host/base/store.ts';
 import { INSTRUCTOR, type ClassSubscriber, type ClassViewerId } from '../../shared/host/class/class-presence.ts';
@@ -57,10 +57,7 @@ type Acknowledge = (answer: HandlerReply<RequestName>) => void;
  * arrival order, so their handlers return no promise and await nothing.
  */
 export type Handlers = {
-  readonly [Name in RequestName]: (
-    session: SocketSession,
-    payload: Requests[Name],
-  ) => Result<Name> | Promise<Result<Name>>;
+  readonly [Name in RequestName]: (caller: Caller, payload: Requests[Name]) => Result<Name> | Promise<Result<Name>>;
 };
 
 /** The requests that a server knows. Each is validated, then checked for access, and then handled. */
@@ -69,12 +66,12 @@ export interface Api {
   /** Takes the place of `schemas` where a client's wire version makes a difference. */
   readonly schemasFor?: (version: number) => RequestSchemas;
   /** Rewrites a request before it is validated. Like the schemas, it must cope with any JSON value. */
-  readonly translate?: (name: RequestName, request: unknown, session: SocketSession) => unknown;
+  readonly translate?: (name: RequestName, request: unknown, caller: Caller) => unknown;
   readonly checkAccess: typeof checkAccess;
   readonly handlers: Handlers;
 }
 
-export interface SessionDeps extends SocketDeps, Api {
+export interface CallerDeps extends SocketDeps, Api {
   readonly designs: DesignChecks;
 }
 
@@ -83,8 +80,8 @@ export interface EnteredClass {
   readonly subscriber: ClassSubscriber;
 }
 
-export class SocketSession implements SubscribingClient {
-  readonly deps: SessionDeps;
+export class Caller implements SubscribingClient {
+  readonly deps: CallerDeps;
   readonly throttle: GuessAndOpenLimits;
   readonly places: EnteredRooms;
   /** Null unless the client has asked for patches. */
@@ -96,7 +93,7 @@ export class SocketSession implements SubscribingClient {
   #class: EnteredClass | null = null;
   #hasTaught = false;
 
-  constructor(socket: Socket, deps: SessionDeps) {
+  constructor(socket: Socket, deps: CallerDeps) {
     this.deps = deps;
     this.throttle = new GuessAndOpenLimits(deps.clientOf(socket.handshake), socket, deps);
     this.places = new EnteredRooms(this, deps.limits.roomsPerSocket);
