@@ -1,7 +1,4 @@
-/**
- * The disk budget. Near it, nothing new is opened. At it, rooms outside classes stop growing too. Classes always go on,
- * which is what the last tenth is reserved for.
- */
+/** The disk budget. Near it, nothing new is opened. At it, only classes go on, in the tenth that is reserved for them. */
 import type { Log } from '../../shared/host/base/deps.ts';
 import type { DiskUse } from '../../shared/host/base/store.ts';
 

@@ -13,10 +13,7 @@ export const LIMITS = {
   handshakesPerAddress: 1500,
   /** Sockets of all players together. */
   sockets: 10_000,
-  /**
-   * Sockets per address, so that some are left for others. At either limit, a socket in no room and no class is closed
-   * to make space.
-   */
+  /** Sockets per address. At this limit or the total, a socket in no room and no class is closed to make space. */
   socketsPerAddress: 8000,
   /** A socket is dead if it answers no ping within this time. On a slow link, pings wait behind long messages. */
   pongMs: 7000,
@@ -60,10 +57,7 @@ export const LIMITS = {
   linksOpenedPerAddress: 3000,
   /** The longest that a link to a replay may last, in days. */
   linkDays: 30,
-  /**
-   * Students who may join one class from one address within a minute: a full class, plus some who rejoin. Existing
-   * members and refused requests do not count.
-   */
+  /** New students who may join one class from one address within a minute: a full class, plus some who rejoin. */
   arrivalsPerClass: 500,
   /** People who join one room from one address within a minute. They count in the same way. */
   joinsPerRoom: 120,

@@ -1,7 +1,4 @@
-/**
- * Allows a number of operations without delay, and queues the rest. It slows down clients that do too many. No client
- * is refused because of another client's operations.
- */
+/** Allows each client some operations without delay, and queues the rest. No client is refused because of another. */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { consumeQuota, TEN_MINUTES_S } from './consume-quota.ts';

@@ -89,10 +89,7 @@ export class Scheduler {
       (next.priority === 'background' ? this.#background : this.#normalFor(lane)).add(lane, this.#clock.now());
   }
 
-  /**
-   * Starts one job. A handler does most of its work after an `await`, which a loop here wouldn't see, so each further job
-   * starts from a callback of its own.
-   */
+  /** Starts one job. A loop wouldn't see a handler's work after an `await`, so each job gets a callback of its own. */
   #startNext(): void {
     if (this.#sliceEnd === null || this.#busy() < this.#sliceEnd) {
       const lane = this.#nextInBackground() ?? this.#nextNormal();

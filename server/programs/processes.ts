@@ -46,10 +46,7 @@ export class ProgramProcesses implements TestedProgram {
   #isBroken = false;
   #hasHung = false;
   #hasLogged = false;
-  /**
-   * Set once a surplus output line is seen. Such a line is noticed several inputs late, so from then on every answer is
-   * checked for one while a game is shrunk.
-   */
+  /** Set once a surplus output line is seen. From then on, shrinking checks for one after every answer. */
   #hasWrittenTooMuch = false;
   readonly watched: TestedProgram = {
     restart: (node) => this.restart(node),

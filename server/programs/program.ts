@@ -122,10 +122,7 @@ export class Program<I extends Input = Input, O extends object = object> {
     throw this.#banner(`${this.#answer}\n${this.#unread}`) ?? this.error(output);
   }
 
-  /**
-   * Throws if the program has written more lines than it was asked for. Its answers may then have been matched with the
-   * wrong inputs, so call this before judging it.
-   */
+  /** Throws if the program has written surplus lines, which misalign its answers. Call this before judging it. */
   async confirmLockstep(milliseconds?: number): Promise<void> {
     if (await this.#hasSurplus(milliseconds)) throw this.#surplus();
   }

@@ -26,10 +26,7 @@ export class OidcProvider {
     this.#seconds = timeoutMs / 1000;
   }
 
-  /**
-   * Callers share a request that is under way, but its result isn't kept. So nobody is sent to a provider that is down, and
-   * one that is back, or has new keys, works at once.
-   */
+  /** Callers share a request that is under way. Its result isn't cached, so outages and new keys are seen at once. */
   discover(): Promise<oidc.ServerMetadata> {
     const { issuer, clientId } = this.#settings;
     this.#discovering ??= oidc
@@ -110,10 +107,7 @@ export class OidcProvider {
   }
 }
 
-/**
- * HTTP Basic authentication. openid-client's own also escapes `-`, `_` and `.`, which fails with providers that don't
- * decode the header.
- */
+/** HTTP Basic authentication. openid-client's own also escapes `-`, `_` and `.`, which some providers don't decode. */
 function basic(secret: string): oidc.ClientAuth {
   return (_server, { client_id }, _body, headers) =>
     headers.set('authorization', `Basic ${btoa([client_id, secret].map(encodeURIComponent).join(':'))}`);

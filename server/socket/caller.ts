@@ -204,10 +204,7 @@ export class Caller implements SubscribingClient {
     return this.#class?.subscriber.who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1;
   }
 
-  /**
-   * Handles a request and charges the write quota. A room reports how much its log grew. A class decides later, so the
-   * size of the request is charged instead.
-   */
+  /** Handles a request and charges the write quota: the growth of a room's log, or the size of a class's request. */
   #write<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
     const bucket = this.deps.rateLimits.writes.bucketFor(this.throttle.address, this.#writes, this.#limitFactor);
     if (bucket === null) {

@@ -1,7 +1,4 @@
-/**
- * A faster encoder for Socket.IO's format. It skips the search for binary data, because no packet has any. It inserts
- * already serialized JSON unchanged.
- */
+/** A faster encoder for Socket.IO's format. It skips the search for binary data, and inserts serialized JSON unchanged. */
 import { Decoder, type Packet } from 'socket.io-parser';
 import { jsonOf } from '../../shared/host/base/json-text.ts';
 

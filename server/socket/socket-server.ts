@@ -27,10 +27,7 @@ interface EngineConnection extends EngineIoConnection {
   readonly request: IncomingMessage;
 }
 
-/**
- * A load balancer must detect a dead server sooner than a ping can. So each socket gets a heartbeat at this interval, however slow its
- * connection is. The page ignores it.
- */
+/** Each socket gets a heartbeat at this interval, so that a load balancer detects a dead server sooner than by ping. */
 const HEARTBEAT_MS = 700;
 /** Engine.IO's default limit for the upgrade to a WebSocket. */
 const UPGRADE_MS = 10_000;

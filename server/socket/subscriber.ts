@@ -14,10 +14,7 @@ import { withoutGame, type DeputyHost } from '../../shared/host/room/room-view.t
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
 
-/**
- * Whether more may be sent to this socket. Disconnects a client that has stopped reading, before its buffer fills the
- * memory. It later resumes where it was.
- */
+/** Whether more may be sent to this socket. Disconnects a client that has stopped reading, before it fills the memory. */
 export function canTakeMore(socket: Socket, mostWaiting: number): boolean {
   if (waitingBytes(socket) <= mostWaiting) return true;
   socket.disconnect(true);

@@ -51,10 +51,7 @@ function flippedBit(syndrome: number, length: number): number | null {
   return null;
 }
 
-/**
- * Corrects the line in a key's row, which has no commands. A key is the only stream that is corrected, because every link
- * that the server has signed depends on it.
- */
+/** Corrects the line in a key's row. Only a key is corrected, because every link that the server signed depends on it. */
 export function correctedKey(stream: string, bytes: Buffer, sum: number): string | null {
   return correctedColumns([...[stream, '0', ''].map((text) => Buffer.from(text)), bytes], sum)?.[3] ?? null;
 }

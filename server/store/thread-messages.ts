@@ -40,10 +40,7 @@ interface Details {
   readonly stream: string | undefined;
 }
 
-/**
- * Wraps an error for the other thread, which receives only a plain Error intact, with its message and cause. The second
- * parameter is the failed call's arguments.
- */
+/** Wraps an error for the other thread, which can receive only a plain Error. It also takes the failed call's arguments. */
 export function packError(error: unknown, [stream]: readonly unknown[]): Error {
   const { message, code } = error as { readonly message: string; readonly code?: string };
   const cause: Details = {

@@ -18,10 +18,7 @@ function decodeRun(escapes: string): string {
   }
 }
 
-/**
- * The pattern for a page's path. `:code` matches a whole segment, because the page can find a code among spaces and other
- * words.
- */
+/** The pattern for a page's path. `:code` matches a whole segment, because the page can find a code among other words. */
 const patternOf = (page: string): string =>
   page
     .replace(/\/$/, '')
@@ -60,10 +57,7 @@ function splitAt(text: string, sign: RegExp): readonly [string, string] {
 const withoutPunctuation = (text: string): string =>
   text.replace(/(?:[^\w%=-]|%(?:[0-2][\da-cef]|3[a-f]|[57][b-d]|[89a-f][\da-f])){1,40}$/i, '');
 
-/**
- * The address that was meant, given a path with its query and fragment. Null if it isn't a page's. `base` is the
- * base path that it starts with, which the result leaves out.
- */
+/** The address that was meant by a path with its query and fragment, without the `base` path. Null if it isn't a page's. */
 export function repairAddress(address: string, base = ''): string | null {
   const [request, fragment] = splitAt(address, /#/);
   const [rawPath, rawQuery] = splitAt(request, /\?/);

@@ -1,7 +1,4 @@
-/**
- * Schemas for all client requests. They are strict: one unknown key or wrong value refuses the whole request. The
- * compiler checks that they match the types of the core.
- */
+/** Schemas for all client requests. One unknown key or wrong value refuses the whole request. */
 import * as v from 'valibot';
 import type { ClassCommand, StudentCommand } from '../class/model/class.ts';
 import type { RoomCommand } from '../engine/room/commands.ts';
@@ -307,10 +304,7 @@ export function requestSchemas(protocols: BaseProtocols) {
     links: v.strictObject({}),
     /** With `preview`, it only says whose link this is. */
     signIn: v.strictObject({ code, link: token, preview: v.exactOptional(v.literal(true)) }),
-    /**
-     * Begins campus sign-in. `to`: the full URL of the page to return to. `fresh`: the provider should make the user log
-     * in again.
-     */
+    /** Begins campus sign-in, which returns to the URL `to`. With `fresh`, the provider makes the user log in again. */
     beginSignIn: v.strictObject({ to: v.pipe(v.string(), v.maxLength(2000)), fresh: v.exactOptional(v.boolean()) }),
     /** `response`: the query with which the provider sent the browser back. */
     finishSignIn: v.strictObject({ flow: sealed, response: v.pipe(v.string(), v.maxLength(16_000)) }),

@@ -1,7 +1,4 @@
-/**
- * Replay links, created and opened by plain HTTP requests. Creating a link needs a token for the game's room or class.
- * Opening it needs only the link.
- */
+/** Replay links, over plain HTTP. Creating one needs a token for the game's room or class, and opening it needs nothing. */
 import * as v from 'valibot';
 import { seat } from '../engine/game/schemas.ts';
 import type { Seat } from '../engine/game/seats.ts';

@@ -1,7 +1,4 @@
-/**
- * A dashboard is sent the changes to its views of the class and the rooms. Both ends of its connection remember the last
- * views, starting from the response to `enterClass`.
- */
+/** Patches to a dashboard's views. Both ends remember the last views, starting from the response to `enterClass`. */
 import type { DashboardView } from './class-view.ts';
 import { isSameJson, patchBetween, applyJsonPatch, type Patch } from './json-patch.ts';
 import type { RoomView } from './room-view.ts';

@@ -110,10 +110,7 @@ export const CLAIM_EXPIRY_MS = 120_000;
 /** How soon a page reconnects, as Socket.IO options. These delays are part of the five seconds that a failover may take. */
 export const RECONNECTION = { reconnectionDelay: 500, reconnectionDelayMax: 2000, randomizationFactor: 0.5 } as const;
 
-/**
- * The next events of this viewer's own log. `from` is how many events came before them. A client with another count
- * enters again.
- */
+/** The next events of this viewer's log, after `from` earlier ones. A client with another count enters again. */
 export interface LogFrame {
   readonly session: string;
   readonly from: number;

@@ -114,10 +114,7 @@ export function retentionForTerm(
   return longer.find((days) => days >= needed) ?? longer.at(-1) ?? null;
 }
 
-/**
- * How many of the assigned students have begun a homework, and how many have finished its worksheet or a game. `book`
- * must have the whole class.
- */
+/** Counts the assigned students who have begun and finished a homework. `book` must have the whole class. */
 export function homeworkProgressOf(
   book: Gradebook,
   assignment: AssignmentView,

@@ -228,10 +228,7 @@ export class ClassModel {
     if (refusal === this.refusal && this.view?.role === 'instructor' && isDone?.(this.view)) this.refusal = null;
   }
 
-  /**
-   * Awaits a request and records its refusal. `isOfScreen`: the command belongs to this step or round, so its refusal is
-   * irrelevant on the next screen.
-   */
+  /** Awaits a request and records its refusal. With `isOfScreen`, the refusal applies only to this step or round. */
   async #noting<Why extends Refused | Offline>(asked: Promise<Why | null>, isOfScreen: boolean): Promise<Why | null> {
     const screen = screenOf(this.view);
     this.refusal = null;

@@ -64,10 +64,7 @@ export interface Lecture {
     readonly steps: () => readonly MeetingStep[];
     readonly homework: () => readonly OwnQuestion[];
   };
-  /**
-   * Another opening, notes and takeaways, if these steps move on to another topic. `earlier`: the number of previous
-   * meetings on this protocol.
-   */
+  /** Another theme, if these steps move on to a new topic. `earlier` counts previous meetings on this protocol. */
   readonly themeOf?: (steps: readonly MeetingStep[], earlier: number) => MeetingTheme | undefined;
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task?: (armies: number) => readonly string[];

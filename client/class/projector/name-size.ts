@@ -84,10 +84,7 @@ export function nameFontSize(name: string, width: number, height: number, most: 
   return Math.floor(Math.min(most, Math.max(...sizes)) * 10) / 10;
 }
 
-/**
- * Picks the column count and cell size that make the names most readable. Names in a small font weigh most, because
- * they are the hardest to read.
- */
+/** Picks the column count and cell size that make the names most readable, favouring those in the smallest font. */
 export function nameGridFor(
   names: readonly string[],
   width: number,

@@ -6,20 +6,14 @@
   import { conceptWords } from '../../ui/words/by-id.ts';
   import type { GridColumn } from './row-order.ts';
 
-  /**
-   * Whether the student has demonstrated a concept. In mastery homework, mistakes made before mastering it don't count.
-   * Undefined if they haven't met the concept.
-   */
+  /** Whether the student has demonstrated a concept, or undefined if they never met it. Mastery excuses earlier misses. */
   function isShown(marks: Marks | undefined, concept: Concept): boolean | undefined {
     const count = marks?.byConcept[concept];
     if (count === undefined || count.right + count.wrong + count.helped === (count.routine ?? 0)) return undefined;
     return marks?.mastered?.includes(concept) ?? count.wrong + count.helped === 0;
   }
 
-  /**
-   * A column for each concept. It sorts students who need help first, and its summary counts those who have demonstrated
-   * the concept, out of those who have met it.
-   */
+  /** A column per concept. Students who need help sort first, and the summary counts those who have demonstrated it. */
   export function conceptColumns<Row>(
     concepts: readonly Concept[],
     marksOf: (row: Row) => Marks | undefined,

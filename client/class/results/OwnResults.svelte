@@ -10,10 +10,7 @@
   import OptionStamps from '../../learning/questions/OptionStamps.svelte';
   import { questionSummary } from '../../learning/questions/words.ts';
 
-  /**
-   * The class's answers to the instructor's questions in a ticket or homework. Answer keys start collapsed, in case
-   * students see them.
-   */
+  /** The class's answers to the instructor's questions. Answer keys start collapsed, in case students see them. */
   let {
     ticket,
     scope,

@@ -129,10 +129,7 @@ export function statusWords(
   return (protocol && capitalised(studentActivityWords(protocol, one))) || m.people_fine();
 }
 
-/**
- * A question for the student to think about, or empty if there is none. A mistake from which they haven't recovered takes
- * priority over their current task.
- */
+/** A question for the student to think about, or empty. An uncorrected mistake comes before their current task. */
 export function hintQuestionWords(
   { dashboard }: ClassPageProtocol,
   { trouble, broken, hasRecovered }: PersonInRoom,

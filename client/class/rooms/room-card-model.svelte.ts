@@ -1,7 +1,4 @@
-/**
- * The state of a room's card. The log may grow a hundred times a second. The card reads new events a few times a
- * second, and updates only the values that changed.
- */
+/** The state of a room's card. The log may grow a hundred times a second, so the card reads it only at intervals. */
 import { untrack } from 'svelte';
 import { isWaitingItsTurn, progressAt } from '../../../shared/engine/diagram/messenger-progress.ts';
 import type { Letter } from '../../../shared/engine/game/message-log.ts';

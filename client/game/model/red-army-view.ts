@@ -1,7 +1,4 @@
-/**
- * The red army's view of the valley, folded from its own log: walking and captured messengers. The red army never sees
- * the content of their letters.
- */
+/** The red army's view, folded from its own log: walking and captured messengers, but never their letters' content. */
 import { RED_MOVES, redMoveIn } from '../../../shared/engine/game/commands.ts';
 import type { RedEvent } from '../../../shared/engine/game/redact.ts';
 import { CALM_VALLEY } from '../../../shared/engine/game/network.ts';

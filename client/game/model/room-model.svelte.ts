@@ -180,10 +180,7 @@ export class RoomModel {
   readonly arrange = (command: RoomCommand): Promise<Refused | null> =>
     this.#noting(this.#outbox.add({ kind: 'arrange', command }, TIMELESS.has(command.type) ? null : this.#session));
 
-  /**
-   * Reports help that the player got. Queued with the moves, so it arrives before the move it is about, and never in a
-   * later game.
-   */
+  /** Reports help that the player got. It is queued with the moves, so it arrives before the move it is about. */
   readonly report = (command: PlayerHelp): void =>
     void this.#outbox.add({ kind: 'arrange', command, ...(command.type === 'stopped' && this.#have) }, this.#session);
 
@@ -338,10 +335,7 @@ export class RoomModel {
     return live;
   }
 
-  /**
-   * Updates the home page's link back here. A student's link leads to the class. Of solo games, only an unfinished
-   * campaign is listed.
-   */
+  /** Updates the home page's link to this room, or to its class. Solo games are listed only during a campaign. */
   #list({ code, class: ofClass, attempt, campaign, you }: RoomView): void {
     const isUnfinished = campaign !== null && campaign.nights.length < campaign.length;
     const listed = isSoloCode(code) ? isUnfinished : ofClass === null || (attempt === null && !you.host);

@@ -17,10 +17,7 @@
 
   const running = $derived(view.game?.running === true);
   const within = $derived(view.settings?.dawn ?? 60_000);
-  /**
-   * The seats that the host can give to a bot, or give back. In a battle no bot covers an idle player, so all guests are
-   * listed.
-   */
+  /** The seats that the host can give to a bot, or give back. In a battle, that includes every guest's. */
   const seats = $derived(
     view.seats.filter(
       ({ member, bot, here }) => member !== null && (bot || !here || (view.battle && member !== view.host)),

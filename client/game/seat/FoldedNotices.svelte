@@ -3,10 +3,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
-  /**
-   * A button that opens the notices that don't fit in the valley. It covers the seat's name and `secret`, so it repeats
-   * the secret.
-   */
+  /** Opens the notices that don't fit in the valley. The button covers the seat's `secret`, so it repeats it. */
   let { secret }: { secret: string } = $props();
 </script>
 

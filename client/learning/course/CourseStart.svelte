@@ -7,10 +7,7 @@
   import Icon from '../../ui/parts/Icon.svelte';
   import { itemTitle, trackTitle } from '../../ui/words/course.ts';
 
-  /**
-   * The way into the course: Start, or Continue with the student's progress. Both take the same space, because the
-   * prerendered home page always shows Start.
-   */
+  /** The course's Start or Continue button. Both take the same space, because the prerendered page shows Start. */
   interface Props {
     /** Defaults to the track that the student is on. */
     track?: Track;

@@ -9,10 +9,7 @@ interface Place<State> {
   readonly isAtEnd: () => boolean;
 }
 
-/**
- * Preserves a page's state through a reload or a visit to another page. A page that is left at its end starts afresh next
- * time. Call it during component initialisation.
- */
+/** Keeps a page's state through reloads and navigation, unless it is left at its end. Call it during initialisation. */
 export function keepPageState<State>(id: Item['id'], { read, restore, isAtEnd }: Place<State>): void {
   const key = `place:${id}`;
   const kept = tabStorage.recall(key);

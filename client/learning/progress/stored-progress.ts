@@ -1,7 +1,4 @@
-/**
- * The format of a learner's progress, in storage and in files. It holds no name and no account. Parsing keeps only
- * valid data, from storage or from an imported file.
- */
+/** The format of a learner's progress, in storage and in files. It is anonymous, and parsing keeps only valid data. */
 import { FORMER_IDS, COURSE_ITEMS } from '../../../shared/learning/course/course.ts';
 import type { RuleId } from '../../../shared/engine/game/verdict.ts';
 import type { Concept } from '../../../shared/learning/questions/concepts.ts';

@@ -25,10 +25,7 @@
     from?: number;
     /** After this position, the red army no longer interferes. */
     attackEnds?: number;
-    /**
-     * Whether the film ends with dawn. By default it does only if the attack wins. Set it after a plan has held, to show
-     * the armies charging together.
-     */
+    /** Whether the film ends with dawn. By default it does only if the attack wins. */
     dawn?: boolean;
     /** The film runs to this position without captions, and pauses with the verdict. The student may play on. */
     stopAt?: number | undefined;

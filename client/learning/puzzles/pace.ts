@@ -12,10 +12,7 @@ export function readingTime(text: string): number {
   return GLANCE + WORD * words.length + CHARACTER * characters.length;
 }
 
-/**
- * How long each frame lasts. A caption stays up through the frames without one that follow it, so its own frame lasts
- * longer only if those are too few to read it in.
- */
+/** How long each frame lasts. A frame is lengthened only if its caption would otherwise vanish before it can be read. */
 export function frameDurations(captions: readonly (string | null)[]): readonly number[] {
   return captions.map((caption, frame) => {
     if (caption === null) return MOVE_FRAME_MS;

@@ -136,10 +136,7 @@
     currentField()?.focus();
   }
 
-  /**
-   * Inserts waiting pictures before any other button can save or close these fields. Cancels the press if a description
-   * is missing.
-   */
+  /** Inserts waiting pictures before a button can close these fields. A missing description cancels the press. */
   function beforePress(event: MouseEvent): void {
     const id = waiting[0]?.id;
     const button = event.target instanceof Element ? event.target.closest('button') : null;

@@ -22,10 +22,7 @@
   import Victory from './Victory.svelte';
   import { sentences } from '../../ui/words/text.ts';
 
-  /**
-   * The student writes a design from blank lines, and repairs it until the red army can't beat it.
-   * A different task creates a new component.
-   */
+  /** The student writes a design, and repairs it until the red army can't beat it. Each task gets a new component. */
   interface Props extends WorkshopProps {
     kit: WorkshopKit<T, D>;
     task: WorkshopTask;

@@ -57,10 +57,7 @@ async function attempt(url: string, request: AbortController): Promise<Response 
   }
 }
 
-/**
- * Downloads a file into the browser's cache, retrying for as long as the network is down. Rejects only if the server
- * refuses the file, as it does after an upgrade.
- */
+/** Downloads a file into the browser's cache, retrying while the network is down. Rejects only if the server refuses. */
 export async function download(url: string): Promise<Response> {
   let patience = 1;
   const watchedAttempt = (): Promise<Response | null> => {

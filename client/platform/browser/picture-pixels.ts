@@ -25,10 +25,7 @@ function addRow(sums: Float32Array, { data, width, left }: PixelTile, y: number,
   }
 }
 
-/**
- * Makes each pixel the average of the area that it covers. A canvas may sample only a few points of that area, and so
- * miss thin lines altogether.
- */
+/** Makes each pixel the average of the area that it covers. A canvas samples few points, and may miss thin lines. */
 export async function shrink(
   tiles: AsyncIterable<PixelTile>,
   from: PictureSize,

@@ -1,7 +1,4 @@
-/**
- * The light or dark theme. It follows the system until the player chooses.
- * The choice and the theme in use are attributes of <html>, which early.js sets first.
- */
+/** The light or dark theme, which follows the system until the player chooses. early.js sets it on <html> first. */
 import { remember } from './storage.ts';
 
 type Name = 'light' | 'dark';

@@ -1,7 +1,4 @@
-/**
- * A function for each message: `m.hill({ army: 2 })` formats `Hill {army}` in the page's language. Import `m` from
- * generated/messages.js, which adds the types.
- */
+/** A function per message: `m.hill({ army: 2 })` formats `Hill {army}`. generated/messages.js exports it with types. */
 import { formatMessage, type Params } from '../../../messages/format.ts';
 import { catalogues } from './catalogues.ts';
 import { language } from './language.svelte.ts';

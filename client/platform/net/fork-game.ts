@@ -1,7 +1,4 @@
-/**
- * Opens a room that continues a game from a chosen moment: in this browser with bots, or on the server with others. The
- * server request uses HTTP, because a record is large.
- */
+/** Continues a game from a chosen moment, in this browser or on the server. A record is large, so it is sent by HTTP. */
 import type { Seat } from '../../../shared/engine/game/seats.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import { forkSoloGame } from './solo-worker-socket.ts';

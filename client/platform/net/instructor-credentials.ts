@@ -142,10 +142,7 @@ export async function recoverDashboard(code: string, passphrase: string): Promis
   return reply;
 }
 
-/**
- * Returns the replacement token for a class. It is stored before the request is sent. If the response is lost, either
- * the old token or this one opens the dashboard.
- */
+/** A class's replacement token. It is stored before the request is sent, so that a lost response locks nobody out. */
 export function replacementToken(code: string): string {
   const token = asked.get(code) ?? recall(`desk-next/${code}`) ?? newToken();
   asked.set(code, token);

@@ -1,7 +1,4 @@
-/**
- * Stores this browser's sessions in IndexedDB. Nothing goes to a server. If storage is full or forbidden, sessions stay
- * in memory until the page closes.
- */
+/** Stores this browser's games in IndexedDB. If storage is full or forbidden, they stay in memory until the page closes. */
 import { createStore, del, entries, get, set } from 'idb-keyval';
 import { saveFile } from '../../platform/browser/save-file.ts';
 import { failedSaves } from '../../platform/browser/unsaved.svelte.ts';

@@ -89,10 +89,7 @@ export function campaignStars(games: GameGroup): { readonly stars: number; reado
 
 const searchable = (text: string): string => plainKey(plainText(text));
 
-/**
- * The games in which each word is part of a title, protocol, result, code, time or player's name, or is a broken rule's id.
- * Case and accents don't matter.
- */
+/** The games that match every word by title, protocol, result, code, time, player or rule, ignoring case and accents. */
 export function searchGames(protocols: readonly Offered[], games: GameGroup, text: string): readonly PastGame[] {
   const words = searchable(text).split(/\s+/).filter(Boolean);
   if (words.length === 0) return games;

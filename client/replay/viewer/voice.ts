@@ -27,10 +27,7 @@ export function isOwnMove(account: Pick<Account, 'seatings'>, move: MoveRef): bo
   return seatingAt(account, move)?.player === lastPerson(account, move.seat);
 }
 
-/**
- * Names the player who had a seat at an event. A bot that covered for a person isn't given that person's name. `isOwn`:
- * it was the reader.
- */
+/** Names the player who had a seat at an event. A bot that covered for a person isn't given that person's name. */
 export function moverNameAt(
   account: Pick<Account, 'seatings' | 'prelude'>,
   { cast, seat: own, people }: Reader,

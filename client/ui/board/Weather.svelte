@@ -4,10 +4,7 @@
   /** What the viewer can see from their own camp: rain over the valley, a flood on their road, or a raid's fire. */
   let { kind }: { kind: 'rain' | 'flood' | 'fire' } = $props();
 
-  /**
-   * Weather is animated at a low frame rate. It lasts all night and fills the valley, so a smooth animation would keep a
-   * slow phone too busy to answer taps.
-   */
+  /** Weather fills the valley all night, so a smooth animation would keep a slow phone too busy to answer taps. */
   const FRAME_MS = 160;
   const POSES: Readonly<Record<typeof kind, (frame: number) => string>> = {
     rain: (frame) => `translateY(${(18 * frame) % 90}px)`,

@@ -6,10 +6,7 @@
   import type { SignInPurpose } from '../../platform/net/sign-in.ts';
   import { refusalWords } from '../words/refusals.ts';
 
-  /**
-   * Begins campus sign-in, and says why if it can't. After somebody has left, it also offers the provider's sign-out. A server
-   * without campus sign-in shows nothing.
-   */
+  /** Begins campus sign-in if the server has it. After somebody has left, it also offers the provider's sign-out. */
   interface Props {
     purpose: SignInPurpose;
     label?: string;

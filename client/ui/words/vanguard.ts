@@ -9,10 +9,7 @@ export function vanguardCast(cast: NamedCast): NamedCast {
   return Object.create(cast, { label: { value: label } }) as NamedCast;
 }
 
-/**
- * Names a letter's sender and addressee. A request from the vanguard may reach its own general or the player who took
- * that seat, so the addressee is named only by seat.
- */
+/** Names a letter's sender and addressee. The vanguard's requests may outlast their general, so they name only a seat. */
 export function partiesTo(letter: Letter, { vanguard }: Words, cast: NamedCast): { from: string; to: string } {
   const { from, to } = letter;
   const isOld = vanguard?.wrote(letter) === true;

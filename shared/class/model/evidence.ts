@@ -1,7 +1,4 @@
-/**
- * The evidence behind the marks: each student's first attempts, and the activities that they were offered. It is stored in
- * the class's log, so it outlives the games.
- */
+/** The evidence behind marks: each student's first attempts and what they were offered. It outlives the games. */
 import type { Move } from '../../engine/game/commands.ts';
 import type { Letter } from '../../engine/game/message-log.ts';
 import type { Seat } from '../../engine/game/seats.ts';

@@ -16,10 +16,7 @@ export const MOST_LESSONS = 20;
 
 /** Each assignment keeps a lesson of up to 12 KiB, and the class is held in memory. Drafts count too. */
 export const MOST_ASSIGNMENTS = 40;
-/**
- * The limit per assignment: ten for each student of the largest class. There is no limit per name, because anybody could use
- * up another person's attempts.
- */
+/** Ten for each student of the largest class. A limit per name would let anybody use up another person's attempts. */
 export const MOST_ATTEMPTS = 4000;
 
 export const MOST_SET_QUESTIONS = 40;

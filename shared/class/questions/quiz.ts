@@ -103,10 +103,7 @@ export interface TicketView {
   }[];
 }
 
-/**
- * The questions that the plan's current step offers this student. `now`: milliseconds since 1970. `aliases`: all their
- * pseudonyms, which share one exit ticket.
- */
+/** The questions that the current step offers this student. All of a student's `aliases` share one exit ticket. */
 export function quizAtStep(
   outline: Outline,
   state: ClassState,

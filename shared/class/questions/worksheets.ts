@@ -1,7 +1,4 @@
-/**
- * Worksheets: a person's work on an assignment of questions, puzzles or parts of the course. Each
- * person has only one, which they can continue until the assignment closes.
- */
+/** Worksheets: a person's work on homework of questions, puzzles or course items. Each has one, until the homework closes. */
 import { solvesPuzzle, type PuzzleSources } from '../../learning/puzzles/puzzles.ts';
 import type { LessonResult } from '../../learning/lessons/result.ts';
 import type { QuestionSources } from '../../learning/questions/question.ts';

@@ -137,10 +137,7 @@ function needsRooms(outline: Outline, state: ClassState): boolean {
   return state.rooms.length === 0 || waitingIn(state).length - freeSeatCount(outline, state) >= FEWEST_IN_NEW_ROOM;
 }
 
-/**
- * A latecomer takes a bot's seat, in the smallest room that has people. If no room has a bot, they become a player's
- * partner until the next mission.
- */
+/** A latecomer takes a bot's seat in the smallest room that has people, or else partners a player until the next night. */
 export function latecomerPlace(outline: Outline, state: ClassState): SeatPlace | null {
   const rooms = state.rooms
     .map((room) => ({ room, places: placesIn(state, room) }))

@@ -160,10 +160,7 @@ export function withChanges<One extends AdjustmentHolder>(
   ];
 }
 
-/**
- * The fields in which an edit would undo what someone else has entered since. An excuse keeps an override from counting,
- * so those two conflict as well.
- */
+/** The fields in which an edit would undo what someone else has entered since. An excuse conflicts with an override. */
 export function conflictsOf(current: Adjustment, { seen, changes }: Omit<CellEdit, 'column'>): readonly Field[] {
   const isTheirs = (field: Field): boolean => current[field] !== seen[field];
   const overrides = MARK_KINDS.some((kind) => typeof changes[kind] === 'number');

@@ -95,10 +95,7 @@ export type IdentityMatch =
       readonly identified: StudentRecord | null;
     };
 
-/**
- * Works out which student is joining. The result is shown to a stranger, so an identifier is compared only with those of
- * the roster's namesakes.
- */
+/** Works out which student is joining. A stranger sees the result, so identifiers are compared only among namesakes. */
 export function identify(register: Register, nameOf: NameOf, { name, identifier }: SelfIdentification): IdentityMatch {
   const records = recordsIn(register);
   const roster = indexRoster(rosterOf(register));

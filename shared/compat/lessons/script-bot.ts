@@ -37,10 +37,7 @@ export function scriptBotMove(
   return officerBot(view, { ...temper, stubborn: errs === 'stubborn', hasty: errs === 'hasty' }, now);
 }
 
-/**
- * Whether a player left the script at least `patience` ago while this officer still has a ballot scripted. It then
- * proposes by itself.
- */
+/** Whether a player left the script at least `patience` ago, while this officer still has a ballot scripted. */
 function waitsInVain({ astray, cues, done }: Part, { patience }: OfficerBotOptions, now: number): boolean {
   if (astray === null || now - astray < patience) return false;
   return cues.slice(done).some(({ do: { type } }) => type === 'prepare' || type === 'accept');

@@ -1,7 +1,4 @@
-/**
- * Adapts a plan's steps for a client that doesn't know all of their kinds and fields. When it sends a step back, whatever
- * was hidden from it is restored.
- */
+/** Hides the kinds and fields of steps that a client doesn't know, and restores them when it sends a step back. */
 import type { ClassCommand, ClassState } from '../../class/model/class.ts';
 import type { MeetingStep, StepKind, StoredStep } from '../../class/model/agenda.ts';
 import { canonicalJson, digestOf } from '../../class/agenda-edits.ts';

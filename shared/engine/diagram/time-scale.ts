@@ -1,7 +1,4 @@
-/**
- * Maps game time to drawn time. Long waits are shortened. Events of one moment are spread, so that a letter never
- * arrives where it left. In between, time runs evenly.
- */
+/** Maps game time to drawn time. Long waits are shortened, and the events of one moment are spread out. */
 import { binarySearch } from './binary-search.ts';
 
 /** A point where the mapping from game time to drawn time jumps. */

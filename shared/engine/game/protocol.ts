@@ -1,7 +1,4 @@
-/**
- * The interface between the engine and a protocol. The engine takes a `Protocol` as an argument, and never imports one.
- * See docs/contributors/adding-a-protocol.md.
- */
+/** The interface between the engine and a protocol. See docs/contributors/adding-a-protocol.md. */
 import type { Actor, Command, Move } from './commands.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
 import { playerHeaderWith, type GameHeader, type BaseHeader, type PlayerHeader } from './header.ts';

@@ -1,7 +1,4 @@
-/**
- * The session record: JSON Lines, with a header and then one event per line (SPEC.md, "The record"). The reader rejects
- * an invalid record and names the line. It never throws.
- */
+/** A game's record, as JSON Lines (SPEC.md, "The record"). The reader never throws, and names an invalid line. */
 import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type BaseHeader } from './header.ts';
 import { addToLog, newMessageLog } from './message-log.ts';
 import type { RecordError } from './record-error.ts';

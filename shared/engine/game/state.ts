@@ -1,7 +1,4 @@
-/**
- * The state of a game: a fold of its log. `evolve` changes it in place, because copying ten thousand letters for each
- * act would be slow. The state has one owner.
- */
+/** The state of a game: a fold of its log. Its one owner updates it in place, because copying every letter would be slow. */
 import { randomStreamOf, type RandomStream, type Sha256 } from './chance.ts';
 import type { UnstampedEvent } from './events.ts';
 import type { GameHeader } from './header.ts';

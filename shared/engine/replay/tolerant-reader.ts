@@ -1,7 +1,4 @@
-/**
- * Reads a record's non-protocol events, which may come from other programs. The judge ignores them, and a replay skips
- * malformed ones instead of rejecting the record.
- */
+/** Reads a record's non-protocol events. They may come from other programs, so a replay skips malformed ones. */
 import { letterSentBy, type GameEvent } from '../game/events.ts';
 import type { Setting } from '../game/header.ts';
 import type { Protocol } from '../game/protocol.ts';

@@ -1,7 +1,4 @@
-/**
- * A value over time: one entry for each event that changed it. Reading any moment takes a binary search, so the end of
- * a game is as fast as its beginning.
- */
+/** A value over time, with one entry for each event that changed it. Reading any moment takes a binary search. */
 import { binarySearch } from '../diagram/binary-search.ts';
 
 export interface ValueTimeline<T> {

@@ -96,10 +96,7 @@ export class AdmissionRequests<Whose extends string> {
     if (this.#claims.delete(whose)) this.#changed();
   }
 
-  /**
-   * Counts server downtime, which the clock omits, towards expiry, so that a request can't reappear in next week's
-   * meeting.
-   */
+  /** Counts server downtime towards expiry, so that a request can't reappear in next week's meeting. */
   afterStandstill({ from, to }: HostDowntime): void {
     for (const claim of this.#claims.values()) claim.retriedAt -= to - from;
     this.#expire();

@@ -1,7 +1,4 @@
-/**
- * The debrief cursor: the presenter's position, shared by everybody in a class or room. It is in no log and no store.
- * The presenter sends it again if it is lost.
- */
+/** The debrief cursor: the presenter's position, shown to everybody. It isn't stored, so the presenter resends it if lost. */
 import type { FollowerCounts, DebriefCursor, FollowerState } from '../../wire/debrief.ts';
 import type { Clock } from './clock.ts';
 

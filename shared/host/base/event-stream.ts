@@ -12,10 +12,7 @@ export interface StreamOptions<State, Event, Shown> {
   readonly state: State;
   readonly length: number;
   readonly evolve: (state: State, event: Event) => State;
-  /**
-   * Derives the shown value from a state. `before` is the last shown value. It is called at each commit, because a fold
-   * may change its state in place.
-   */
+  /** Derives the shown value from a state and the value `before`. It runs at each commit, as states change in place. */
   readonly show: (state: State, before: Shown | null) => Shown;
 }
 

@@ -17,10 +17,7 @@ export interface StreamOwner {
   /** Characters that were added to the streams since they were taken last. */
   readonly gathered: number;
   readonly take: () => readonly Append[];
-  /**
-   * Marks the taken appends as durable. Returns a function to run after all callers are answered. This order matters,
-   * because an answer includes the command's effects.
-   */
+  /** Marks the taken appends as durable. Run the returned function after all callers have their answers. */
   readonly publish: () => () => void;
   /** Somebody else has written to a stream: this copy is out of date. */
   readonly outdated: () => void;

@@ -41,10 +41,7 @@ export class Classes extends Registry<Classroom> {
     });
   }
 
-  /**
-   * Creates a class. `link` is the hash of the instructor's token. `passphrase` gives the stored form of the
-   * instructor's passphrase, or an empty string if there is none.
-   */
+  /** Creates a class. `link` is the hash of the instructor's token. `passphrase` gives its stored form, or ''. */
   async open(
     link: string,
     passphrase: () => Promise<string>,

@@ -77,10 +77,7 @@ export async function highlightedSubject(deps: Deps, state: ClassState): Promise
 /** Caches the ranking, which every dashboard requests and the Next button needs again. It changes only when a game does. */
 const RANKED = memo<Promise<readonly RankedSubject[]>>();
 
-/**
- * The entries, without their games. This step's own questions don't change the ranking, so the list looks the same
- * whenever the instructor returns to it.
- */
+/** The entries, without their games. This step's own questions don't affect the ranking, so the list is stable. */
 async function entriesOf(deps: Deps, state: ClassState): Promise<readonly ShortlistEntry[]> {
   const own = discussionsOfStep(state);
   const earlier = discussionsOfMeeting(state).filter((one) => !own.includes(one));

@@ -194,10 +194,7 @@ function endGames(rooms: readonly Room[]): void {
   for (const room of rooms) room.classControl.end();
 }
 
-/**
- * Blocks placements that would show a student a second seat of a running game. When many students are seated at once,
- * only the blocked ones keep waiting.
- */
+/** Blocks the placements that would show a student a second seat of a running game. The others go ahead. */
 function withoutBarred(
   instruction: PreparedCommand,
   decision: HostClassDecision,

@@ -11,10 +11,7 @@ import type { RunningGame } from './game.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 import type { Protocol } from '../../engine/game/protocol.ts';
 
-/**
- * Passes a viewer's events after the first `from` to `use`. The list is complete at the moment of that call. Every
- * event published afterwards is new to the caller.
- */
+/** Passes a viewer's events after the first `from` to `use`. No event is missed or repeated after that call. */
 export async function withViewerLog(
   game: RunningGame,
   stream: ViewerStream,

@@ -248,10 +248,7 @@ export class Room implements RegistryItem {
     if (reason !== null) this.presence.dismiss(reason, () => true);
   }
 
-  /**
-   * A room is dormant until somebody enters or changes it. Its players may be on another host, and a mere read must not
-   * disturb them.
-   */
+  /** A room is dormant until somebody enters or changes it, so that a read can't disturb players on another host. */
   wake(): void {
     if (!this.#dormant) return;
     this.#dormant = false;

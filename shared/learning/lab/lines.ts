@@ -3,10 +3,7 @@ import type { Input } from './breakdown.ts';
 import type { FieldPatterns } from './ignored-fields.ts';
 import { cut } from './phrases.ts';
 
-/**
- * A number beyond 2^53 − 1, as the program wrote it. JavaScript would round it, and then misquote it in a message, or
- * hand it back changed in `stored`.
- */
+/** A number beyond 2^53 − 1, as the program wrote it. JavaScript would round it, and then misquote or change it. */
 class HugeNumber {
   readonly text: string;
 

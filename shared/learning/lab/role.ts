@@ -65,10 +65,7 @@ export interface Role<T extends Trial = Trial, I extends Input = Input, O extend
   brokenRules(trial: T): readonly string[];
   /** Whether the game failed for lack of progress. Any other failure is explained first. */
   isStall(trial: T): boolean;
-  /**
-   * Keys that identify the bug, since one bug fails many games. A failure is free if all its keys were already penalised.
-   * Without keys, it always counts.
-   */
+  /** Keys that identify the bug, since one bug fails many games. A failure is free if it has keys, all already penalised. */
   chargeKeys(trial: T): readonly string[];
   /** The hardest area that a shrunk game needs. */
   areaOf(shrunk: T): string;

@@ -105,10 +105,7 @@ function isReached(
   }
 }
 
-/**
- * A role's violations of any severity. An army's order counts for both its players. The red army has none, and
- * what the world did counts for nobody.
- */
+/** A role's violations of any severity. An army's order counts for both its players, and the red army has none. */
 export function ownViolations(role: LessonRole, verdict: Verdict): readonly Violation<RuleId>[] {
   if (role === 'red') return [];
   const { violations } = verdict;

@@ -32,10 +32,7 @@ export function questionStepIndexes({ prologue = [], steps }: Scene): readonly n
   return steps.flatMap((step, i) => (step.do === 'ask' ? [prologue.length + i] : []));
 }
 
-/**
- * Whether the scene waits for this seat's answer, and has nothing left but questions about other games. The result is then
- * settled, and seeing it gives no answer away.
- */
+/** Whether this seat has only questions about other games left, so that showing the result gives no answer away. */
 export function isAtClosingQuestions({ syllabus }: Outline, { scene }: GameState, seat: Seat): boolean {
   if (scene?.views.get(seat)?.cue?.task !== 'ask') return false;
   const { prologue = [], steps } = scene.scene;

@@ -41,10 +41,7 @@ function mayRejectAccept(acceptor: AcceptorState, { n, value }: AcceptLetter, ac
   return acceptRule === 'seed' && n > acceptor.promised;
 }
 
-/**
- * The textbook answer: the general grants whatever it may, and refuses the rest with its promised number. Its notebook
- * then equals its state.
- */
+/** The textbook answer: the general grants whatever it may, and refuses the rest with its promised number. */
 export function textbookAnswer(acceptor: AcceptorState, request: Request): GeneralAnswer {
   const { promised, accepted } = acceptor;
   const refusal: GeneralAnswer = { notebook: { promised, accepted }, reply: { kind: 'reject', promised } };
@@ -59,10 +56,7 @@ export function textbookAnswer(acceptor: AcceptorState, request: Request): Gener
   return { notebook: { promised: n, accepted: { n, value } }, reply: { kind: 'accepted' } };
 }
 
-/**
- * The right answer nearest to a given one. A right refusal stays a refusal, and silence stays silence. A silent vote
- * stays a silent vote if it is allowed.
- */
+/** The right answer nearest to a given one. A refusal, silence or a silent vote is kept wherever it is allowed. */
 export function nearestRightAnswer(
   acceptor: AcceptorState,
   request: Request,

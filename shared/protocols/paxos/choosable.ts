@@ -60,10 +60,7 @@ export function choosableLater(acceptors: readonly AcceptorState[], quorum: numb
   return valuesAllowedBy(new Map(acceptors.map(({ accepted }, i) => [i + 1, accepted])), quorum);
 }
 
-/**
- * What may be chosen in all rounds. A round that was only prepared adds nothing to future rounds. So only rounds with a
- * promise or a proposal are needed.
- */
+/** What may be chosen in all rounds. Only rounds with a promise or a proposal constrain that, so only they are needed. */
 export function choosableValues(
   rounds: Iterable<RoundFacts>,
   acceptors: readonly AcceptorState[],

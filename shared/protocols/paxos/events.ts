@@ -1,7 +1,4 @@
-/**
- * The protocol's events, as the session record stores them (SPEC.md, "The record"). A game adds other event types, which
- * the judge ignores.
- */
+/** The protocol's events, as a record stores them (SPEC.md, "The record"). The judge ignores a game's other events. */
 import type * as Engine from '../../engine/game/events.ts';
 import type { Captured, Delivered, Ended, Stamp, Unstamped } from '../../engine/game/events.ts';
 import type { AcceptLetter, AnnounceLetter, PrepareLetter, Reply } from './letters.ts';

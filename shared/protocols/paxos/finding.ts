@@ -7,10 +7,7 @@ import type { Seat } from '../../engine/game/seats.ts';
 export type Finding = Engine.Finding<RuleId>;
 export type Violation = Engine.Violation<RuleId>;
 
-/**
- * Whether a finding is rain (an erased notebook) or its consequence, and so nobody's fault. `ruined`: the generals whose
- * notebooks were erased.
- */
+/** Whether a finding follows from rain, which erased the notebooks of the `ruined`, and so is nobody's fault. */
 export function isExcused({ root }: Finding, event: ProtocolEvent, ruined: ReadonlySet<Seat>): boolean {
   return isRain(event) || (!root && 'by' in event && ruined.has(event.by));
 }

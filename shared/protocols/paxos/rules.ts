@@ -1,7 +1,4 @@
-/**
- * The table of violations (SPEC.md, "Violations"), in the order in which the referee lists them. The predicates are in
- * general-rules.ts and officer-rules.ts.
- */
+/** The table of violations (SPEC.md, "Violations"), in the referee's order. The `*-rules.ts` files have the predicates. */
 import type { Severity } from '../../engine/game/verdict.ts';
 
 export type RuleRole = 'general' | 'officer' | 'anyone';

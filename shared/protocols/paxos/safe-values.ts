@@ -20,10 +20,7 @@ function countUpTo(reports: Reports, n: number): number {
   return count;
 }
 
-/**
- * A quorum with the highest report (m, v) exists exactly if a quorum reports nothing above m. So counting replaces the
- * search through all quorums.
- */
+/** Counts instead of searching all quorums: one has the highest report (m, v) exactly if one reports nothing above m. */
 export function valuesAllowedBy(reports: Reports, quorum: number): Allowed {
   const values = new Set<string>();
   for (const report of reports.values()) {

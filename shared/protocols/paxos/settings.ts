@@ -8,10 +8,7 @@ export const SETTINGS = {
   acceptRule: { is: ['textbook', 'seed'], default: 'textbook', label: 'lobby_accept', advanced: true },
   /** `shared`: an officer also knows its own general's votes. */
   tent: { is: ['separate', 'shared'], default: 'separate', label: 'lobby_tent', advanced: true },
-  /**
-   * `announcements`: the only letters are announcements, so nothing is ever proven and anybody may name a time. Default:
-   * all letters.
-   */
+  /** With `announcements` as the only letters, nothing is ever proven and anybody may name a time. Default: all. */
   letters: { is: ['announcements'] },
   /** The time that each officer wishes for, army 1 first. */
   wishes: {

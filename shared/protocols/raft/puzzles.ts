@@ -210,10 +210,7 @@ function isWon(challenge: Challenge, position: Position): boolean {
   return position.generals.some((general) => holdersOf(general, general.route.length + 1) > 1);
 }
 
-/**
- * What follows once the red army stops: the latest leader, or else the general with the best log, brings every army to an
- * order of its term.
- */
+/** Plays on without the red army: the latest leader, or else the general with the best log, gets every army an order. */
 export function playOutUndisturbed(challenge: Challenge, start: Position): readonly Position[] {
   const unlimited = { ...challenge, terms: Infinity, orders: Infinity };
   const latest = Math.max(...start.generals.map(({ term }) => term));

@@ -45,10 +45,7 @@ export function blameFor(
   return smallestSubset(suspects.toReversed(), holds, Math.ceil(MOST_EVENTS / events.length)).toReversed();
 }
 
-/**
- * Plays the game with the same deliveries and raids, but with these mistakes corrected. Another move stays if it is
- * right, or wrong in the same way as before.
- */
+/** Replays the game with these mistakes corrected. Another move stays if it is right, or wrong in the same way as before. */
 export function replayWithRepairs(
   setting: Setting,
   events: readonly ProtocolEvent[],

@@ -29,10 +29,7 @@ const LINES: Readonly<Record<LetterKind, LineStyle>> = {
   unsure: 'dotted',
 };
 
-/**
- * The minimum gap between a notebook entry's mark and the seat's previous mark, in milliseconds on the diagram's time
- * axis. The mark is wide, and is drawn before its move.
- */
+/** The least gap, in milliseconds of the diagram, between a notebook entry's wide mark and the seat's previous mark. */
 const ROOM = 5500;
 
 export const notation: DiagramNotation = {

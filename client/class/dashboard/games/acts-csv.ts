@@ -26,10 +26,7 @@ const RULE_COLUMNS = ['broken_roots', 'broken_consequences'];
 
 type Cells = Readonly<Record<string, string | number>>;
 
-/**
- * One CSV row per act. With several protocols, the later ones' columns come after the rule columns. If `students` is
- * null, the file has only pseudonyms.
- */
+/** One CSV row per act. Further protocols add their columns at the end. With null `students`, it has only pseudonyms. */
 export function actRowsCsv(
   protocols: readonly Exported[],
   games: readonly (readonly [GameContext, readonly ActRow[]])[],

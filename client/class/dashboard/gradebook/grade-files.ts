@@ -266,10 +266,7 @@ function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
   return { text, students: lines.length, omissions };
 }
 
-/**
- * Canvas drops a column whose heading has the name of one of its totals, in exactly that case, and reads a trailing "(12)"
- * as the number of another assignment.
- */
+/** Canvas drops a column that is named like one of its totals, and reads a trailing "(12)" as an assignment's id. */
 export function canvasTitle(title: string): string {
   return title
     .replaceAll(/(Current|Final) (Score|Points|Grade)|Override (Score|Grade|Status)/g, (name) => name.replace(' ', '-'))

@@ -404,10 +404,7 @@ export function layoutOf(
   return { roles, columnFor };
 }
 
-/**
- * Whether a cell may be only part of a name. A CJK cell must look like a family name: one character in Chinese and
- * Korean, or one of the common Japanese endings.
- */
+/** Whether a cell may be only part of a name. A CJK cell must look like a Chinese, Korean or Japanese family name. */
 const isNamePart = (cell: string): boolean =>
   !isCjk(cell) || /^.$|^.{1,2}[田藤山川木井村本野中橋崎島原口辺]$/u.test(cell);
 

@@ -103,10 +103,7 @@ function readCells(
 const columnOf = (letters: string): number =>
   [...letters].reduce((sum, letter) => 26 * sum + parseInt(letter, 36) - 9, 0) - 1;
 
-/**
- * Only this many shared strings are parsed at first. Early rows use early strings, so an overlong sheet is usually
- * refused before the rest are needed.
- */
+/** How many shared strings are parsed at first. An overlong sheet is usually refused before the rest are needed. */
 const FIRST_STRINGS = 30_000;
 
 function sharedStrings(part: Uint8Array | undefined): (index: number) => string {

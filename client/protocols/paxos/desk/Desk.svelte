@@ -103,10 +103,7 @@
   let praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);
   /** The situation in which the player asked to be shown the move. */
   let shownIn = $state<string | null>(null);
-  /**
-   * The army's order as of the player's last move. If the army's other seat changes it, no letter may open under the
-   * player's finger.
-   */
+  /** The army's order as of the player's last move. If the army's other seat changes it, no letter opens. */
   let lastOrder = $state(play.view.order);
   let isHinting = $state(false);
   let guess = $state.raw<Prediction | null>(null);

@@ -8,10 +8,7 @@
     room: Pick<RoomModel, 'view' | 'arrange'> | null;
     /** The time that a guess would be about. Null while there is none. */
     value: string | null;
-    /**
-     * The guess that this page has sent. The parent keeps it, because the room doesn't echo it and each letter recreates
-     * the tray.
-     */
+    /** The guess that this page has sent. The room doesn't echo it, and each letter recreates the tray. */
     sent: Prediction | null;
   }
   let { room, value, sent = $bindable() }: Props = $props();

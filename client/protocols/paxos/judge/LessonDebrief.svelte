@@ -29,10 +29,7 @@
   /** The game time at which a time was first chosen, if the record shows one. */
   const chosenAt = $derived(index?.events.find(({ seq }) => seq === verdict.chosen[0]?.seq)?.at ?? null);
 
-  /**
-   * The player's seat in the finished game, even if the player has changed seats since. The red army has goals only in
-   * a lesson about preventing agreement.
-   */
+  /** The seat that the player had in the finished game. The red army counts only in a lesson that has goals for it. */
   const role = $derived.by(() => {
     const played = model.play?.seat ?? lessonRoleIn(view);
     return played === 'red' && redGoalOf(lesson, view) === null ? null : played;

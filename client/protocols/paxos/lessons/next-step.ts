@@ -27,10 +27,7 @@ export interface NextStep {
   readonly words: string;
   /** The correct move, if the lesson or the level of help has one in mind. Only the guided level ever shows it. */
   readonly move: PlayerCommand | null;
-  /**
-   * Hints, from the gentlest (where to look) to the rule itself. Empty if the prompt names the move, and null if no help
-   * is offered.
-   */
+  /** Hints, from the gentlest to the rule itself. Empty if the prompt names the move, and null if help is off. */
   readonly help: readonly string[] | null;
   readonly waits: boolean;
   /** No move is due, so a solo player may end the night. */

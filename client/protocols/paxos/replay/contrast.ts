@@ -6,10 +6,7 @@ import type { NamedCast } from '../../../ui/words/named-cast.ts';
 import { listed } from '../../../ui/words/text.ts';
 import { pairSign } from '../words/letters.ts';
 
-/**
- * Explains why a side line chose the same time as the real game, or another. Null unless it kept the rules and both chose
- * a time.
- */
+/** Explains why a side line chose the time that it did. Null unless it kept the rules and both games chose a time. */
 export function sideLineContrast(
   index: SessionIndex,
   verdict: Verdict,

@@ -25,10 +25,7 @@ export const MIN_STEPS_SHOWN = 2;
 /** A longer log shows at least this many steps at a time, because the first and the last are paging buttons. */
 const SHORTEST_PAGE = 3;
 
-/**
- * The steps to show, at most `room`. Unless the reader has chosen the first, they cover where the servers disagree, or
- * else the end.
- */
+/** At most `room` steps to show: from the `chosen` one, or else where the servers disagree, or else the last ones. */
 export function stepsShown(servers: readonly ServerView[], room: number, chosen?: number): readonly number[] {
   const all = Math.max(MIN_STEPS_SHOWN, lastStep(servers));
   const count = Math.min(all, Math.max(SHORTEST_PAGE, room));

@@ -7,10 +7,7 @@ import { perspectiveOf } from '../../../../shared/engine/replay/perspective.ts';
 import { packLines } from '../packing.ts';
 import { queryAndFragment, type Linked } from './lasting-link.ts';
 
-/**
- * The query and the fragment that follow `/replay/shared`, for a `grant` of one `seat` or of everything. Null if the side
- * line is too long.
- */
+/** The query and fragment of a `/replay/shared` link, for one `seat` or for all. Null if the side line is too long. */
 export function expiringLinkTo(protocol: Protocol, game: Linked, grant: string, seat: Seat | null): string | null {
   const { played, line, seq, hidesFuture = false } = game;
   if (seat === null) {

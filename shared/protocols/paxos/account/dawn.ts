@@ -173,10 +173,7 @@ function withCarry(table: Table, { general, from, into }: CarriedReport): Table 
   return linked(table, rounds, [general.seat]);
 }
 
-/**
- * Highlights the generals who accepted the lower of two conflicting choices and promised the higher. They should have
- * prevented the conflict.
- */
+/** Highlights the generals who should have prevented a conflict: they accepted the lower choice and promised the higher. */
 function withOverlap(table: Table): Table {
   const [lower, ...others] = table.filter(({ verdict }) => verdict !== undefined);
   const higher = others.find(({ value }) => value !== lower?.value);

@@ -75,10 +75,7 @@ export function loneAttackAfter(
   return null;
 }
 
-/**
- * Completes a corrected game, in which an army may have lost its order. If any army gave one, an officer with proof
- * informs the rest.
- */
+/** Completes a corrected game: if any army gave its order, an officer with proof informs the rest. */
 export function withAllInformed(record: SessionRecord): SessionRecord {
   const { header } = record;
   const events = record.events.filter(({ type }) => type !== 'ended');

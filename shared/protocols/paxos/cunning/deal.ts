@@ -1,7 +1,4 @@
-/**
- * Generates the cunning red army's secret plot before a battle. It is kept in the header. trap.ts defines the few, the
- * many, the decoy, the winner and the follower.
- */
+/** Generates the cunning red army's secret plot for a battle's header. trap.ts defines the parts that players have in it. */
 import type { Dice } from '../../../engine/game/dice.ts';
 import { acceptorsOf, isProposer, proposersOf, quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import { drawSet, nextTrick, setSoFar, type Trick } from '../../../engine/room/battle-set.ts';
@@ -61,10 +58,7 @@ export function generatePlot(table: BattleSetup, dice: Dice): Dealt | null {
   return { valley: { ...valley, ownCampAtOnce: false }, ...(isUsual && wishes && { wishes }), ambush };
 }
 
-/**
- * Splits the generals into a minority (`few`, then bots) and a quorum, in which people come last, where their answers
- * matter most.
- */
+/** Splits the generals into a minority and a quorum. People come last in the quorum, where their answers matter most. */
 function divide(
   { settings: { armies }, people }: BattleSetup,
   few: readonly Seat[],
@@ -92,16 +86,10 @@ function singlePlot(table: BattleSetup, dice: Dice): Plot {
   };
 }
 
-/**
- * Up to this set, a missing teaching moment rules out a `comeback` ending. The limit stops one idle player from doing so
- * for ever.
- */
+/** Up to this set, a missing teaching moment rules out a `comeback`. One idle player mustn't prevent it for ever. */
 const LAST_TEACHING_SET = 3;
 
-/**
- * Two parts rotate: the hero, an officer whose own time wins, and the few, generals who must replace the time that they
- * accepted.
- */
+/** Rotates two parts: the hero, an officer whose own time wins, and the few, generals who must replace their time. */
 function plotInSet(table: BattleSetup, sets: NonNullable<BattleSetup['sets']>, dice: Dice): Plot {
   const { settings, people, isLossless } = table;
   const { members, turns } = sets;

@@ -16,10 +16,7 @@ export interface RedArmyIntent {
 
 /** How long the plans wait for a person's move. Someone who plays alone keeps nobody waiting. */
 const IDLE = { inCompany: 50_000, alone: 180_000 };
-/**
- * The time after the first letter from which hasty officers must yield to patient ones. Any sooner, and they would miss
- * the trap.
- */
+/** Hasty officers yield to patient ones this long after the first letter. Any sooner, and they would miss the trap. */
 const DUEL = 150_000;
 /** How long hasty officers yield to a patient one who neither moves nor gets a letter. */
 const TURN = 60_000;
@@ -124,10 +121,7 @@ export class Situation {
     );
   }
 
-  /**
-   * Whether the letter is in the round of an officer who overlooked their proof. The plans ignore such officers, but the
-   * round must get through.
-   */
+  /** Whether the letter's officer overlooked their proof. Plans ignore such a round, but it must get through. */
   isUnplanned(letter: Letter): boolean {
     const { referee, memory } = this.state;
     const round = this.survey.roundOf(letter);

@@ -1,7 +1,4 @@
-/**
- * What the cunning red army remembers besides the game's state. It is a fold of the log, so a restart changes nothing.
- * All times in this folder are milliseconds of game time.
- */
+/** What the cunning red army remembers. It is a fold of the log, so it survives a restart. Times are ms of game time. */
 import { letterOf } from '../../../engine/game/message-log.ts';
 import { armyOf, isProposer, type Seat } from '../../../engine/game/seats.ts';
 import { messengerKey } from '../../../engine/game/state.ts';
@@ -142,10 +139,7 @@ function noteMove(memory: RedArmyMemory, { at, seq }: GameEvent, seat: Seat, pro
 
 /** Abandoning a round sooner than this, without a refusal, counts as hasty. The interface never advises that. */
 export const HASTY_RETRY_MS = 30_000;
-/**
- * A round that starts this soon after the last one prunes no old letters, so that a flood still makes the red army stop
- * playing.
- */
+/** A round that starts this soon after the last prunes no letters, so that a flood still stops the red army. */
 const FLOOD = 1000;
 const KEPT_ROUNDS = 4;
 

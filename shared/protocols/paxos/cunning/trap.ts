@@ -174,10 +174,7 @@ function holds(field: Situation, parts: Parts, letter: Letter): boolean {
 
 const isRaidAhead = ({ state, won }: Situation): boolean => state.header.ambush.trick === 'raid' && won === undefined;
 
-/**
- * Whether this general is kept free to cast the vote that a raided officer's proposal lacks, in case a follower proposes
- * another time.
- */
+/** Whether this general is kept free to complete a raided officer's proposal, should a follower propose another time. */
 function isInReserve({ state }: Situation, general: Acceptor): boolean {
   const { trick, many, comeback } = state.header.ambush;
   return trick === 'raid' && !comeback && general === many[0];

@@ -10,10 +10,7 @@ import type { TimelineEntry } from './verdict.ts';
 
 type State = Omit<TimelineEntry, 'seq' | 'violations'>;
 
-/**
- * Yields the state after each event, one at a time, because the whole timeline may be far larger than the record. Events
- * that the judge ignores change nothing.
- */
+/** Yields the state after each event, one at a time, because the whole timeline may be far larger than the record. */
 export function* timeline({ header, events }: SessionRecord): Generator<TimelineEntry> {
   const referee = newReferee(header);
   const gauge = newChoosableTracker();

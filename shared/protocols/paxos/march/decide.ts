@@ -116,10 +116,7 @@ function placed(act: Act, fort: number): MarchAct {
   return { ...act, fort } as MarchAct;
 }
 
-/**
- * Adds the `envelope` id. The letters that one move sends to one seat share a random draw, and so have the same fate and
- * envelope.
- */
+/** Adds the `envelope` id. The letters that one move sends to one seat share an envelope, and so a fate. */
 function enclosed(state: MarchState, act: MarchAct): MarchAct {
   const marked = <L extends Pick<Letter, 'from' | 'to'>>(letter: L): L => ({
     ...letter,

@@ -44,10 +44,7 @@ export interface NightDeed extends Deed {
   readonly fort: number | null;
 }
 
-/**
- * The deeds at one fort. They count even beyond the gap, where the fort scores nothing. A player gets none where they
- * made a mistake.
- */
+/** The deeds at one fort, even one that scores nothing. A player gets none where they made a mistake. */
 export function deedsAt(game: IndexedGame, account: Account, owner: Proposer | null): readonly Deed[] {
   const victory = account.won ? [...conquest(game, owner), ...leadership(game), ...support(game, account)] : [];
   return [...victory, ...refusals(game), ...service(game)].filter(

@@ -33,10 +33,7 @@ export function readFortNote(header: object): FortNote | null {
     : null;
 }
 
-/**
- * Whether the event is the vanguard's. It checks the letter's id, so it also works in a player's log and in a fork, which
- * have no `seated` events at the start.
- */
+/** Whether the event is the vanguard's. It goes by the letter's id, as players' logs and forks lack the first `seated`. */
 export function isVanguardEvent(event: GameEvent): boolean {
   const letter = event.type === 'answered' ? event.reply : 'letter' in event ? event.letter : null;
   const id: unknown = typeof letter === 'string' ? letter : letter?.id;

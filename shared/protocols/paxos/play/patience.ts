@@ -47,10 +47,7 @@ export function patienceInBattle(view: PlayerView, hasRivalPerson: boolean): num
   return hasRivalPerson ? start + BACKOFF * turns : 0;
 }
 
-/**
- * When the round last made progress. Resends don't count, nor do replies that repeat an earlier one, belong to an older
- * round, or come after the round has failed.
- */
+/** When the round last made progress. Resends don't count, nor do replies that are repeated, stale or too late. */
 function lastProgressAt(view: PlayerView): number {
   const replies = [...view.received.values()]
     .filter(({ letter }) => 're' in letter && letter.n === view.proposer.highest)

@@ -24,10 +24,7 @@ export function acceptorAdvice(rule: RuleId, { exchanges }: Trial): readonly str
   const vote = votes.toSorted((a, b) => a.n - b.n).at(-1) ?? null;
   const report = reply?.kind === 'promise' ? reply.accepted : null;
 
-  /**
-   * Advice if a restart followed the exchange that `isFact` finds. Shrinking drops needless crashes, so that restart lost
-   * the field.
-   */
+  /** Advice if a restart followed the exchange that `isFact` finds. In a shrunk game, it lost the field. */
   function forgot(field: string, isFact: (one: Exchange) => boolean): readonly string[] | null {
     const crash = exchanges.slice(past.findLastIndex(isFact) + 1).findLast((one) => one.input.type === 'init')?.input;
     if (crash?.type !== 'init') return null;

@@ -129,10 +129,7 @@ function warmUp({ seat, armies }: Setup): TrialSteps {
   return Array.from({ length: MOST_TIMEOUTS * 1.3 }, () => round).flat();
 }
 
-/**
- * Tests of progress with each largest possible set of acceptors down. An acceptor can't tell them apart, so it gets one
- * per size.
- */
+/** Tests of progress with each largest set of acceptors down. An acceptor can't tell those apart, so it gets one per size. */
 function progressGames(role: PaxosLabRole): readonly Game[] {
   return SIZES.flatMap((armies) => {
     const setup = setupOf(role, armies);
@@ -172,10 +169,7 @@ export function randomGame(role: PaxosLabRole, seed: string): Game {
  */
 const MOST_ROUNDS = 16;
 
-/**
- * Faults, a test of progress, and more faults. Each game draws its own rates, in percent, as different bugs need
- * different ones.
- */
+/** Faults, a test of progress, and more faults. Each game draws its own percentages, to catch different bugs. */
 function* storm(trial: Trial, dice: Dice): Iterable<TrialStep> {
   const { seat, armies } = trial.setup;
   const proposers = proposersOf(trial.setup.proposers);

@@ -103,10 +103,7 @@ export function unmatchedVotes({ generals, chosen }: Position): readonly [Pair, 
   return null;
 }
 
-/**
- * The unmatched votes that could be mistaken for a chosen time. Officers who sit out the game still see them as they
- * first were.
- */
+/** The unmatched votes that could be mistaken for a chosen time. Idle officers see them as they first were. */
 export function misleadingVotes({ cast }: Setup, positions: readonly Position[]): readonly Pair[] {
   const seen = cast.only === undefined ? positions.slice(-1) : positions;
   return seen.map(unmatchedVotes).find((votes) => votes !== null) ?? [];

@@ -1,7 +1,4 @@
-/**
- * A plan is the protocol that the bots follow in a puzzle, the workshop or the sandbox. A flaw or a repair is a different
- * value in one of its fields.
- */
+/** The protocol that the bots follow in a puzzle, the workshop or the sandbox. A flaw or a repair changes one field. */
 export interface Plan {
   /** With `shared`, every officer uses the same number. With `forgotten`, a raided officer uses its first one again. */
   readonly numbers: 'own' | 'shared' | 'forgotten';
@@ -71,10 +68,7 @@ export function isFullDesign({ report }: Plan): boolean {
   return report !== undefined;
 }
 
-/**
- * Whether a prepare can help the red army after its officer has proposed. Under any other plan, it could only make the
- * general refuse more.
- */
+/** Whether a prepare can help the red army after its officer has proposed. Under other plans it only causes refusals. */
 export function heedsLatePrepares({ accept, report }: Plan): boolean {
   return accept === 'promised' || report === 'promised';
 }

@@ -37,10 +37,7 @@ export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySe
 const isGrounded = (referee: Referee, { army, value }: Ordered): boolean =>
   value === null || armyKnowsOrWasTold(referee, army, value);
 
-/**
- * Redoes a claim, announcement or order with the time that its player has heard of, and keeps arrivals that are still
- * possible. Otherwise null.
- */
+/** Redoes a claim, announcement or order with the time that its player knows, and keeps possible arrivals. Else null. */
 function restated(referee: Referee, event: ProtocolEvent): ProtocolEvent | null {
   const heardBy = (seat: Seat): string | null => believedTime(knowledgeOf(referee, seat));
   if (event.type === 'claimed') return restatedClaim(referee, event);

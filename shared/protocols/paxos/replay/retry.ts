@@ -1,7 +1,4 @@
-/**
- * Finds a player's mistakes and the state before each, so that the player can try again. Mistakes are judged by the
- * player's own log, that is, by what the player knew.
- */
+/** Finds a player's mistakes, judged by what that player knew, and the state before each, so that they can try again. */
 import { applyNotebookChange, type PlayerCommand } from '../play/commands.ts';
 import { adviceForOfficer, advisedAnswer, hintsOn } from '../play/help.ts';
 import type { PlayerEvent } from '../play/redact.ts';
@@ -57,10 +54,7 @@ export function mistakesIn(log: PlayerLog): readonly PlayerMistake[] {
   return mistakes;
 }
 
-/**
- * Whether a mistake continues the previous one. An unproven claim, its announcement and the order count as one mistake,
- * and in a battle they are one tap.
- */
+/** Whether a mistake continues the previous one. An unproven claim, its announcement and the order count as one. */
 export function continuesMistake({ command }: PlayerMistake, { command: before }: PlayerMistake): boolean {
   const isSequel = command.type === 'announce' || command.type === 'order';
   return isSequel && (before.type === 'claim' || before.type === 'announce') && command.value === before.value;

@@ -32,10 +32,7 @@ export const MOVE_SCHEMAS = [
 ] as const;
 const anyMove = v.variant('type', MOVE_SCHEMAS);
 
-/**
- * Schemas by command type. `v.variant` would try each in turn and build an error for each failure, which is too slow for
- * something that runs on every letter.
- */
+/** Schemas by command type. `v.variant` builds an error for each option that it tries, which is too slow for every letter. */
 const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, PlayerCommand>>(
   MOVE_SCHEMAS.map((one) => [one.entries.type.literal, one]),
 );

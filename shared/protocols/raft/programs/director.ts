@@ -66,10 +66,7 @@ export class Director {
     }
   }
 
-  /**
-   * Makes each server start an election. A leader ignores its timer, so it first gets a later term's request, if one has
-   * been sent.
-   */
+  /** Makes each server start an election. A leader ignores its timer, so it first gets any later term's request. */
   *stand(...candidates: readonly Server[]): MoveScript {
     const { referee, messages } = this.cluster;
     for (const server of candidates) {

@@ -217,10 +217,7 @@ function* events({ cluster }: Director, dice: Dice, commands: number, crashes: n
   }
 }
 
-/**
- * Random episodes in which leaders with bare majorities replicate part of their logs. Single events would rarely make
- * logs differ so much.
- */
+/** Random episodes in which leaders with bare majorities replicate part of their logs, which makes logs diverge. */
 function* episodes(d: Director, dice: Dice): MoveScript {
   const { servers, messages, referee } = d.cluster;
   const crashes = dice.pick([0, 1]);

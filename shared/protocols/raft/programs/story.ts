@@ -170,10 +170,7 @@ function actionWords({ send, apply }: Output, say: LabTranslator): readonly stri
   return [...applied, ...[...alike.values()].map(({ rpc, to }) => wordsFor(rpc, [...to].sort().join(', ')))];
 }
 
-/**
- * Explains the fault, the clause that it breaks and its harm, with a hint. It assumes a shrunk game, where every move is
- * needed.
- */
+/** Explains the fault, the clause that it breaks and its harm, with a hint. It assumes a shrunk game. */
 export function explainFault(trial: Trial, fault: Fault, say: LabTranslator): FaultExplanation {
   const { kind, server, facts } = fault;
   const own = trial.exchanges.slice(trial.servers.length).filter((one) => one.server === server);

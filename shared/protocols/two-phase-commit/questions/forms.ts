@@ -1,7 +1,4 @@
-/**
- * The forms of question. Each plays one of several scenes and lists some choices. The key always comes from the referee
- * or from the search in knowledge.ts.
- */
+/** The forms of question. Each plays a scene and lists choices, and gets its key from the referee or from knowledge.ts. */
 import type { Dice } from '../../../engine/game/dice.ts';
 import { quorumOf, type Seat } from '../../../engine/game/seats.ts';
 import { judged, verdicts, type Candidate, type YesNoUnknown } from '../../../learning/questions/candidates.ts';
@@ -30,10 +27,7 @@ export const keyReason = (code: Reason['code'], ...seats: readonly Seat[]): Reas
   seats: seats.toSorted(),
 });
 
-/**
- * The misconceptions behind the answers "either", "only commit", "only abort" and "neither". Null where the answer may be
- * right.
- */
+/** The misconceptions behind "either", "only commit", "only abort" and "neither". Null where the answer may be right. */
 type Beliefs = readonly [Misconception | null, Misconception | null, Misconception | null, Misconception | null];
 
 export function mayDecide(
@@ -302,10 +296,7 @@ export const raidedGeneralForm: DraftGenerator = (dice) => {
   ]);
 };
 
-/**
- * The officer's camp and some generals' camps fall, and the seat asks the generals who are left. `news` is what one of
- * those can tell it.
- */
+/** The officer and some generals fall, and the seat asks those who are left. `news` is what one of them can tell it. */
 function survivors(scene: BoardScene, fallen: number, news: Decision | null): Seat {
   const [neighbour, ...rest] = scene.others;
   const down = rest.slice(0, fallen);

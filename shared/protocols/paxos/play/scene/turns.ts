@@ -19,10 +19,7 @@ import type { SceneStep, Turn } from './scene.ts';
 /** A bot gives up its turn after writing to every general this often, so that a scene always ends. */
 const MOST_TRIES = 10;
 
-/**
- * Bots give up all their turns once they have sent each other this many messengers. The server plays a prologue
- * without a break, so this bounds how long a scene can block it.
- */
+/** Bots stop once they have sent each other this many messengers, so that a prologue can't block the server for long. */
 export const MOST_MESSENGERS = 400;
 
 /** Free play ends after this many messengers. Otherwise bots on a fast network that loses every letter would outrun the clock. */
