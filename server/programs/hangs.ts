@@ -10,7 +10,7 @@ export class HangTracker {
   readonly advice = new Map<string, string>();
   #slowest = 0;
 
-  /** Records an answer's time. The slowest lengthens the shortened wait, to allow for a slow program or a busy machine. */
+  /** Records how long an answer took. The slowest so far sets the reduced timeout, so a slow program isn't cut off. */
   noteAnswer(milliseconds: number): void {
     this.#slowest = Math.max(this.#slowest, milliseconds);
   }

@@ -81,7 +81,7 @@ const internalCommandsOf = handlers((part) => part.internalCommands);
 
 export const NO_CLASS = Object.assign({}, ...PARTS.map((part) => part.state)) as ClassState;
 
-export const POLICY: Policy = {
+export const CURRENT_POLICY: Policy = {
   countedBy: 'instructor',
   countsEarlier: true,
   marches: true,
@@ -134,7 +134,7 @@ export function decideClass(
   state: ClassState,
   command: ClassCommand,
   context: DecisionContext,
-  policy = POLICY,
+  policy = CURRENT_POLICY,
 ): ClassDecision {
   const [decide] = commandsOf(command.type);
   return decide(state, command, newCommandContext(protocols, state, context, policy));

@@ -3,7 +3,7 @@ import type { ClassCommand, ClassState, CommandOf } from './model/class.ts';
 import type { ClassDecision, DecisionContext } from './model/decision.ts';
 import type { ClassProtocols } from './protocol.ts';
 import { hasSittingBegun } from './state/games.ts';
-import { decideClass, newCommandContext, POLICY } from './class.ts';
+import { decideClass, newCommandContext, CURRENT_POLICY } from './class.ts';
 import { rulesOf } from './steps/table.ts';
 import type { SubjectSource } from './steps/step-rules.ts';
 import { schemeAfter } from './parts/marks.ts';
@@ -27,7 +27,11 @@ export interface PreparedCommand {
   readonly decide: (state: ClassState, context: DecisionContext) => ClassDecision;
 }
 
-export function prepareCommand(protocols: ClassProtocols, command: ClassCommand, policy = POLICY): PreparedCommand {
+export function prepareCommand(
+  protocols: ClassProtocols,
+  command: ClassCommand,
+  policy = CURRENT_POLICY,
+): PreparedCommand {
   const { type } = command;
   const decide: PreparedCommand['decide'] = (state, context) => decideClass(protocols, state, command, context, policy);
   return {

@@ -200,7 +200,7 @@ const IDS: Readonly<Record<string, readonly string[]>> = {
   'tpc_state_*': unionMembers(`${COMMIT}/letters.ts`, 'NotebookState'),
   'tpc_outcome_*': COMMIT_OUTCOMES,
   'tpc_headline_*': COMMIT_OUTCOMES,
-  'tpc_prompt_*': unionMembers('client/protocols/two-phase-commit/desk/turn.ts', 'Task'),
+  'tpc_prompt_*': unionMembers('client/protocols/two-phase-commit/desk/turn.ts', 'DeskTask'),
   'tpc_dawn_credit_*': unionMembers(`${COMMIT}/account.ts`, 'Deed', 'type'),
   'tpc_question_ask_*': unionMembers(`${COMMIT}/questions/question.ts`, 'Prompt', 'form'),
   'tpc_question_why_*': unionMembers(`${COMMIT}/questions/question.ts`, 'Reason', 'code'),

@@ -2,12 +2,12 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Badge from '../../ui/parts/Badge.svelte';
   import { useCast } from '../../ui/parts/cast.ts';
-  import type { BoardCamp, CampLine } from './scene.ts';
+  import type { BoardCamp, CampLabel } from './scene.ts';
 
   /** What a seat has written down or keeps in mind, under its name. */
   let { camp, active }: { camp: BoardCamp; active: boolean } = $props();
 
-  const PRINTED = new Set<CampLine['look']>(['note', 'alarm', 'known']);
+  const PRINTED = new Set<CampLabel['look']>(['note', 'alarm', 'known']);
 
   const cast = useCast();
 </script>

@@ -12,7 +12,7 @@ export interface BoardMove extends LetterFace {
   readonly label: string;
 }
 
-export interface CampLine {
+export interface CampLabel {
   /** A prefix that only screen readers get. */
   readonly spoken?: string;
   /** Shown before the entry, if there is room. */
@@ -27,7 +27,7 @@ export interface CampLine {
 export type AcceptanceMark = 'chosen' | 'unmatched';
 
 export interface BoardCamp {
-  readonly lines: readonly CampLine[];
+  readonly lines: readonly CampLabel[];
   /** The most lines that the camp will need. Their space is reserved, so that letters don't shift under the user's finger. */
   readonly room: number;
   /** Whether the lines are written down or only remembered. */

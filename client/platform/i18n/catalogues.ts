@@ -47,7 +47,7 @@ export async function loadCatalogue(locale: Locale): Promise<void> {
   catalogues[locale] = catalogue;
 }
 
-export async function loadTextbook(): Promise<void> {
+export async function loadTextbookTerms(): Promise<void> {
   const wordings = { en: { messages: {}, lessons: {} }, zh: { messages: {}, lessons: {} } };
   await follow('textbook', (file) => {
     for (const locale of ['en', 'zh'] as const) {

@@ -4,7 +4,7 @@
  */
 import { downloads } from '../browser/download.svelte.ts';
 import { recallSetting, remember } from '../browser/storage.ts';
-import { loadTextbook, textbookWordings, type Locale, type TextbookWording } from './catalogues.ts';
+import { loadTextbookTerms, textbookWordings, type Locale, type TextbookWording } from './catalogues.ts';
 
 class Terms {
   #chosen = $state(recallSetting('terms') === 'textbook');
@@ -28,7 +28,7 @@ class Terms {
   async load(): Promise<void> {
     if (this.textbook || !this.#chosen) return;
     this.lost = false;
-    await loadTextbook().then(
+    await loadTextbookTerms().then(
       () => (this.#loaded = true),
       () => (this.lost = true),
     );

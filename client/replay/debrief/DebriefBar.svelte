@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { rootClass } from '../../platform/browser/root-class.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
 
@@ -15,11 +14,7 @@
   let { icon, words, before = '', after = '', acts }: Props = $props();
 </script>
 
-<section
-  class="debrief-bar spread screen-only sticky-top"
-  aria-label={m.debrief_bar()}
-  {@attach rootClass('in-debrief')}
->
+<section class="debrief-bar spread screen-only sticky-top" aria-label={m.debrief_bar()}>
   <p class="row-2 bold">
     <Icon name={icon} />
     {#if before !== ''}<span class="more">{before}</span>{/if}
@@ -42,12 +37,6 @@
   }
   div {
     flex: none;
-  }
-  /* Other sticky elements stay below this bar. */
-  @media not all and (max-height: 500px) {
-    :global(:root.in-debrief) {
-      --stuck: 3rem;
-    }
   }
   @media not all and (min-width: 62rem) {
     section {

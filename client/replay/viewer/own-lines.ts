@@ -41,12 +41,12 @@ export const hasOwnLines = (played: ReplayedGame): boolean => savedLines(keyOf(p
  * The saved lines that aren't `shown` already. It needs `lazyPacking` to have loaded. Lines that don't fit this game are
  * skipped, since another game with the same id may have saved them.
  */
-export function loadOwnLines(played: ReplayedGame, shown: readonly ReplayedGame[]): readonly ReplayedGame[] {
+export function loadSavedSideLines(played: ReplayedGame, shown: readonly ReplayedGame[]): readonly ReplayedGame[] {
   const known = sideLinesOf(shown);
   return saved(played).flatMap((line) => (known.some((one) => isSame(one, line)) ? [] : (played.along(line) ?? [])));
 }
 
-/** Applies a change to the saved lines. A changed line keeps its position. A page in a frame can only add moves. */
+/** Applies a change to the saved side lines, keeping their order. An embedded page may add moves, but not delete any. */
 function withChange(lines: readonly SideLine[], before: readonly SideLine[], after: readonly SideLine[]): SideLine[] {
   const kept = lines.flatMap((line) => {
     const was = before.find((one) => isSame(one, line));
@@ -75,7 +75,7 @@ async function saveChange(
 /** Saves the reader's changes. With `loads`, it also loads the saved lines, for a page that doesn't use `syncAddress`. */
 export function syncOwnLines(analysis: GameAnalysis, loads: boolean): void {
   const { played } = analysis;
-  const load = (): void => analysis.adopt([...analysis.lines, ...loadOwnLines(played, analysis.lines)]);
+  const load = (): void => analysis.adopt([...analysis.lines, ...loadSavedSideLines(played, analysis.lines)]);
   if (loads && hasOwnLines(played)) lazyPacking.load().then(load, () => undefined);
   analysis.onchange = (before, after) => {
     saveChange(played, before, after).catch(() => (analysis.error = m.line_unsaved));

@@ -9,7 +9,7 @@ import { provideShownMoment } from '../library/on-screen.ts';
 import { gameAddressOf, hashWithLines, packedLinesIn, replayPlaceIn, searchWith } from './address.ts';
 import type { GameAnalysis } from './analysis.svelte.ts';
 import type { ReplayedGame } from './game.svelte.ts';
-import { hasOwnLines, loadOwnLines, lazyPacking, sideLinesOf } from './own-lines.ts';
+import { hasOwnLines, loadSavedSideLines, lazyPacking, sideLinesOf } from './own-lines.ts';
 import type { Viewpoint } from './track.ts';
 
 /** The debounce for URL updates. On each change the browser looks up the page's icon again, and it refuses too many changes. */
@@ -49,7 +49,7 @@ export function syncAddress(
     const linked = packedLinesIn(hash) === '' ? [] : unpackLines(played, packedLinesIn(hash));
     const shown = linked?.[Number(query.get('line')) - 1];
     ofLink = linked ?? [];
-    analysis.restore([...ofLink, ...loadOwnLines(played, ofLink)], shown);
+    analysis.restore([...ofLink, ...loadSavedSideLines(played, ofLink)], shown);
     standIns = linked === null ? analysis.lines : null;
     const { seq, as } = replayPlaceIn(search, analysis.game.session);
     view(as);

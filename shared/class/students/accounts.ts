@@ -55,7 +55,7 @@ export function withAccount(
 }
 
 /** Gives the account a record off the roster, which no upload matches by name. */
-export function withOwnRecord(register: Register, account: CampusUser, link: string): Register {
+export function withNewRecord(register: Register, account: CampusUser, link: string): Register {
   const numbered = register.numbered + 1;
   return withAccount({ ...register, numbered }, { id: `r${numbered}`, pseudonyms: [], apart: true }, account, link);
 }

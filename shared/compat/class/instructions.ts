@@ -1,5 +1,5 @@
 /** Translates an instructor's command of any wire version into an instruction for today's host. */
-import { decideClass, newCommandContext, POLICY } from '../../class/class.ts';
+import { decideClass, newCommandContext, CURRENT_POLICY } from '../../class/class.ts';
 import { withProtocol } from '../../class/parts/rooms.ts';
 import { prepareCommand, type PreparedCommand } from '../../class/instruction.ts';
 import { effectOnGames, repeatedAgenda, roomsForStep } from '../../class/parts/agenda.ts';
@@ -42,7 +42,7 @@ import type { Deciding } from '../../class/model/class-part.ts';
 
 function policyOf(version: number): Policy {
   return {
-    ...POLICY,
+    ...CURRENT_POLICY,
     shown: (step) => stepAsStartedBy(version, step),
     countsEarlier: version >= EARLIER_ACTIVITIES_SINCE,
     keepsPairs: version < CLASS_BATTLES_SINCE,
@@ -50,7 +50,7 @@ function policyOf(version: number): Policy {
     ...(version < MASTERY_SINCE && { nextPlan: (outline, last) => withNextPuzzles(outline, repeatedAgenda(last)) }),
     ...(version < NEXT_PUZZLES_SINCE && {
       skipsSetPuzzles: false,
-      nextPlan: (outline, last) => (outline.keyPuzzles ? POLICY.nextPlan(outline, last) : repeatedAgenda(last)),
+      nextPlan: (outline, last) => (outline.keyPuzzles ? CURRENT_POLICY.nextPlan(outline, last) : repeatedAgenda(last)),
     }),
     // An older client expects the suggested plan and may overwrite it, so don't use up a prepared meeting.
     ...(version < MEETING_LIST_SINCE && { takesPreparedMeeting: false, nextPlan: (_, last) => repeatedAgenda(last) }),

@@ -60,7 +60,7 @@ export interface SeatScript extends SeatInstructions {
 
 export type LessonScript = Readonly<Record<Seat, SeatScript>>;
 
-/** A seat's part as its player is sent it. Older clients expect these fields in every part, even in a mere secret order. */
+/** A seat's script, as sent to its player. Older clients expect these fields even if it is only an order to break a rule. */
 export interface ScriptView extends LessonPartView {
   readonly cues: readonly ScriptCue[];
   readonly done: number;

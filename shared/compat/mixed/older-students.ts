@@ -11,7 +11,7 @@ import type { ClassDeps } from '../../host/class/deps.ts';
 import type { ClassView } from '../../wire/class-view.ts';
 import { ABSENCE_SINCE, LONG_LETTERS_SINCE, MARCH_SINCE } from '../../wire/wire.ts';
 import { secondEditionIn } from '../march/protocol.ts';
-import { canPlayIn, decideSeatOlder, isMarching, compatiblePlace, type Versions } from './seating.ts';
+import { canPlayIn, decideOldClientSeat, isMarching, compatiblePlace, type Versions } from './seating.ts';
 
 interface Parts {
   readonly log: ClassLog;
@@ -95,6 +95,6 @@ export class OlderStudents {
     const opens =
       compatiblePlace(protocols, decided, version, versions) === null && decided.rooms.length <= decided.students.size;
     const fresh = opens ? (await rooms.open()).code : null;
-    log.append({ who: 'seat-older' }, () => decideSeatOlder(protocols, log.decided, student, fresh, versions));
+    log.append({ who: 'seat-older' }, () => decideOldClientSeat(protocols, log.decided, student, fresh, versions));
   }
 }

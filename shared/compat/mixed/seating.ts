@@ -115,7 +115,7 @@ export function compatiblePlace(
 }
 
 /** Seats a student where their older client can play. `fresh`: a room that was opened for this. */
-export function decideSeatOlder(
+export function decideOldClientSeat(
   protocols: ClassProtocols,
   state: ClassState,
   student: Student,

@@ -38,7 +38,7 @@ export interface JudgedEvent<Rule extends string = string> {
 /** sound: decided, no unsafe move. stuck: undecided, no unsafe move. lucky: unsafe, not broken. fatal: unsafe, broken. */
 export type Quadrant = 'sound' | 'stuck' | 'lucky' | 'fatal';
 
-export function quadrantOf(result: 'decided' | 'undecided' | 'broken', violations: readonly Finding[]): Quadrant {
+export function classifyGame(result: 'decided' | 'undecided' | 'broken', violations: readonly Finding[]): Quadrant {
   if (violations.some(({ severity }) => severity === 'unsafe')) return result === 'broken' ? 'fatal' : 'lucky';
   return result === 'undecided' ? 'stuck' : 'sound';
 }

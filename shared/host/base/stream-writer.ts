@@ -17,7 +17,7 @@ export interface StreamOwner {
   /** Characters that were added to the streams since they were taken last. */
   readonly gathered: number;
   readonly take: () => readonly Append[];
-  /** Marks the taken appends as durable. Run the returned function after all callers have their answers. */
+  /** Marks the appends just committed as durable. Run the returned function after all callers have their answers. */
   readonly publish: () => () => void;
   /** Somebody else has written to a stream: this copy is out of date. */
   readonly outdated: () => void;

@@ -5,7 +5,7 @@ import {
   linkOfPerson,
   findWaitingAccount,
   withAccount,
-  withOwnRecord,
+  withNewRecord,
   withoutWaiting,
   withWaiting,
 } from '../../class/students/accounts.ts';
@@ -95,7 +95,7 @@ export class StudentAccounts {
     const name = tidyName(account.name) ?? tidyName(account.label) ?? account.person.slice(0, 8);
     if (this.#log.decided.listedOnly) return refused('not-on-roster', { name });
     const refusal = await this.#enrolment.edit((register) =>
-      findWaitingAccount(register, account.person) === null ? register : withOwnRecord(register, account, link),
+      findWaitingAccount(register, account.person) === null ? register : withNewRecord(register, account, link),
     );
     const record = recordWithLink(this.#names.register, link);
     if (refusal !== null || record === null) return refusal ?? refused('changed-meanwhile');

@@ -265,7 +265,7 @@ export class RunningGame {
     return this.#stream.take();
   }
 
-  /** Marks the taken appends as durable. The caller publishes each viewer's stream separately. */
+  /** Marks the events just committed as durable. The caller publishes each viewer's stream separately. */
   publish(): void {
     this.#stream.publish();
   }

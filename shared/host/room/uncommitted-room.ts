@@ -235,7 +235,7 @@ export class UncommittedRoom {
     return [...(this.#game?.take() ?? []), ...this.#stream.take()];
   }
 
-  /** Marks the taken appends as durable. Publishes their events to the viewers' streams and to the bots. */
+  /** Marks the events just committed as durable, and publishes them to the viewers' streams and to the bots. */
   publish(): void {
     this.#stream.publish();
     const { game } = this.#stream.durable;

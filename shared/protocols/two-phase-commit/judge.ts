@@ -4,7 +4,7 @@ import type { Seat } from '../../engine/game/seats.ts';
 import {
   isClean,
   isMistake,
-  quadrantOf,
+  classifyGame,
   type Stars,
   type Verdict as EngineVerdict,
 } from '../../engine/game/verdict.ts';
@@ -79,7 +79,7 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
     record: header.id,
     protocol: outline.id,
     outcome,
-    quadrant: quadrantOf(RESULTS[outcome], violations),
+    quadrant: classifyGame(RESULTS[outcome], violations),
     broken: referee.broken,
     decided: bySeat(referee, ({ decided }) => decided),
     inDoubt: seatsInDoubt(referee),

@@ -13,7 +13,7 @@ import type { SessionRecord } from '../../../shared/engine/game/record.ts';
 import { letterId } from '../../../shared/engine/game/schemas.ts';
 import { acceptorsOf, type Seat } from '../../../shared/engine/game/seats.ts';
 import { nextLetterChance, type GameState } from '../../../shared/engine/game/state.ts';
-import { quadrantOf, type Verdict, type Violation } from '../../../shared/engine/game/verdict.ts';
+import { classifyGame, type Verdict, type Violation } from '../../../shared/engine/game/verdict.ts';
 import type { PlayerView } from '../../../shared/engine/game/view.ts';
 
 const outline: Outline = {
@@ -78,7 +78,7 @@ function judge({ header, events }: SessionRecord): Verdict {
   const attackers = [...attacks.values()].filter(Boolean).length;
   const outcome = attackers === 2 ? 'decided' : attackers === 1 ? 'broken' : 'undecided';
   // An army can attack alone although every rule was kept, and that is no success.
-  const quadrant = attackers === 1 && violations.length === 0 ? 'stuck' : quadrantOf(outcome, violations);
+  const quadrant = attackers === 1 && violations.length === 0 ? 'stuck' : classifyGame(outcome, violations);
   return { record: header.id, protocol: outline.id, outcome, quadrant, violations };
 }
 

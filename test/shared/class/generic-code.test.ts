@@ -9,12 +9,12 @@ const GENERIC = globSync('shared/class/**/*.ts', { ignore: ['shared/class/steps'
 
 const matching = (files, pattern) => files.filter((file) => pattern.test(readFileSync(file, 'utf8')));
 
-test('generic code imports no step', () => {
+test('code that runs any meeting imports no particular kind of step', () => {
   expect(GENERIC).toContain('shared/class/parts/agenda.ts');
   expect(matching(GENERIC, /\/steps\/(?!table|traits|step-rules)/)).toEqual([]);
 });
 
-test('neither generic code nor the host compares a step with a kind', () => {
+test('neither that code nor the host branches on a step’s kind', () => {
   const comparison = new RegExp(
     `(\\bstep|steps\\[.*\\]|agendaStepAt\\(.*\\))\\??\\.kind [!=]== '(${STEP_KINDS.join('|')})'`,
   );

@@ -1,7 +1,7 @@
 /** How the news that a time is chosen spreads: to the officer who proposed it, to one who asks, and to the generals. */
 import { acceptorOf, armiesOf, armyOf, isAcceptor, quorumOf, type Seat } from '../../../../shared/engine/game/seats.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { BoardCamp, CampLine, BoardScene, RoadSpot } from '../../../learning/puzzles/scene.ts';
+import type { BoardCamp, CampLabel, BoardScene, RoadSpot } from '../../../learning/puzzles/scene.ts';
 import { seatLabel } from '../../../ui/words/seats.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 
@@ -136,7 +136,7 @@ function letterOf(kind: Kind, general: number, isHeld = false): RoadSpot {
   return { ...road, letter: { id: `${general}`, title, detail, label, look, isHeld } };
 }
 
-function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): readonly CampLine[] {
+function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGuess | undefined): readonly CampLabel[] {
   // Show no card before the first question, because it would give the answer away.
   if (delivered.accept.length < QUORUM) return [];
   const isSettled = guess?.settled.includes(seat) ?? true;
@@ -146,7 +146,7 @@ function knowledgeOf(delivered: DeliveredLetters, seat: Seat, guess: WhoKnowsGue
 }
 
 /** Every general promised #1 before the page begins, and accepting #2 promises it too. */
-function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: number): readonly CampLine[] {
+function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: number): readonly CampLabel[] {
   const promised = [...prepare, ...propose].includes(general) ? SECOND_BALLOT : ballotLabel(PROPOSAL.n);
   const vote = propose.includes(general) ? SECOND_VOTE : accept.includes(general) ? VOTE : null;
   return [
@@ -156,7 +156,7 @@ function notebookOf({ accept, prepare, propose }: DeliveredLetters, general: num
 }
 
 /** What an officer has proposed or been promised, and each reply. */
-function newsOf(delivered: DeliveredLetters, officer: Seat): readonly CampLine[] {
+function newsOf(delivered: DeliveredLetters, officer: Seat): readonly CampLabel[] {
   const replies = repliesTo(delivered, officer);
   if (officer === 'P1' || delivered.propose.length > 0) {
     return [
@@ -167,7 +167,7 @@ function newsOf(delivered: DeliveredLetters, officer: Seat): readonly CampLine[]
   if (replies.length === 0) return [{ label: m.knows_no_news() }];
   return [
     { badges: delivered.prepare.map(acceptorOf), entry: m.face_promised({ n: PROPOSAL.n + 1 }) },
-    ...replies.map(({ general, vote }): CampLine => ({
+    ...replies.map(({ general, vote }): CampLabel => ({
       badges: [acceptorOf(general)],
       entry: vote === null ? m.face_no_report() : m.face_report({ pair: vote }),
       look: 'note',

@@ -17,7 +17,7 @@ import { m } from '../../../platform/i18n/generated/messages.js';
 import type {
   BoardMove,
   BoardCamp,
-  CampLine,
+  CampLabel,
   AcceptanceMark,
   BoardScene,
   RoadSpot,
@@ -72,7 +72,7 @@ function generalCamp(game: Game, general: number): BoardCamp {
   const votes = positions.map((one) => generalIn(one, general).accepted);
   const earlierAt = votes.findLastIndex((vote) => vote && !samePair(vote, accepted));
   const earlier = votes[earlierAt];
-  const lines: CampLine[] = [];
+  const lines: CampLabel[] = [];
   if (hasPromises(plan)) lines.push({ label: m.puzzle_promised(), entry: promised ? ballotLabel(promised) : '–' });
   if (isCut) lines.push({ entry: m.puzzle_is_cut(), look: 'alarm' });
   else if (accepted === null) lines.push({ label: earlier ? m.puzzle_no_memory() : m.puzzle_no_vote() });
@@ -129,7 +129,7 @@ function officerCamp(game: Game, officer: number): BoardCamp {
 }
 
 /** `idle` describes an officer who hasn't started. */
-function officerLines(game: Game, officer: number, idle: string): readonly CampLine[] {
+function officerLines(game: Game, officer: number, idle: string): readonly CampLabel[] {
   const { n, value, heard, isCut } = officerIn(game.position, officer);
   if (isCut) return [{ entry: m.puzzle_is_cut(), look: 'alarm' }];
   if (n === 0) return [{ entry: idle, look: 'note' }];
@@ -142,7 +142,7 @@ function officerLines(game: Game, officer: number, idle: string): readonly CampL
 }
 
 /** A reply to a prepare, on the card of the officer who asked. */
-export function reportLine(plan: Plan, { general, accepted }: Report): CampLine {
+export function reportLine(plan: Plan, { general, accepted }: Report): CampLabel {
   const entry = accepted === null ? m.face_no_report() : m.face_report({ pair: proposalLabel(plan, accepted) });
   return { badges: [acceptorOf(general)], entry, look: 'note' };
 }

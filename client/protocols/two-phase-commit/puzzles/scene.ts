@@ -9,7 +9,7 @@ import {
   type Position,
 } from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { BoardMove, BoardCamp, CampLine, BoardScene, RoadSpot } from '../../../learning/puzzles/scene.ts';
+import type { BoardMove, BoardCamp, CampLabel, BoardScene, RoadSpot } from '../../../learning/puzzles/scene.ts';
 import { capitalised } from '../../../ui/words/text.ts';
 import { kindWords, stateWords } from '../words.ts';
 import { isAboutDoubt, moveWords } from './words.ts';
@@ -84,7 +84,7 @@ export function timeoutRemark(challenge: Challenge, position: Position): string 
   return isOffered && !isAboutDoubt(challenge) ? m.tpc_puzzle_new_time_out() : null;
 }
 
-function standingOf({ ready }: Challenge, position: Position, camp: number): CampLine {
+function standingOf({ ready }: Challenge, position: Position, camp: number): CampLabel {
   if (campIn(position, camp).isDown) return { entry: m.tpc_puzzle_down(), look: 'alarm' };
   if (camp > 0) return ready[camp - 1] ? { label: m.tpc_puzzle_ready() } : { entry: m.tpc_puzzle_unready() };
   if (position.yes.length === 0) return { label: m.tpc_puzzle_no_votes() };

@@ -6,7 +6,7 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { firstKnownAt, type Knowledge } from '../knowledge.ts';
 import { agreementHolds, knowledgeOf, type Referee } from '../referee.ts';
 import { seatsOf, type Seat } from '../../../engine/game/seats.ts';
-import { isClean, quadrantOf, type Stars } from '../../../engine/game/verdict.ts';
+import { isClean, classifyGame, type Stars } from '../../../engine/game/verdict.ts';
 import { battleOutcomeOf } from './battle.ts';
 import { blameFor } from './blame.ts';
 import { review } from './review.ts';
@@ -19,7 +19,7 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
   return {
     record: header.id,
     outcome,
-    quadrant: quadrantOf(outcome === 'consensus' ? 'decided' : outcome, violations),
+    quadrant: classifyGame(outcome === 'consensus' ? 'decided' : outcome, violations),
     chosen: referee.chosen,
     knows: bySeat(referee, ({ known }) => firstKnownAt(known)),
     told: bySeat(referee, ({ told }) => firstKnownAt(told)),

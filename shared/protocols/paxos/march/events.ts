@@ -44,7 +44,7 @@ export interface SignalLetter extends AtFort {
 }
 
 type OwnEvent =
-  /** The general's reply about this fort goes by horse. */
+  /** The general's reply about this fort takes the fast horse, so it arrives sooner. */
   | (AtFort & { readonly type: 'galloped'; readonly by: Seat })
   | { readonly type: 'flooded'; readonly seat: Seat; readonly until: number }
   | { readonly type: 'turned'; readonly seat: Seat }

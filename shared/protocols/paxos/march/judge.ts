@@ -1,6 +1,6 @@
 /** The verdict of a night: the ordinary judge's verdict on each fort's record, and how far the army got. */
 import { proposersOf, type Seat } from '../../../engine/game/seats.ts';
-import { isClean, quadrantOf, type MarchProgress, type Stars, type Verdict } from '../../../engine/game/verdict.ts';
+import { isClean, classifyGame, type MarchProgress, type Stars, type Verdict } from '../../../engine/game/verdict.ts';
 import type { Violation } from '../finding.ts';
 import { judgeRecord } from '../judge/judge.ts';
 import type * as Paxos from '../judge/verdict.ts';
@@ -60,7 +60,7 @@ export function judgeNight(record: NightRecord): MarchVerdict {
     record: id,
     protocol: outline.id,
     outcome,
-    quadrant: quadrantOf(outcome === 'consensus' ? 'decided' : outcome, violations),
+    quadrant: classifyGame(outcome === 'consensus' ? 'decided' : outcome, violations),
     violations: violations.sort((a, b) => a.seq - b.seq),
     ...{ night: march.night, goals: march.goals, road, taken, forts },
     ...(march.edition && { edition: march.edition }),

@@ -26,7 +26,7 @@ export function* repeatUntilActedOn(trial: Trial, steps: Iterable<TrialStep>): I
     if (step.do === 'deliver' && (isProposer(seat) || granted.has(step.phase))) continue;
     const hasActed = (): boolean =>
       trial.hasDecided || programMessagesSince(trial, start).some(({ letter }) => letter.kind !== 'reject');
-    // In the test of progress, each timeout brings an acceptor up to two requests.
+    // An acceptor gets twice as many tries, because each timeout may send it a prepare and an accept.
     for (let left = (isProposer(seat) ? 1 : 2) * MOST_TIMEOUTS; left > 0 && !hasActed(); left -= 1) yield step;
     if (step.do === 'timeout') isMute = !hasActed();
     else if (step.do === 'deliver' && hasActed()) granted.add(step.phase);

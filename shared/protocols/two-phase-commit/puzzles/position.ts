@@ -74,12 +74,6 @@ export function isSplit(position: Position): boolean {
   return states.includes('committed') && states.includes('aborted');
 }
 
-/** The officer is down, and every general who is up can only wait. */
-export function isBlocked(position: Position): boolean {
-  const up = position.camps.filter(({ isDown }) => !isDown);
-  return campIn(position, 0).isDown && up.length > 0 && up.every(({ state }) => state === 'prepared');
-}
-
 function opening({ ready, powers }: Challenge): Position {
   const camps = [FRESH, ...ready.map(() => FRESH)];
   return broadcast({ camps, yes: [], powers, move: null, acts: [], asked: 0 }, 'prepare');

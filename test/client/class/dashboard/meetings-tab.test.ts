@@ -213,7 +213,7 @@ test('the unit is offered until the class has it', async () => {
   expect(screen.queryByText('Add the five-week unit')).toBeNull();
 });
 
-test('after two meetings, the unit begins at week 3, in place of the meeting that the last one left', async () => {
+test('adding the five-week unit after two meetings starts at week 3, and replaces the unused next meeting', async () => {
   const { state } = await open(null, [{ type: 'set-steps', steps: withIds(BATTLE_AGENDAS[50]) }, next(1), next(2)]);
   await press('Add the five-week unit');
   await soon(() => expect(state().drafts).toHaveLength(3));

@@ -225,7 +225,7 @@ describe('a single game', () => {
     }
   }
 
-  test('is saved whole without a press, and its own log’s address then opens the record', async () => {
+  test('is saved in full automatically, and the address of the player’s log then opens the full game', async () => {
     await enter(over({ record: true }), ENDED);
     await waitFor(async () => expect(await games()).toMatchObject([{ id: 'g1', place: 'P1', ownLogs: [{}] }]));
     await show(over({ record: true }));

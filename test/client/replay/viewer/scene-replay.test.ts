@@ -49,7 +49,7 @@ test('a scene that stops when a time is chosen ends on the choice, without a bat
   expect([charge, battle]).toEqual([null, null]);
 });
 
-test('a lesson’s tour stops at the minority that is overtaken', () => {
+test('a lesson’s guided replay has a stop where a minority accepts a time that later loses', () => {
   const { verdict, index } = played('overtaken', 'P2');
   const stops = replay.stops(index, replay.account(verdict, index));
   expect(replay.account(verdict, index).points.map(({ type }) => type)).toEqual([
@@ -68,7 +68,7 @@ test('an officer who learns the time in a later round is told which round that w
   expect(storyFor(verdict, index, 'P1').insight).toMatch(/^You knew once it was chosen again under number 3/);
 });
 
-test('a replay finds a scene’s events where the verdict says, although it skips the prompts', () => {
+test('a scene’s replay opens at the event that the verdict names, although prompts are left out', () => {
   const { record, index, verdict } = played('overtaken', 'P2');
   expect(index.seqs.length).toBeLessThan(record.events.length);
   openDesk({ kind: 'record', text: '', protocol: paxos, record, index }, { at: verdict.chosen[0].seq });

@@ -15,10 +15,11 @@ import { PROTOCOLS } from '../../../../shared/protocols/registry.ts';
 import { judgeRecord } from '../../../../shared/protocols/two-phase-commit/judge.ts';
 import { puzzles as model, PUZZLES } from '../../../../shared/protocols/two-phase-commit/puzzles/model.ts';
 import {
-  isBlocked,
+  campIn,
   isSplit,
   type Challenge,
   type Move,
+  type Position,
 } from '../../../../shared/protocols/two-phase-commit/puzzles/position.ts';
 import { finish, randomGameOf } from '../../../support/puzzles.ts';
 import { seedsFrom } from '../../../support/seeds.ts';
@@ -28,6 +29,12 @@ const SOLVED = { 'majority-commit': [6, 'T1', 'aborted'], 'leave-after-yes': [10
 
 const endOf = (challenge: Challenge, moves: readonly Move[]) =>
   model.positionsOf(challenge, moves).at(-1) ?? model.opening(challenge);
+
+/** The officer is down, and every general who is up can only wait. */
+function isBlocked(position: Position): boolean {
+  const up = position.camps.filter(({ isDown }) => !isDown);
+  return campIn(position, 0).isDown && up.length > 0 && up.every(({ state }) => state === 'prepared');
+}
 
 function winAfter(challenge: Challenge, opening: readonly Move[] = []): readonly Move[] | null {
   const found = finish(searchForWin(model, challenge, endOf(challenge, opening)));

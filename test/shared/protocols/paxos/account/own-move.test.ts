@@ -68,7 +68,7 @@ const proposed = (officer, n, generals) =>
   `${officer} accept ${n} 06:00 -> ${generals}\ndeliver accept ${n}\n${generals} accept\n`;
 const CROSSING = readRecord(exampleText('story-crossing')).record;
 
-describe('the tempting move', () => {
+describe('the wrong move that “What if?” offers to a player who made none', () => {
   test.each([
     ['A2', { kind: 'refused', n: 1 }],
     ['P1', { kind: 'highest', value: '07:00', instead: '06:00' }],
@@ -106,7 +106,7 @@ describe('the tempting move', () => {
     expect(move).toMatchObject({ kind: 'unproven', sideLine: { army: 1, value: '06:00' } });
   });
 
-  test('is not to propose too soon if the next promise came almost at once', () => {
+  test('is never an early proposal if the next promise came almost at once', () => {
     const record = scene(`${asked('P2', 2, 'A1 A2')}P2 accept 2 07:00 -> A1`, 3, 100);
     record.events.at(-1).at += 10_000;
     expect(moveOf(record, 'P2')).toBeNull();
