@@ -45,7 +45,7 @@ export const COMPAT_USERS = [
   // They show a version-1 lesson, or a night of the march's first edition.
   ...[
     'desk/Desk.svelte',
-    'desk/agenda.ts',
+    'desk/prompt.ts',
     'judge/LessonDebrief.svelte',
     'class/seat-views.ts',
     'march/seat/Seat.svelte',

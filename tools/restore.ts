@@ -1,4 +1,4 @@
-import { restoreBackupCommand } from '../server/commands/backup.ts';
+import { restoreCommand } from '../server/commands/backup.ts';
 import { runAsScript } from './npm-script.ts';
 
-await runAsScript('restore', restoreBackupCommand);
+await runAsScript('restore', restoreCommand);

@@ -83,7 +83,7 @@
     return view === null || game === undefined ? '' : roomWords(view, game.room);
   }
 
-  /** A debrief led with the clicker ends when the plan's step changes. */
+  /** A debrief led with the clicker ends when the agenda's step changes. */
   const at = $derived(step?.id);
   $effect(() => {
     void at;

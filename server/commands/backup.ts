@@ -57,7 +57,7 @@ ${optionsHelp(invocation)}`,
   },
 };
 
-export const restoreBackupCommand: CliCommand<typeof options> = {
+export const restoreCommand: CliCommand<typeof options> = {
   usage,
   help: (invocation) => `Replaces all games and classes with those in a backup. Stop the server first.
 The previous database stays in the folder under a new name. With PostgreSQL, use pg_restore instead.

@@ -19,7 +19,7 @@ const COMMANDS = new Map<string, () => Promise<CliCommand>>([
   ['grade', async () => (await import('./grade.ts')).gradeCommand],
   ['play', async () => (await import('./play.ts')).playCommand],
   ['backup', async () => (await import('./backup.ts')).backupCommand],
-  ['restore', async () => (await import('./backup.ts')).restoreBackupCommand],
+  ['restore', async () => (await import('./backup.ts')).restoreCommand],
   ['recover', async () => (await import('./recover.ts')).recoverCommand],
   ['site', async () => (await import('./site.ts')).siteCommand],
   ['starter', async () => (await import('./starter.ts')).starterCommand],

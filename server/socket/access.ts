@@ -64,7 +64,7 @@ const TEACH: Table<ByType<Requests['teach']['command']>> = {
   'open-moment': RUN_MEETING_ACCESS,
   'show-shot': RUN_MEETING_ACCESS,
 
-  // A plan has the exit ticket's questions and keys.
+  // An agenda has the exit ticket's questions and keys.
   'set-steps': MANAGE_ACCESS,
   'add-meeting': MANAGE_ACCESS,
   'move-meeting': MANAGE_ACCESS,
@@ -192,7 +192,7 @@ const REQUESTS: Table<Requests> = {
   deleteClass: OWN,
 };
 
-/** `POST /pictures` brings its own token. Whoever may edit plans and homework may add pictures to them. */
+/** `POST /pictures` brings its own token. Whoever may edit agendas and homework may add pictures to them. */
 export function checkUpload(classroom: Classroom, tokenHash: string): Refused | null {
   const teacher = teacherByToken(classroom.state, tokenHash);
   if (teacher === null) return refused(classroom.whoHas(tokenHash) === null ? 'bad-token' : 'not-instructor');

@@ -1,4 +1,4 @@
-/** Merges concurrent edits of a plan, such as from an instructor's two devices, so that neither silently undoes the other. */
+/** Merges concurrent edits of an agenda, such as from an instructor's two devices, so that neither silently undoes the other. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { AgendaView, MeetingStep } from './model/agenda.ts';
@@ -17,7 +17,7 @@ export function canonicalJson(value: unknown): string {
 
 export const isSame = (a: unknown, b: unknown): boolean => canonicalJson(a) === canonicalJson(b);
 
-/** A digest of the plan or preview that an edit is based on, so that the server can refuse a stale edit. */
+/** A digest of the agenda or preview that an edit is based on, so that the server can refuse a stale edit. */
 export function digestOf(seen: object): string {
   return bytesToHex(sha256(utf8ToBytes(canonicalJson(seen)))).slice(0, 16);
 }
@@ -25,7 +25,7 @@ export function digestOf(seen: object): string {
 export const digestOfTopics = (meetings: readonly { readonly topic: string | null }[]): string =>
   digestOf(meetings.map(({ topic }) => topic));
 
-/** The steps of prepared plans have their indices as ids, so two plans may use one id for different kinds. */
+/** The steps of prepared agendas have their indices as ids, so two agendas may use one id for different kinds. */
 export const stepKeyOf = ({ id, kind }: Step): string => `${kind} ${id}`;
 
 export interface StepMerge {

@@ -1,4 +1,4 @@
-/** A plan as a file, for next term or for a colleague. docs/reference/plan-files.md describes the format. */
+/** An agenda as a file, for next term or for a colleague. docs/reference/plan-files.md describes the format. */
 import * as v from 'valibot';
 import { faultInJson } from '../files/json-fault.ts';
 import { decodeFile, sizeFault, unicodeOf, type FileFault } from '../files/text-file.ts';
@@ -17,7 +17,7 @@ const FORMAT = 'three-armies-plan';
 export const CLASS_FORMAT = 'three-armies-class';
 const VERSION = 2;
 
-/** The parts of the protocols that are needed to check a plan. */
+/** The parts of the protocols that are needed to check an agenda. */
 export type AgendaProtocols = readonly Pick<FullProtocol, 'outline' | 'settingsSchema' | 'lessons' | 'lessonFiles'>[];
 
 export interface AgendaFile {
@@ -60,7 +60,7 @@ export interface AgendaFault {
     | 'minutes'
     | 'time'
     | 'invalid';
-  /** The index of the step, followed by the path to its field. Empty for the plan as a whole. */
+  /** The index of the step, followed by the path to its field. Empty for the agenda as a whole. */
   readonly path: readonly (string | number)[];
   /** The limit that is broken, or the number of the line, lesson or picture. */
   readonly number: number;

@@ -247,9 +247,9 @@ export interface DashboardView {
   readonly code: string;
   /** Missing until the class is named. */
   readonly name?: string;
-  /** Past, current and prepared. The `meeting` request returns one with its plan. */
+  /** Past, current and prepared. The `meeting` request returns one with its agenda. */
   readonly meetings: readonly MeetingSummary[];
-  /** Increases when the plan of a meeting other than the current one is edited. */
+  /** Increases when the agenda of a meeting other than the current one is edited. */
   readonly planEdits: number;
   /** The current meeting, counted from 1. */
   readonly meeting: number;
@@ -342,7 +342,7 @@ export interface StudentView {
   /** The meeting's protocol, left out for Paxos. */
   readonly protocol?: string;
   readonly activity: StepView;
-  /** The plan has another game after this step. */
+  /** The agenda has another game after this step. */
   readonly more: boolean;
   /** Null while the student waits. Its room is entered with the same token. */
   readonly place: SeatPlace | null;

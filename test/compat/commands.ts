@@ -16,7 +16,10 @@ export async function commandsIn(root: string): Promise<Record<string, CliComman
   );
   // `serve` is made from a function that starts the server.
   const commands = exported.map(([name, one]) => (name === 'serveCommand' ? ['serve', one()] : [name, one]));
-  return Object.fromEntries(commands.flatMap(([name, { options }]) => (options ? [[name, options]] : [])));
+  // `backupCommand` is the command `backup`. Earlier releases exported it under that name.
+  return Object.fromEntries(
+    commands.flatMap(([name, { options }]) => (options ? [[name.replace(/Command$/, ''), options]] : [])),
+  );
 }
 
 /** The rows that `grade` writes for a program that crashes and for a missing one, without wording, seeds and paths. */

@@ -24,7 +24,7 @@ const stored = (name: string) =>
 const rowsIn = (text = '') => Papa.parse<Row>(text, { header: true, delimiter: ',' }).data;
 const whose = (row: Row) => row['session'] ?? row['name'] ?? row['Student'] ?? row['Email address'];
 
-/** Each meeting opens with the last plan that the log has for it, whatever the release's snapshot had dropped. */
+/** Each meeting opens with the last agenda that the log has for it, whatever the release's snapshot had dropped. */
 async function expectEveryPlan({ desk, request }, log): Promise<void> {
   const plans = [FALLBACK_STEPS];
   let meeting = 1;

@@ -98,7 +98,7 @@ async function apostrophes(recording: Recording): Promise<void> {
   await teacher.send('results', { assignment: 1 });
 }
 
-/** The default plan of rounds, step by step. Without `toTheEnd`, it stops in the middle of the first poll. */
+/** The default agenda of rounds, step by step. Without `toTheEnd`, it stops in the middle of the first poll. */
 async function rounds(recording: Recording, toTheEnd: boolean): Promise<void> {
   const { teacher, ada, ben, cem } = clientsOf(recording, 'teacher', 'ada', 'ben', 'cem');
   const { token } = teacher;

@@ -11,7 +11,7 @@ const MAJORITY = {
 };
 const SURVIVES = { text: '突袭之后还剩下什么？', options: ['记录本', '什么都没有'], answer: 1 };
 
-/** The plan of the first meeting, which is also saved as a plan file. */
+/** The agenda of the first meeting, which is also saved as a plan file. */
 export const OWN_STEPS = [
   { id: 'door', kind: 'arrive', minutes: 2 },
   { id: 'brief', kind: 'brief', minutes: 3, slideNotes: { problem: 'Begin with the two generals.' } },

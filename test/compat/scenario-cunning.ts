@@ -111,7 +111,7 @@ export async function cunningFirstVisit(recording: Recording) {
   return { company, session: first.session };
 }
 
-/** The red army goes on with its plan, and loses. Everyone is then a veteran, so the next two battles are dealt differently. */
+/** The red army goes on with its agenda, and loses. Everyone is then a veteran, so the next two battles are dealt differently. */
 export async function cunningReturnVisit(recording: Recording, stored: Awaited<ReturnType<typeof cunningFirstVisit>>) {
   const { Gwen, Hugo } = clientsOf(recording, 'Gwen', 'Hugo');
   const { seats } = await gather(recording, stored.company);

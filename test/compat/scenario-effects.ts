@@ -118,7 +118,7 @@ async function lateCommands(recording: Recording): Promise<void> {
   await close();
 }
 
-/** The plan that the next meeting gets depends on the last one's kinds and length. */
+/** The agenda that the next meeting gets depends on the last one's kinds and length. */
 async function nextPlans(recording: Recording): Promise<void> {
   const plans = [{ play: 10 }, { play: 50 }, { play: 80 }, { play: null }, { brief: 5, missions: 10 }];
   for (const steps of plans) {

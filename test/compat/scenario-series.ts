@@ -9,7 +9,7 @@ const STUDENTS = ['Mae', 'Nils', 'Omar', 'Pia', 'Rui', 'Sol'];
 const GENERALS = ['A1', 'A2', 'A3'];
 const stepOf = (kind: string, fields: object = {}) => ({ id: kind, kind, minutes: null, ...fields });
 
-/** What a plan can hold besides. */
+/** What an agenda can hold besides. */
 export const BATTLE_STEPS = [
   { kind: 'battles', minutes: 10, story: true, optional: true },
   { kind: 'missions', minutes: 10, optional: true },

@@ -4,7 +4,7 @@ import path from 'node:path';
 import Database from 'better-sqlite3';
 import { Client } from 'pg';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { backupCommand, restoreBackupCommand } from '../../server/commands/backup.ts';
+import { backupCommand, restoreCommand } from '../../server/commands/backup.ts';
 import { linkKeyLoader } from '../../server/http/signed-link.ts';
 import { damageLogger } from '../../server/store/correct-row.ts';
 import { databaseFileIn, openDataFolder } from '../../server/store/open-data-folder.ts';
@@ -283,7 +283,7 @@ test('backup and restore name the damage that the file holds', async () => {
 
   await db.sql(`UPDATE names SET name = 'Ano' WHERE name = 'Ann' AND stream = 'roster/A'`);
   await db.sql(`UPDATE names SET name = '~~~' WHERE name = 'Ann' AND stream = 'roster/B'`);
-  for (const command of [backupCommand, restoreBackupCommand]) {
+  for (const command of [backupCommand, restoreCommand]) {
     error.mockClear();
     await command.run({ data }, ['damaged'], { cwd });
     expect(error.mock.calls.join('\n')).toMatch(/corrects, in: roster\/A\.\n.*beyond repair, in: roster\/B\./);

@@ -76,7 +76,7 @@ test('the home page and the opening need less than a fifth of the messages', () 
 });
 
 test('a replay finds its questions without the code of a live game', () => {
-  expect(neededBy('analyser').filter((name) => /^paxos-(index|table)-/.test(name))).toEqual([]);
+  expect(neededBy('analyser').filter((name) => /^paxos-(index|live)-/.test(name))).toEqual([]);
 });
 
 test('only Raft’s own files have its code and messages, apart from titles', () => {
@@ -112,8 +112,8 @@ test.each([
   ['paxos-puzzles', ['paxos-live', 'InRoom', 'StudentPages', 'paxos-viewer', 'paxos-index']],
   ['ReplayPage', ['start', 'paxos-live', 'paxos-index']],
   ['paxos-viewer', ['start', 'paxos-live', 'paxos-index']],
-  ['viewer', ['start', 'table', 'paxos-live', 'paxos-index']],
-  ['table', ['InClass', 'PuzzlePage', 'paxos-viewer', 'paxos-index']],
+  ['viewer', ['start', 'live', 'paxos-live', 'paxos-index']],
+  ['live', ['InClass', 'PuzzlePage', 'paxos-viewer', 'paxos-index']],
   ['join', ['start', 'game', 'paxos-live', 'InRoom', 'InClass']],
   ['LessonPage', ['join', 'InRoom', 'paxos-index']],
   ['InRoom', ['InClass', 'paxos-index']],

@@ -25,7 +25,7 @@ test.each([
   ['client', 'server'],
   ['client/game/seat', 'client/pages'],
   ['client/ui/parts', 'client/game/seat'],
-  ['client/class/steps', 'client/class/dashboard/plan'],
+  ['client/class/steps', 'client/class/dashboard/agenda'],
   ['server', 'test'],
 ])('%s may not import %s', (from, to) => {
   expect(faultOf(from, to)).toContain('is not above');

@@ -14,7 +14,7 @@
   import type { DashboardAddress } from './dashboard-address.ts';
   import DashboardTabs from './DashboardTabs.svelte';
 
-  /** The dashboard's page, with its top bar. It fills the window, so that the plan's bar can lie along the bottom. */
+  /** The dashboard's page, with its top bar. It fills the window, so that the agenda's bar can lie along the bottom. */
   interface Props {
     title: string;
     code: string;

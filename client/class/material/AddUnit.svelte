@@ -12,7 +12,7 @@
 
   /** Adds the prepared unit's meetings and draft homework from a chosen week on, and stores games until its end. */
   interface Props extends DashboardProps {
-    /** True if the current meeting is the last and its plan is unedited. The first added week then replaces it. */
+    /** True if the current meeting is the last and its agenda is unedited. The first added week then replaces it. */
     isSpare: boolean;
   }
   let { model, view, isSpare }: Props = $props();

@@ -19,7 +19,7 @@ export function meetingTitle({ meetings }: DashboardView, { key, topic }: Meetin
   return [m.term_meeting({ meeting }), topic].filter(Boolean).join(' · ');
 }
 
-/** Whether the current meeting's whole plan can still be replaced. */
+/** Whether the current meeting's whole agenda can still be replaced. */
 export function isUnstarted({ agenda: { at, finished, games } }: DashboardView): boolean {
   return at === 0 && finished.length === 0 && games === 'none';
 }
@@ -31,12 +31,12 @@ export function isMeetingLive(view: DashboardView): boolean {
 
 type Earlier = readonly Pick<MeetingSummary, 'protocol'>[];
 
-/** The protocol's prepared plans for a meeting that follows these. */
+/** The protocol's prepared agendas for a meeting that follows these. */
 export function preparedAgendas(outline: Outline, earlier: Earlier): readonly (readonly MeetingStep[])[] {
   return presetAgendas(outline, earlier.filter(({ protocol }) => protocol === outline.id).length);
 }
 
-/** The protocol's prepared plan that is closest in length. Zero minutes stand for an untimed plan. */
+/** The protocol's prepared agenda that is closest in length. Zero minutes stand for an untimed agenda. */
 export function nearestAgenda(outline: Outline, minutes: number, earlier: Earlier): readonly MeetingStep[] {
   const plans = preparedAgendas(outline, earlier);
   const distance = (plan: readonly MeetingStep[]): number => Math.abs(minutesOf(plan) - (minutes || USUAL_MINUTES));
@@ -65,7 +65,7 @@ export const isSameAgenda = (one: readonly MeetingStep[], other: readonly Meetin
   one.length === other.length &&
   other.every((step, i) => step.minutes === one[i]?.minutes && stepDigest(step) === stepDigest(one[i]));
 
-/** Whether a plan has a step that comes only from its protocol's sequel, such as Multi-Paxos. */
+/** Whether an agenda has a step that comes only from its protocol's sequel, such as Multi-Paxos. */
 export function hasSequelStep(
   steps: readonly MeetingStep[],
   sequel: readonly MeetingStep[],

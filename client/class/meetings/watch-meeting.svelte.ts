@@ -1,4 +1,4 @@
-/** One meeting with its plan, which a page keeps showing while colleagues edit, move, begin or remove it. */
+/** One meeting with its agenda, which a page keeps showing while colleagues edit, move, begin or remove it. */
 import type { MeetingKey } from '../../../shared/class/model/meetings.ts';
 import { findMeeting } from '../../../shared/class/state/meeting-list.ts';
 import { protocolIn, protocolIdOf } from '../../../shared/engine/game/protocol-id.ts';
@@ -12,7 +12,7 @@ import { classProtocols } from '../model/class-protocols.ts';
 interface Options {
   /** The meeting as the caller already has it. */
   readonly known?: MeetingWithSteps;
-  /** Unless this is set, the current meeting isn't fetched, because the view already has its plan. */
+  /** Unless this is set, the current meeting isn't fetched, because the view already has its agenda. */
   readonly withResults?: boolean;
 }
 
@@ -66,7 +66,7 @@ export function watchMeeting(
     get meeting() {
       return meeting;
     },
-    /** The class as it would be at this meeting, for the parts that show or edit a plan. */
+    /** The class as it would be at this meeting, for the parts that show or edit an agenda. */
     get view() {
       return asCurrent;
     },

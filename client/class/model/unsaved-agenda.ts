@@ -1,4 +1,4 @@
-/** The changes to a class's plan that this browser keeps until they are saved. */
+/** The changes to a class's agenda that this browser keeps until they are saved. */
 import * as v from 'valibot';
 import { isSame, mergeSteps } from '../../../shared/class/agenda-edits.ts';
 import type { AgendaFile } from '../../../shared/class/agenda-file.ts';
@@ -39,7 +39,7 @@ export const rehearsedMeeting = (code: string): StoredDraft<MeetingKey> =>
 export const rehearsedSteps = (code: string): StoredDraft<Steps> =>
   new StoredDraft(`rehearsed-plan/${code}`, (value) => v.is(STEPS, value));
 
-/** Copies a rehearsal's plan changes into the real class's draft, alongside any unsaved changes already there. */
+/** Copies a rehearsal's agenda changes into the real class's draft, alongside any unsaved changes already there. */
 export function copyRehearsalEdits(rehearsal: string, real: string, steps: Steps, protocol: string): void {
   const [begun, meeting] = [rehearsedSteps(rehearsal), rehearsedMeeting(rehearsal)];
   const draft = meeting.value === null ? editsAt(real) : storedEdits(real, meeting.value);

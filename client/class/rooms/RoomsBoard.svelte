@@ -56,7 +56,7 @@
       ? { held: view.agenda.nightsHeld, hold: (on: boolean) => void model.teach({ type: 'hold-nights', on }) }
       : undefined,
   );
-  /** A plan may open with this step, and then nobody has started it yet. */
+  /** An agenda may open with this step, and then nobody has started it yet. */
   const isOn = $derived(games === 'on' && elapsed !== null);
 
   const TALLIES = [

@@ -53,7 +53,7 @@ export interface StepInfo<Kind extends StepKind> {
   readonly summary?: (step: StepOf<Kind>, view: DashboardView, protocol: ClassPageProtocol) => string;
   /** The instructor's own slides and questions. */
   readonly material?: (step: StepOf<Kind>) => readonly QuestionOrSlide[];
-  /** The instructor's own material on the printed plan, a line for each slide or question. */
+  /** The instructor's own material on the printed agenda, a line for each slide or question. */
   readonly outline?: (step: StepOf<Kind>) => readonly string[];
   readonly blank: () => StepOf<Kind>;
   /** The default notes, used unless the protocol has its own. */
@@ -83,7 +83,7 @@ export interface StepModule<Kind extends StepKind> {
   /** The module's own component is the step's view on the dashboard. */
   readonly default: Component<StepPanelProps<Kind>>;
   readonly projector: Snippet<[ProjectorProps<Kind>]>;
-  /** What the step shows when it is expanded in a read-only plan, if that isn't its `material`. */
+  /** What the step shows when it is expanded in a read-only agenda, if that isn't its `material`. */
   readonly contents?: Snippet<[Omit<StepContext<Kind>, 'model'>]>;
   readonly editor?: Snippet<[EditorProps<Kind>]>;
 }

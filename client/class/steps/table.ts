@@ -32,7 +32,7 @@ const MODULES: { readonly [Kind in StepKind]: StepModule<Kind> } = {
   end,
 };
 
-/** In the order in which the plan editor offers them. */
+/** In the order in which the agenda editor offers them. */
 export const STEP_KINDS_IN_EDITOR = Object.keys(MODULES) as readonly StepKind[];
 
 export function stepViewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }) {

@@ -24,7 +24,7 @@ export interface MeetingColumn extends Column {
   readonly meeting: number;
   /** Only shown on the page. Exports omit it, because other systems match columns by their headings. */
   readonly topic?: string;
-  /** When the meeting began, in milliseconds since 1970. Null if no step of its plan was taken. */
+  /** When the meeting began, in milliseconds since 1970. Null if no step of its agenda was taken. */
   readonly began: number | null;
   /** `legacy`: an earlier release gave a single grade. `continued`: the work done in that meeting since. */
   readonly part?: 'legacy' | 'continued';

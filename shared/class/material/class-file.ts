@@ -43,7 +43,7 @@ export function writeClassFile({ material, pictures }: ClassFile): string {
   return JSON.stringify(file, null, 2);
 }
 
-/** A plan's file is read as a class of one meeting. */
+/** An agenda's file is read as a class of one meeting. */
 export function readClassFile(protocols: BaseProtocols, bytes: Uint8Array): ReadClass {
   const read = readJson('class', bytes);
   if (!read.ok) return read;
@@ -70,7 +70,7 @@ export function readClassFile(protocols: BaseProtocols, bytes: Uint8Array): Read
   return shown.ok ? { ...shown, material } : shown;
 }
 
-/** Finds the material's first fault. Like a class, it allows an old plan to name a deleted lesson. */
+/** Finds the material's first fault. Like a class, it allows an old agenda to name a deleted lesson. */
 function misfitInMaterial(
   protocols: BaseProtocols,
   { meetings, homework, lessons }: Material<LocalTime>,

@@ -95,7 +95,7 @@ export type StoredStep = MeetingStep | RetiredStep;
 export const SLIDES = ['problem', 'roles', 'phase-1', 'phase-2', 'failure', 'purpose'] as const;
 export type Slide = (typeof SLIDES)[number];
 
-/** Lengths are in characters. `size` is that of the whole plan as JSON, which has to fit into one request. */
+/** Lengths are in characters. `size` is that of the whole agenda as JSON, which has to fit into one request. */
 export const AGENDA_LIMITS = { steps: 40, minutes: 180, id: 40, title: 80, notes: 3000, size: 48_000 } as const;
 
 /** The slides in one step, and the characters on one slide. */
@@ -123,7 +123,7 @@ export interface Agenda {
   readonly roads?: string;
   /** Each room shows the picture of its first night of the march before it starts. */
   readonly preview?: true;
-  /** The running or paused step as its starter's client saw it, if that differs from the plan's version. */
+  /** The running or paused step as its starter's client saw it, if that differs from the agenda's version. */
   readonly startedAs?: StoredStep;
   /** The current step has games, but none is started, because the class has only returned to the step. */
   readonly idle?: true;
@@ -138,7 +138,7 @@ export interface Agenda {
 /** `on`: the current step's games run. `paused`: those of a later step wait for the class to return. */
 export type GamesStatus = 'on' | 'paused' | 'none';
 
-/** The plan as the dashboard and the projector see it. */
+/** The agenda as the dashboard and the projector see it. */
 export interface AgendaView extends Pick<Agenda, 'at' | 'slide' | 'beat' | 'finished'> {
   readonly steps: readonly (MeetingStep & { readonly id: string })[];
   /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
@@ -151,7 +151,7 @@ export interface AgendaView extends Pick<Agenda, 'at' | 'slide' | 'beat' | 'fini
   readonly previous: readonly MeetingStep[] | null;
 }
 
-/** A plan with only today's kinds of step, each with its id. */
+/** An agenda with only today's kinds of step, each with its id. */
 export type ShownAgenda = Omit<Agenda, 'steps' | 'previous'> & Pick<AgendaView, 'steps' | 'previous'>;
 
 /** The current step as a student sees it. */
@@ -172,7 +172,7 @@ export interface SlidePlace {
 const stepsOf = <Kind extends StepKind>(...steps: readonly (readonly [Kind, number | null])[]) =>
   steps.map(([kind, minutes]) => ({ kind, minutes }));
 
-/** The prepared plans, by class length in minutes. `free` has no time limits, and plays single games. */
+/** The prepared agendas, by class length in minutes. `free` has no time limits, and plays single games. */
 export const AGENDAS = {
   20: stepsOf(['arrive', 1], ['brief', 3], ['warm-up', 2], ['missions', 7], ['discuss', 3], ['ticket', 3], ['end', 1]),
   50: stepsOf(['arrive', 3], ['brief', 7], ['warm-up', 5], ['missions', 18], ['discuss', 8], ['ticket', 6], ['end', 3]),
@@ -191,7 +191,7 @@ export const AGENDAS = {
 const withBattles = (steps: readonly MeetingStep[]): readonly MeetingStep[] =>
   steps.map((step) => (step.kind === 'missions' ? { kind: 'battles', minutes: step.minutes, sets: true } : step));
 
-/** The prepared plans for a first meeting on a protocol that has battles. Its campaign is left for the second meeting. */
+/** The prepared agendas for a first meeting on a protocol that has battles. Its campaign is left for the second meeting. */
 export const BATTLE_AGENDAS = {
   20: withBattles(AGENDAS[20]),
   50: withBattles(AGENDAS[50]),
@@ -199,7 +199,7 @@ export const BATTLE_AGENDAS = {
   free: withBattles(stepsOf(['arrive', null], ['missions', null], ['discuss', null], ['ticket', null], ['end', null])),
 } satisfies Readonly<Record<keyof typeof AGENDAS, readonly MeetingStep[]>>;
 
-/** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
+/** The agenda of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
 export const FALLBACK_STEPS: readonly StoredStep[] = [
   { kind: 'arrive', minutes: 4 },
   { kind: 'sit', minutes: 2 },
@@ -213,7 +213,7 @@ export const FALLBACK_STEPS: readonly StoredStep[] = [
 ];
 
 /**
- * The plans that are prepared for this protocol, shortest first, and then any that has no time limits. `earlier` is the
+ * The agendas that are prepared for this protocol, shortest first, and then any that has no time limits. `earlier` is the
  * number of meetings on it that come before. Only the first has the briefing, and the one after battles has the campaign's.
  */
 export function presetAgendas(outline: Outline, earlier = 0): readonly (readonly MeetingStep[])[] {
@@ -263,7 +263,7 @@ function briefedPlans(outline: Outline, earlier: number): readonly (readonly Mee
 }
 
 /**
- * Replaces the puzzles that a plan names with those that come next: any key puzzles are first, and the others follow in
+ * Replaces the puzzles that an agenda names with those that come next: any key puzzles are first, and the others follow in
  * order. A step keeps its puzzle if the instructor wrote a title or notes for it.
  */
 export function withNextPuzzles<One extends StoredStep>(
@@ -288,7 +288,7 @@ export function newAgenda(steps: readonly StoredStep[], round = 1, previous: Age
   return { steps, at: 0, slide: 0, beat: 0, since: null, round, held: null, finished: [], previous };
 }
 
-/** A step keeps its id when the plan is edited. One that has none is known by its index. */
+/** A step keeps its id when the agenda is edited. One that has none is known by its index. */
 export function stepId({ steps, at }: Pick<Agenda, 'steps' | 'at'>, index = at): string {
   return steps[index]?.id ?? String(index);
 }
@@ -305,7 +305,7 @@ export function withIds(steps: readonly StoredStep[]): readonly StoredStep[] {
 /** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */
 export function gamesAt(plan: Agenda): number {
   if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);
-  // A first step waits until its games are started. In an older client's plan, which has no ids, seating starts them.
+  // A first step waits until its games are started. In an older client's agenda, which has no ids, seating starts them.
   return plan.idle || (plan.since === null && plan.steps[plan.at]?.id !== undefined) ? -1 : plan.at;
 }
 

@@ -41,7 +41,7 @@ export type ClassRefusal =
   | 'unknown-meeting'
   | 'too-many-meetings'
   | 'too-many-dates'
-  /** A meeting's plan plays this lesson. */
+  /** A meeting's agenda plays this lesson. */
   | 'lesson-in-use'
   | 'not-in-class'
   | 'place-taken'
@@ -67,7 +67,7 @@ export type ClassRefusal =
   /** A step names a puzzle of another protocol. */
   | 'other-puzzle'
   | 'unknown-step'
-  /** The new plan lacks the step that the class is at. */
+  /** The new agenda lacks the step that the class is at. */
   | 'current-step'
   | 'unknown-lesson'
   | 'too-many-lessons'

@@ -163,11 +163,11 @@ export interface Term {
   readonly legacyGrades: LegacyGrades | null;
   /** The first meeting that is graded by its exit ticket. Null while the class is still under an earlier release's rule. */
   readonly ticketsFrom: number | null;
-  /** The number of questions in each meeting's ticket. The first answer fixes it, whatever happens to the plan. */
+  /** The number of questions in each meeting's ticket. The first answer fixes it, whatever happens to the agenda. */
   readonly ticketSizes: Readonly<Record<number, number>>;
   /** The instructor's questions among those, fixed at the same moment. A meeting without any is missing. */
   readonly ticketQuestions: Readonly<Record<number, readonly KeyedOwn[]>>;
-  /** The concepts that the plan named for the ticket, also fixed by the first answer. */
+  /** The concepts that the agenda named for the ticket, also fixed by the first answer. */
   readonly ticketConcepts?: Readonly<Record<number, readonly Concept[]>>;
   /**
    * By meeting, the activities that count or that the instructor has ruled out. A meeting is missing if an earlier release or

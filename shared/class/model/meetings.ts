@@ -4,7 +4,7 @@ import type { Section } from './sections.ts';
 
 /** In characters. It also limits the name of a class. */
 export const LONGEST_TOPIC = 80;
-/** The limit on prepared meetings. This many of the largest plans can still be loaded into a new class without a pause. */
+/** The limit on prepared meetings. This many of the largest agendas can still be loaded into a new class without a pause. */
 export const MOST_MEETINGS = 200;
 /** The limit on dates across all meetings and sections, because every dashboard is sent them all. */
 export const MOST_DATES = 500;
@@ -38,7 +38,7 @@ export interface PreparedMeeting extends MeetingAgenda {
   readonly id: string;
 }
 
-/** What is known about a meeting without reading its plan. */
+/** What is known about a meeting without reading its agenda. */
 export interface MeetingSummary extends Omit<MeetingAgenda, 'steps'> {
   /** The meeting's id if it has one, so that the key never changes. */
   readonly key: MeetingKey;

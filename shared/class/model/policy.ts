@@ -24,6 +24,6 @@ export interface Policy {
   readonly takesPreparedMeeting: boolean;
   /** Whether a warm-up that names no puzzle skips the puzzles that the class has been given elsewhere. */
   readonly skipsSetPuzzles: boolean;
-  /** The plan of a new meeting that wasn't prepared, given the last one's. */
+  /** The agenda of a new meeting that wasn't prepared, given the last one's. */
   readonly nextPlan: (outline: Outline, last: readonly StoredStep[]) => readonly StoredStep[];
 }

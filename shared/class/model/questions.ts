@@ -33,7 +33,7 @@ export interface KeyedOwn extends PosedOwnQuestion {
 export type PosedClassQuestion = PosedQuestion | PosedOwnQuestion;
 export type ClassQuestion = Question | KeyedOwn;
 
-/** A question of the plan, as it is asked in a meeting on this protocol. Another protocol's concept is dropped. */
+/** A question of the agenda, as it is asked in a meeting on this protocol. Another protocol's concept is dropped. */
 export function keyOwnQuestion(
   outline: Outline,
   { text, options, answer, explanation = '', concept, rich }: OwnQuestion,

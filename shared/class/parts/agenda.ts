@@ -1,4 +1,4 @@
-/** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
+/** Moves a class through its agenda, forwards and back, and changes the agenda. The kinds of step supply the details. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { Dice } from '../../engine/game/dice.ts';
 import { hasLastedEnough } from '../marks/counting.ts';
@@ -69,10 +69,10 @@ interface Planning {
       }
     /** While it is on, and until the next step, no room starts its next night. */
     | { readonly type: 'hold-nights'; readonly on: boolean }
-    /** Pins a screen to the projector. Null: the projector follows the plan again. */
+    /** Pins a screen to the projector. Null: the projector follows the agenda again. */
     | { readonly type: 'hold-wall'; readonly scene: PinnedScreen | null };
   events:
-    /** The whole plan. `step`: the current step's new index. */
+    /** The whole agenda. `step`: the current step's new index. */
     | (Pick<Agenda, 'steps' | 'idle' | 'startedAs'> & {
         readonly type: 'planned';
         readonly step?: number;
@@ -116,7 +116,7 @@ export const agendaPart: ClassPart<Planning> = {
       return done({ type: 'slide-shown', slide, ...(beat > 0 && { beat }) });
     },
     'set-steps'(stored, command, context) {
-      // The edit was made to the plan as pages see it, so compare it with that form.
+      // The edit was made to the agenda as pages see it, so compare it with that form.
       const state = withShownAgendas(stored);
       const { meeting, steps } = command;
       if (meeting !== undefined && !isCurrentMeeting(state, meeting))
@@ -154,7 +154,7 @@ export const agendaPart: ClassPart<Planning> = {
   },
 };
 
-/** Applies an edit of the plan's step to the version that is running, except for the fields that it was started without. */
+/** Applies an edit of the agenda's step to the version that is running, except for the fields that it was started without. */
 function afterEdit(startedAs: StoredStep, old?: StoredStep, edited?: StoredStep): StoredStep | undefined {
   if (edited === undefined || edited.kind !== old?.kind) return undefined;
   if (edited.kind !== startedAs.kind) return startedAs;
@@ -259,7 +259,7 @@ export function stepChangeFor(state: ClassState, go: CommandOf<'go'>, context: D
   };
 }
 
-/** The roads' seed is secret, as students never see the link's hash. The plan stores it, because the link can be replaced. */
+/** The roads' seed is secret, as students never see the link's hash. The agenda stores it, because the link can be replaced. */
 function roadsOf({ plan, link, meeting }: ClassState): string {
   const dice = new Dice(`${link} roads ${meeting}`);
   return plan.roads ?? Array.from({ length: 4 }, () => newSeed(dice)).join('');
@@ -315,7 +315,7 @@ function enterStep(outline: Outline, state: ClassState): readonly ClassEvent[] {
   return (step && rulesOf(step).enter?.(outline, state, step)) ?? [];
 }
 
-/** Replaces the plan's steps. The class stays at its current step, which the edit may move, but remove only if it is the first. */
+/** Replaces the agenda's steps. The class stays at its current step, which the edit may move, but remove only if it is the first. */
 export function setSteps(
   state: ClassState,
   steps: readonly MeetingStep[],
@@ -338,7 +338,7 @@ export function setSteps(
   );
 }
 
-/** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first battles or missions. */
+/** The agenda suggested for the next meeting. The time of the steps that aren't repeated goes to the first battles or missions. */
 export function repeatedAgenda(last: readonly StoredStep[]): readonly StoredStep[] {
   const rest = last.flatMap((step) => {
     const rules = rulesOf(step);

@@ -100,7 +100,7 @@ function rekeyTicket(
     return { ...one, marks: Object.fromEntries(marks) };
   });
 
-  // The plan may be saved or used again, so it gets the right key too.
+  // The agenda may be saved or used again, so it gets the right key too.
   const wording = JSON.stringify([question.text, question.options.map(({ text }) => text)]);
   const answer = question.options.findIndex(({ id }) => id === key);
   const corrected = (step: StoredStep): StoredStep => {

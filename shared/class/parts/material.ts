@@ -97,7 +97,7 @@ function* weighing({ gradeBy, leftOutMeetings, columns }: GradingSettings, earli
 function isUntouched(protocols: ClassProtocols, state: ClassState): boolean {
   const [only, another] = meetingSummaries(state);
   if (state.meeting > 1 || another !== undefined || only?.topic !== null || hasSittingBegun(state)) return false;
-  // Earlier releases prepared the same plans without `sets`.
+  // Earlier releases prepared the same agendas without `sets`.
   const contentOf = (steps: readonly StoredStep[]): string =>
     digestOf(steps.map((step) => ({ ...withoutId(step), sets: undefined })));
   const prepared = [

@@ -24,14 +24,14 @@ import { firstStepRefusal } from '../steps/table.ts';
 interface MeetingList {
   state: {
     readonly name?: string | undefined;
-    /** The latest plan of each meeting that the class has left. For the current meeting, `plan` applies instead. */
+    /** The latest agenda of each meeting that the class has left. For the current meeting, `plan` applies instead. */
     readonly plans?: ReadonlyMap<number, Agenda['steps']>;
     /** By number, each meeting's topic and the id under which it was prepared. */
     readonly labels?: ReadonlyMap<number, { readonly id?: string; readonly topic: string | null }>;
     /** The meetings that the class has yet to reach, in order. */
     readonly upcoming?: readonly PreparedMeeting[];
     readonly schedule?: Schedule;
-    /** Increases with every edit of `plans` or `upcoming`, so that a page can tell when to fetch a plan again. */
+    /** Increases with every edit of `plans` or `upcoming`, so that a page can tell when to fetch an agenda again. */
     readonly planEdits?: number;
   };
   /** `seen` and `replaces` are what the sender saw. The command is refused if a colleague has changed that since. */
@@ -136,7 +136,7 @@ export const meetingListPart: ClassPart<MeetingList> = {
     },
   },
   follows: {
-    /** The class keeps the meeting's plan, and a prepared meeting gets its number. */
+    /** The class keeps the meeting's agenda, and a prepared meeting gets its number. */
     'meeting-ended'(state, event) {
       const { upcoming = [], labels } = state;
       const plans = withEntry(state.plans, sittingOf(state).meeting, state.plan.steps);
@@ -151,7 +151,7 @@ export const meetingListPart: ClassPart<MeetingList> = {
   },
 };
 
-/** Sets the plan of a meeting other than the current one. A past one may still be held by another section, or be copied. */
+/** Sets the agenda of a meeting other than the current one. A past one may still be held by another section, or be copied. */
 export function reviseMeeting(
   protocols: Outlined,
   state: ClassState,

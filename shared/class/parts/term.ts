@@ -48,11 +48,11 @@ interface Sittings {
         readonly recess?: true;
       }
     /**
-     * Swaps a prepared meeting's plan, protocol, topic and homework with the current one's. `replaces`: the current
+     * Swaps a prepared meeting's agenda, protocol, topic and homework with the current one's. `replaces`: the current
      * plan's digest.
      */
     | { readonly type: 'swap-meeting'; readonly meeting: string; readonly current: number; readonly replaces?: string };
-  /** The next meeting begins with nobody present, and with `steps` as its plan. */
+  /** The next meeting begins with nobody present, and with `steps` as its agenda. */
   events: {
     readonly type: 'meeting-ended';
     readonly meeting: number;
@@ -106,7 +106,7 @@ export const termPart: ClassPart<Sittings> = {
       if (!prepared || !current || !isCurrentMeeting(state, current.key) || isStale(command, plan.steps))
         return refuse('changed-meanwhile');
       if (current.began !== null || hasSittingBegun(state)) return refuse('meeting-begun');
-      // Clear the old steps first. The plans may share step ids, and the class would otherwise jump into the middle of the new one.
+      // Clear the old steps first. The agendas may share step ids, and the class would otherwise jump into the middle of the new one.
       const emptied = { ...state, plan: { ...plan, steps: [] } };
       const planned = setSteps(emptied, prepared.steps, context);
       const taken = withProtocol(state, prepared, planned, context);
@@ -154,7 +154,7 @@ export const termPart: ClassPart<Sittings> = {
 
 const beginRecess = (on = false): readonly ClassEvent[] => (on ? [{ type: 'recess-set', on }] : []);
 
-/** A meeting that has a number gets its plan and its protocol back. A new one is the first that was prepared, if any was. */
+/** A meeting that has a number gets its agenda and its protocol back. A new one is the first that was prepared, if any was. */
 function endSitting(state: ClassState, next: Sitting, context: Deciding): readonly ClassEvent[] {
   const { protocols, protocol, policy, now, after } = context;
   const closing = leaveStep(protocol.outline, state, now);

@@ -9,7 +9,7 @@ import { stepPuzzleOf } from '../state/puzzle-work.ts';
 
 const MOST_DRAWS = 200;
 
-/** What the last puzzle refuted, unless the plan has had games or another discussion since. */
+/** What the last puzzle refuted, unless the agenda has had games or another discussion since. */
 export function refutedBefore(outline: Outline, state: ClassState, index = state.plan.at): Misconception | undefined {
   const earlier = state.plan.steps.slice(0, index);
   const at = earlier

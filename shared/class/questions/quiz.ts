@@ -51,11 +51,11 @@ export interface Quiz {
   readonly student: Student | null;
   readonly concepts: readonly Concept[];
   readonly size: number;
-  /** A ticket's plan has named the concepts. */
+  /** A ticket's agenda has named the concepts. */
   readonly isFocused?: boolean;
   /**
    * The instructor's questions, which `size` includes. They come last, so the ticket is fixed before anybody is shown one,
-   * and no edit of the plan can change a question that is on a screen.
+   * and no edit of the agenda can change a question that is on a screen.
    */
   readonly own: readonly KeyedOwn[];
   /** The concept of each generated question. Null: it is chosen by what is least certain about the student. */
@@ -91,7 +91,7 @@ export interface TicketView {
   readonly finished: number;
   /** How many have been shown a question, but have not finished. */
   readonly finishing: number;
-  /** Somebody has answered, so changes to the plan no longer affect the ticket. */
+  /** Somebody has answered, so changes to the agenda no longer affect the ticket. */
   readonly fixed: boolean;
   readonly own: readonly OwnQuestionResult[];
   /** The concepts with wrong answers, most missed first, each with its commonest misconception. */

@@ -1,4 +1,4 @@
-/** What a meeting's exit ticket asks. It follows the plan until the first answer, and is then fixed for every section. */
+/** What a meeting's exit ticket asks. It follows the agenda until the first answer, and is then fixed for every section. */
 import type { Outline } from '../../engine/game/outline.ts';
 import { conceptsOf, type Concept } from '../../learning/questions/concepts.ts';
 import { memo } from '../collections.ts';
@@ -15,7 +15,7 @@ const GENERATED = { least: 5, most: 8 };
 
 interface TicketContents {
   readonly size: number;
-  /** The plan's concepts for the generated questions. If empty, the protocol's concepts are spread over the meetings. */
+  /** The agenda's concepts for the generated questions. If empty, the protocol's concepts are spread over the meetings. */
   readonly concepts: readonly Concept[];
   readonly own: readonly KeyedOwn[];
   readonly fixed: boolean;
@@ -37,7 +37,7 @@ export function ticketContents(outline: Outline, state: ClassState): TicketConte
   });
 }
 
-/** The concepts of a meeting with this plan: those that its exit ticket names, or else those whose turn it is. */
+/** The concepts of a meeting with this agenda: those that its exit ticket names, or else those whose turn it is. */
 export function conceptsTaught(outline: Outline, steps: readonly StoredStep[], meeting: number): readonly Concept[] {
   const { size, own, concepts } = plannedTicket(outline, steps);
   if (concepts.length > 0) return concepts;

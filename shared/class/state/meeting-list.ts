@@ -6,7 +6,7 @@ import type { StoredStep } from '../model/agenda.ts';
 import type { ClassState } from '../model/class.ts';
 import { sittingOf, sittingsIn } from './sittings.ts';
 
-/** All meetings in teaching order. It reads no past plan, so a snapshot's plans stay unparsed. */
+/** All meetings in teaching order. It reads no past agenda, so a snapshot's agendas stay unparsed. */
 export function meetingSummaries(state: ClassState): readonly MeetingSummary[] {
   const { term, settings, labels, upcoming = [], schedule } = state;
   const sittings = sittingsIn(state).map(({ meeting }, i) => ({

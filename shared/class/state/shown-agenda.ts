@@ -1,5 +1,5 @@
 /**
- * A plan as pages see it: every step has an id, and one of a retired kind appears as today's equivalent. A class that was
+ * An agenda as pages see it: every step has an id, and one of a retired kind appears as today's equivalent. A class that was
  * opened without an agenda has such steps (`FALLBACK_STEPS`).
  */
 import { memo } from '../collections.ts';

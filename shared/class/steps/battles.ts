@@ -80,7 +80,7 @@ export const battlesStepRules: StepRules<BattlesStep> = {
       return set && { battle: set.number };
     },
   },
-  // In the next meeting, an unedited step of battles from a prepared plan becomes the campaign.
+  // In the next meeting, an unedited step of battles from a prepared agenda becomes the campaign.
   repeat: ({ sets, ...step }) =>
     step.minutes === null || (step.title ?? step.notes ?? step.story ?? step.optional) !== undefined
       ? { ...step, ...(sets && { sets }) }

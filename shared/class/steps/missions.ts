@@ -52,7 +52,7 @@ export interface NextMissionEvent {
   readonly number: number;
   readonly after: string | null;
   readonly campaign?: true;
-  /** These become the room's settings, if its campaign has them. `road` is there whenever the plan has `roads`. */
+  /** These become the room's settings, if its campaign has them. `road` is there whenever the agenda has `roads`. */
   readonly road?: string;
   readonly clock?: string;
   /** Identifies the step and its `firstNight`, if it has one, so that the room goes to that night only once. */

@@ -46,7 +46,7 @@ export interface StepRules<Step> {
   slides?(step: Step): number;
   /** What students are sent of the current slide. */
   shown?(step: Step, place: SlidePlace): Pick<StepView, 'slide' | 'rich' | 'briefing'>;
-  /** The lesson or settings that the rooms play at this step, so that a plan's file can include the class's own lessons. */
+  /** The lesson or settings that the rooms play at this step, so that an agenda's file can include the class's own lessons. */
   plays?(step: Step): { readonly lesson?: string | null; readonly settings?: Named };
   /** Present if the step's traits say that the rooms play games. */
   readonly games?: {
@@ -65,7 +65,7 @@ export interface StepRules<Step> {
   enter?(outline: Outline, state: ClassState, step: Step): readonly ClassEvent[];
   /** If the command opens a question at this step, where the host finds it. */
   subject?(state: ClassState, command: ClassCommand): SubjectSource | null;
-  /** The step in the next meeting's plan, or null to leave it out. By default it is repeated. */
+  /** The step in the next meeting's agenda, or null to leave it out. By default it is repeated. */
   repeat?(step: Step): StoredStep | null;
 }
 

@@ -75,7 +75,7 @@ export const firstStepRefusal = (outline: Outline, steps: readonly StoredStep[])
 
 const knownKind = v.looseObject({ kind: v.picklist(STEP_KINDS) });
 
-/** The schema of a whole plan, in a request or in a file. */
+/** The schema of a whole agenda, in a request or in a file. */
 export function agendaSchema(protocols: SettingsSources) {
   const schemas = new Map<unknown, v.GenericSchema>(
     STEP_KINDS.map((kind) => [kind, STEP_RULES[kind].schema(protocols)]),

@@ -104,7 +104,7 @@ export const warmUpStepRules: StepRules<WarmUpStep> = {
     expected: ({ students }) => [...students.keys()],
     close: (_outline, state, now) => closeWarmUp(state, now),
     file: withSolutions,
-    // A warm-up's activity name includes the puzzle only if the plan names one, so try both.
+    // A warm-up's activity name includes the puzzle only if the agenda names one, so try both.
     answeredBy: (command) => ('puzzle' in command ? [`warm-up ${command.puzzle}`, 'warm-up'] : []),
     describe(protocols, state, { sitting, activity, work }) {
       const puzzle = activityPuzzleOf(protocols, state, sitting, activity);
@@ -147,7 +147,7 @@ function nameFreshPuzzle(outline: Outline, state: ClassState, at: number): reado
 
 const takesDefault = (step: StoredStep | undefined): boolean => step?.kind === 'warm-up' && step.puzzle === undefined;
 
-/** The puzzles already in use: in homework and its drafts, in any plan, and as the defaults of other meetings that were held. */
+/** The puzzles already in use: in homework and its drafts, in any agenda, and as the defaults of other meetings that were held. */
 function puzzlesSet(outline: Outline, state: ClassState): readonly string[] {
   const homework = [
     ...state.assignments.filter(({ gone }) => !gone),

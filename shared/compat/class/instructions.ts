@@ -52,7 +52,7 @@ function policyOf(version: number): Policy {
       skipsSetPuzzles: false,
       nextPlan: (outline, last) => (outline.keyPuzzles ? CURRENT_POLICY.nextPlan(outline, last) : repeatedAgenda(last)),
     }),
-    // An older client expects the suggested plan and may overwrite it, so don't use up a prepared meeting.
+    // An older client expects the suggested agenda and may overwrite it, so don't use up a prepared meeting.
     ...(version < MEETING_LIST_SINCE && { takesPreparedMeeting: false, nextPlan: (_, last) => repeatedAgenda(last) }),
     ...(version < MARCH_SINCE && { marches: false }),
     ...(version < ONE_ROTATION_SINCE && { rotation: oldRotation }),
@@ -85,7 +85,7 @@ export function translateCommand(
   games: () => PolledGames,
 ): PreparedCommand {
   if (isRetiredCommand(sent)) return retiredInstruction(protocols, sent, version, games);
-  // `hold-wall` once had more scenes, and a plan stores any scene's name.
+  // `hold-wall` once had more scenes, and an agenda stores any scene's name.
   const command = sent as ClassCommand;
   const today = (state: ClassState, { playing }: DecisionContext): PreparedCommand =>
     prepareCommand(

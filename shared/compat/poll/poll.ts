@@ -21,7 +21,7 @@ export function showPollResults(state: ClassWithPolls, { playing }: DecisionCont
   return acceptStored(...(ask.closed ? [] : [{ type: 'closed', ask: ask.number } as const]));
 }
 
-/** Ends the question. If it was still open, the plan returns to the play step before it. */
+/** Ends the question. If it was still open, the agenda returns to the play step before it. */
 export function endPoll(state: ClassWithPolls, { now }: DecisionContext): StoredDecision {
   const ask = activePoll(state);
   if (ask === null) return refuse('not-frozen');

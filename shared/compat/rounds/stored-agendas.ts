@@ -1,5 +1,5 @@
 /**
- * The plans of earlier releases, which ran a class in rounds: seat everyone, play, poll, debrief. Such a plan stays as it
+ * The agendas of earlier releases, which ran a class in rounds: seat everyone, play, poll, debrief. Such an agenda stays as it
  * is stored for as long as older clients run it. Today's pages see its `shownAgenda`, and their first command stores that.
  */
 import type { ClassCommand, ClassState } from '../../class/model/class.ts';
@@ -11,7 +11,7 @@ import type { StoredEvent } from '../class/log.ts';
 import type { ClassWithPolls } from '../poll/model.ts';
 import { oldStep, type OldStep } from './model.ts';
 
-/** Whether the command refers to the plan as current clients see it, while the class is running in rounds. */
+/** Whether the command refers to the agenda as current clients see it, while the class is running in rounds. */
 export function needsAgendaUpgrade(state: ClassState, command: ClassCommand, version: number): boolean {
   const { type } = command;
   if (version < RECORDS_SINCE && type !== 'go') return false;
@@ -38,8 +38,8 @@ export function upgradeAgenda({ plan, asks = [] }: ClassWithPolls): readonly Sto
 }
 
 /**
- * For the next meeting, a timed plan of rounds gives way to the prepared plan that is closest in length. For a client
- * before version 4, so does a timed plan without any games.
+ * For the next meeting, a timed agenda of rounds gives way to the prepared agenda that is closest in length. For a client
+ * before version 4, so does a timed agenda without any games.
  */
 export function withoutRounds(steps: readonly StoredStep[], version: number): readonly StoredStep[] {
   const length = minutesOf(steps);

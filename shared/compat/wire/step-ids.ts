@@ -73,7 +73,7 @@ function withDays(value: Raw): Raw {
 
 /**
  * Restores the fields encoded in step ids. A packed id may have replaced the client's own, so the step keeps it to be
- * recognised when resent. Among steps without ids, its index identifies it. `stored`: the plan being replaced.
+ * recognised when resent. Among steps without ids, its index identifies it. `stored`: the agenda being replaced.
  */
 function unpackedSteps(
   protocols: Outlined,

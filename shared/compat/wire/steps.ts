@@ -83,7 +83,7 @@ export function fitStepsToProtocol<One extends StoredStep>(
   return steps.map((step) => (step.kind === 'battles' ? stepForVersion(version, step) : step));
 }
 
-/** The command as it would be if its sender had known every field of the class's plans. */
+/** The command as it would be if its sender had known every field of the class's agendas. */
 export function withHiddenFields<Command extends ClassCommand>(
   protocols: Outlined,
   state: ClassState,
@@ -121,7 +121,7 @@ export function withHiddenFields(
   return { ...checked, steps: fitStepsToProtocol(protocols, { ...meeting, ...checked }, steps, version) };
 }
 
-/** Finds the first plan with the most matching steps, if over half match. Ids can't identify it, as plans share them. */
+/** Finds the first agenda with the most matching steps, if over half match. Ids can't identify it, as agendas share them. */
 function sourceOf(sent: readonly MeetingStep[], plans: readonly (readonly MeetingStep[])[], version: number) {
   const texts = sent.map(canonicalJson);
   const counts = plans.map(

@@ -232,7 +232,7 @@ export class ClassRooms {
     if (decideNextMission(this.#deps.protocols, decided, command).length > 0) this.#log.runInternal(command);
   }
 
-  /** A round's game starts with its plan step and ends at a later one. A manually started game continues. */
+  /** A round's game starts with its agenda step and ends at a later one. A manually started game continues. */
   async #followPlan(room: Room, state: ClassState): Promise<void> {
     const { plan, played, round } = state;
     const { since } = plan;

@@ -51,7 +51,7 @@ export class Classes extends Registry<Classroom> {
   ): Promise<Classroom | Refused> {
     const protocol = findProtocol(selectableProtocols(this.#deps.protocols), chosen?.room ?? {});
     if (protocol === undefined) return refused('not-offered');
-    // The default plan has games, so a protocol that can't be played starts with its first prepared plan.
+    // The default agenda has games, so a protocol that can't be played starts with its first prepared agenda.
     const steps = plan ?? (hasSeats(protocol.outline) ? undefined : presetAgendas(protocol.outline)[0]);
     const misfit = firstStepRefusal(protocol.outline, steps ?? []);
     if (misfit) return refused(misfit);

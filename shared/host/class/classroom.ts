@@ -168,7 +168,7 @@ export class Classroom implements RegistryItem {
     return shownAgenda(this.state.plan);
   }
 
-  /** Every meeting with its plan: past, current and prepared. */
+  /** Every meeting with its agenda: past, current and prepared. */
   get meetings(): readonly MeetingWithSteps[] {
     return meetingsIn(this.state).map((one) => ({ ...one, steps: shownSteps(one.steps) }));
   }

@@ -8,7 +8,7 @@ import { openMixedClass } from './mixed-class.ts';
 import { numberOf } from '../release-numbers.ts';
 
 const KNOWN_MISSIONS = { 1: 'ladder', 3: 'ladder', 4: 'campaign', 7: 'march', 8: 'march', 9: 'march', 10: 'march' };
-/** The plan with which dashboards have opened a class since 0.3.0. */
+/** The agenda with which dashboards have opened a class since 0.3.0. */
 const HOUR = Object.entries({ arrive: 3, brief: 7, 'warm-up': 5, missions: 18, discuss: 8, ticket: 6, end: 3 }).map(
   ([kind, minutes]) => ({ kind, minutes }),
 );

@@ -276,7 +276,7 @@ describe('older clients read each mark as the same number or blank as today’s'
 });
 
 describe('an older client’s accepted command has the effect that it had in its release', () => {
-  /** Seven students, and a plan whose second step is one of battles. */
+  /** Seven students, and an agenda whose second step is one of battles. */
   async function arrived(seed, version) {
     const [live, dice] = [await BattleClass.open(`${seed}`), new Dice(`${seed} ${version}`)];
     const steps = withIds(['arrive', 'battles', 'play', 'end'].map((kind) => anyStep(dice, kind)));
@@ -434,7 +434,7 @@ describe('an older client’s accepted command has the effect that it had in its
     },
   );
 
-  test('battles that become the current step by a change of plan are played as they are shown', async () => {
+  test('battles that become the current step by a change of agenda are played as they are shown', async () => {
     const { live, program } = await arrived(0, 3);
     await live.teach({
       type: 'set-steps',

@@ -1,4 +1,4 @@
-/** The plan of a class: a step brings about what the instructor could do one by one. */
+/** The agenda of a class: a step brings about what the instructor could do one by one. */
 import { describe, expect, test } from 'vitest';
 import type { ClassCommand, ClassEvent, ClassState } from '../../../shared/class/model/class.ts';
 import type { DecisionContext } from '../../../shared/class/model/decision.ts';
@@ -30,7 +30,7 @@ const after = (state: ClassState, events: readonly ClassEvent[]): ClassState => 
 const types = (events: readonly ClassEvent[]): readonly string[] => events.map(({ type }) => type);
 const go = (from: number, to = from + 1): ClassCommand => ({ type: 'step', from, to });
 
-describe('the plans', () => {
+describe('the agendas', () => {
   test.each([20, 50, 90] as const)(
     'the %i-minute plan adds up to its length, and has every part of a prepared class',
     (length) => {
@@ -42,7 +42,7 @@ describe('the plans', () => {
     },
   );
 
-  test('a class opens with the plan that it asks for, and otherwise with the one that stored logs refer to', () => {
+  test('a class opens with the agenda that it asks for, and otherwise with the one that stored logs refer to', () => {
     const opened = (plan?: typeof AGENDAS.free) => {
       const decision = decideAnyClassInternal(PROTOCOLS, NO_CLASS, { ...OPENED, type: 'open', plan }, 1);
       return after(NO_CLASS, decision.ok ? decision.events : []).plan.steps;
@@ -151,7 +151,7 @@ describe('moving to a step', () => {
     expect(taken(playing, go(2))).toEqual([{ type: 'stepped', step: 4, at: 5000 }]);
   });
 
-  test('refuses a step beyond the end, and a new plan that ends before the current step', () => {
+  test('refuses a step beyond the end, and a new agenda that ends before the current step', () => {
     const state = after(given(), [{ type: 'stepped', step: 8, at: 1 }]);
     expect(decideAnyClass(PROTOCOLS, state, go(8), around())).toEqual({ ok: false, code: 'unknown-step' });
     const short: ClassCommand = { type: 'plan', steps: AGENDAS[20] };
@@ -162,7 +162,7 @@ describe('moving to a step', () => {
 const ASKED = { on: true, closed: false, shown: false };
 
 describe('the projector', () => {
-  test('follows the plan, and keeps a pinned screen until the next step', () => {
+  test('follows the agenda, and keeps a pinned screen until the next step', () => {
     const state = after(given(), taken(given(), { type: 'hold-wall', scene: 'seats' }));
     expect(wallSceneOf(state.plan, null)).toBe('seats');
     expect(wallSceneOf(after(state, taken(state, go(0, 2))).plan, null)).toBe('game');

@@ -23,7 +23,7 @@ test.each([
   expect(read(content).material).toEqual({ ...FILE, format: undefined, version: undefined, lessons: [] });
 });
 
-test('a plan file opens as one meeting, and the plan editor recognises a class file', () => {
+test('a plan file opens as one meeting, and the agenda editor recognises a class file', () => {
   expect(read(exampleIn('plan-files')).material.meetings).toMatchObject([{ steps: [{}, { rich: true }] }]);
   expect(readAgendaFile(ALL_PROTOCOLS, Buffer.from(TEXT)).fault.code).toBe('whole-class');
 });

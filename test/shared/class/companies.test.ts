@@ -78,7 +78,7 @@ test('changing the protocol before a meeting begins closes its rooms, and is ref
   expect(decideAnyClass(PROTOCOLS, begun, back, IDLE)).toEqual({ ok: false, code: 'meeting-begun' });
 });
 
-test('a plan’s game steps keep the meeting’s protocol, even if they name a lesson of the other one', () => {
+test('an agenda’s game steps keep the meeting’s protocol, even if they name a lesson of the other one', () => {
   for (const lesson of [null, 'crossing']) {
     const planned = taught(opened(4), { type: 'plan', steps: [AGENDAS[20][0], { kind: 'play', minutes: 5, lesson }] });
     const { room } = taught(planned, { type: 'step', from: 0, to: 1 }).settings;

@@ -262,7 +262,7 @@ describe('a ticket that names its concepts', () => {
     return course;
   }
 
-  test('asks about each of them and no other, even if the plan changes after the first answer', () => {
+  test('asks about each of them and no other, even if the agenda changes after the first answer', () => {
     const concepts = ['promising', 'accepting', 'choosing', 'knowing', 'unreliable', 'progress'];
     const course = courseWith({ concepts });
     const first = conceptsIn(course.answer('s1', 'rrrrrrrr'));

@@ -74,7 +74,7 @@ describe('slow people agree on a time before the shortest game of a class is ove
   });
 });
 
-describe('the single games of a plan', () => {
+describe('the single games of an agenda', () => {
   test.each(GAMES)(
     '$lesson: all six players move early, and the game has the expected outcome',
     ({ minutes, lesson: id }) => {

@@ -1,4 +1,4 @@
-/** Moving through a plan in both directions, and editing it on the way. */
+/** Moving through an agenda in both directions, and editing it on the way. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { gamesOf } from '../../../shared/class/parts/agenda.ts';
@@ -68,7 +68,7 @@ describe('going forwards and back', () => {
     expect(gamesOf(walk(start, ...path).plan)).toBe(games);
   });
 
-  test('looking through the plan before anybody has come finishes no step', () => {
+  test('looking through the agenda before anybody has come finishes no step', () => {
     const previewed = walk(given(start.plan.steps, 0), 1, 2, 3, 2, 1, 0);
     const begun = evolveClass(PROTOCOLS, previewed, { type: 'arrived', student: 's1', token: 't' });
     expect(walk(begun, 1, 2)).toMatchObject({ rooms: ['R0'], plan: { at: 2 } });
@@ -153,7 +153,7 @@ describe('a step in which everyone plays', () => {
   });
 });
 
-describe('editing the plan', () => {
+describe('editing the agenda', () => {
   const [arrive, slides, missions] = planOf('arrive slides missions').map((one) => ({ ...one, id: one.kind }));
   const paused = walk(given([arrive, slides, missions]), 2, 1);
   const edited = (...steps) => after(paused, { type: 'set-steps', steps });
@@ -168,7 +168,7 @@ describe('editing the plan', () => {
     expect([plan.slide, gamesOf(plan)]).toEqual([0, 'none']);
   });
 
-  test('refuses an edit that was made to another plan than the present one', () => {
+  test('refuses an edit that was made to another agenda than the present one', () => {
     const seen = shownAgenda(paused.plan).steps;
     const command = { type: 'set-steps', steps: seen.slice(0, -1), replaces: digestOf(seen) };
     expect(decided(after(paused, command), command)).toEqual({ ok: false, code: 'unknown-step' });
@@ -228,7 +228,7 @@ test("the next meeting keeps the instructor's notes, but not questions whose ans
   expect(plan.previous).toEqual(steps);
 });
 
-describe('a stored plan of rounds', () => {
+describe('a stored agenda of rounds', () => {
   const at = (steps, index) => evolveClass(PROTOCOLS, given(steps), { type: 'stepped', step: index, at: 1 });
 
   test('is upgraded at any of its steps to what the pages were already shown', () => {
@@ -241,14 +241,14 @@ describe('a stored plan of rounds', () => {
     expect(upgraded).toEqual([0, 0, 1, 1, 2, 3, 3, 4, 5]);
   });
 
-  test('becomes a plan that can be saved again, however odd it was', () => {
+  test('becomes an agenda that can be saved again, however odd it was', () => {
     const odd = ['ask', 'sit', 'end', 'look-back'].map((kind) => step(kind, { lesson: 'crossing' }));
     const { steps } = shownAgenda(at(odd, 1).plan);
     expect(steps.map(({ kind }) => kind)).toEqual(['arrive', 'end', 'discuss']);
     expect(v.is(agendaSchema(PROTOCOLS), steps)).toBe(true);
   });
 
-  test("leaves today's plans alone", () => {
+  test("leaves today's agendas alone", () => {
     expect(Object.values(AGENDAS).flatMap((steps) => upgradeAgenda(given(steps)))).toEqual([]);
   });
 });

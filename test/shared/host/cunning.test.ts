@@ -308,7 +308,7 @@ describe('a duel of hasty officers', () => {
 });
 
 describe('the red army’s analysis of the game', () => {
-  /** Lists the survey and the state behind each look at the clock, which every plan takes. */
+  /** Lists the survey and the state behind each look at the clock, which every agenda takes. */
   function watchPlans() {
     const hasCome = Reflect.get(Situation.prototype, 'hasCome');
     const looks = [];

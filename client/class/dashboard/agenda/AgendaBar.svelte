@@ -17,7 +17,7 @@
   import PaceButtons from './PaceButtons.svelte';
   import AgendaSteps from './AgendaSteps.svelte';
 
-  /** The plan along the bottom of the page. On a phone, only the current step, Back and Next show until it is unfolded. */
+  /** The agenda along the bottom of the page. On a phone, only the current step, Back and Next show until it is unfolded. */
   interface Props extends DashboardProps {
     /** A hidden bar still handles the clicker's keys, and reappears while a press can be undone. */
     isHidden?: boolean;

@@ -25,7 +25,7 @@
   const earlier = $derived(view.meetings.slice(0, view.meeting - 1));
   const usual = $derived(preparedAgendas(protocolIn(protocols, { protocol }).outline, earlier));
   const sequel = $derived(protocolIn(protocols, { protocol }).lecture?.sequel?.steps() ?? []);
-  /** A protocol's sequel is listed as a separate subject, so the plans of other lengths aren't offered for it. */
+  /** A protocol's sequel is listed as a separate subject, so the agendas of other lengths aren't offered for it. */
   const isSequel = $derived(hasSequelStep(steps, sequel, usual));
   const subject = $derived(isSequel ? `${protocol} sequel` : protocol);
   const plans = $derived(isSequel ? [sequel] : usual);
@@ -57,7 +57,7 @@
     else asked = replace;
   }
 
-  /** The plan length chosen before a change of protocol. It is restored for the next protocol that has a plan of that length. */
+  /** The agenda length chosen before a change of protocol. It is restored for the next protocol that has an agenda of that length. */
   let change = $state.raw<{ readonly from: number; readonly plan: readonly MeetingStep[] } | null>(null);
   const wanted = $derived(change !== null && isCurrent(change.plan) ? change.from : minutesOf(steps));
 

@@ -28,7 +28,7 @@
   import StepLine from './StepLine.svelte';
   import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
-  /** Edits the plan of any meeting. It keeps editing the same meeting even if the class moves on to another. */
+  /** Edits the agenda of any meeting. It keeps editing the same meeting even if the class moves on to another. */
   interface Props extends DashboardProps {
     meeting: MeetingWithSteps;
     onclose: () => void;

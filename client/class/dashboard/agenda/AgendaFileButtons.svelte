@@ -14,7 +14,7 @@
 
   interface Props extends DashboardProps {
     draft: ReturnType<typeof agendaDraftOf>;
-    /** Validates the draft and shows any error, because an invalid plan's file couldn't be loaded again. */
+    /** Validates the draft and shows any error, because an invalid agenda's file couldn't be loaded again. */
     check: () => Promise<boolean>;
     onload: (plan: AgendaFile) => void;
     say: (words: string, kind?: 'fault') => void;

@@ -10,7 +10,7 @@
   import type { StepNavigator } from './step-navigator.svelte.ts';
   import StepLine from './StepLine.svelte';
 
-  /** The plan's steps in a row. Pressing one offers to go there, because one click must never move the whole class. */
+  /** The agenda's steps in a row. Pressing one offers to go there, because one click must never move the whole class. */
   interface Props {
     meeting: MeetingContext;
     pace: StepNavigator;

@@ -16,7 +16,7 @@
   import JustPlay from './JustPlay.svelte';
   import CodePlate from '../../../game/room/joining/CodePlate.svelte';
 
-  /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the plan. */
+  /** A meeting that hasn't begun: how to join, who has come, and the choice between playing and teaching the agenda. */
   interface Props extends MeetingContext {
     access: Snippet;
     onedit: () => void;

@@ -14,7 +14,7 @@
   import NewMeeting from './NewMeeting.svelte';
   import NoteList from './NoteList.svelte';
 
-  /** The current step, which has the whole area between the top bar and the plan. */
+  /** The current step, which has the whole area between the top bar and the agenda. */
   interface Props extends Omit<StepPanelProps<StepKind>, 'protocol' | 'step' | 'notes'> {
     access: Snippet;
     onedit: () => void;

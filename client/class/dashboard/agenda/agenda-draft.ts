@@ -1,4 +1,4 @@
-/** The plan as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
+/** The agenda as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
 import {
   digestOf,
   isSame,
@@ -21,7 +21,7 @@ import type { MeetingSummary } from '../../../../shared/class/model/meetings.ts'
 
 type Steps = AgendaView['steps'];
 
-/** The stored edits on top of the class's plan as it is now. */
+/** The stored edits on top of the class's agenda as it is now. */
 export function agendaDraftOf(protocols: BaseProtocols, stored: StoredDraft<AgendaEdits>, view: DashboardView) {
   const { agenda } = view;
   const { base, steps: mine, file } = stored.value ?? { base: agenda.steps, steps: agenda.steps };
@@ -70,7 +70,7 @@ export function agendaDraftOf(protocols: BaseProtocols, stored: StoredDraft<Agen
   };
 }
 
-/** Gives a new id to any step kept from a replaced plan whose id clashes with a step of the new plan. */
+/** Gives a new id to any step kept from a replaced agenda whose id clashes with a step of the new agenda. */
 function distinct(steps: Steps, agenda: AgendaView): Steps {
   const isTaken = (step: Steps[number]) =>
     agenda.steps.some((one) => one.id === step.id && stepKeyOf(one) !== stepKeyOf(step));

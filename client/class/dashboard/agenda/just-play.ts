@@ -1,4 +1,4 @@
-/** Starts a game from a meeting's arrival step, without the instructor having to edit a plan. */
+/** Starts a game from a meeting's arrival step, without the instructor having to edit an agenda. */
 import {
   BATTLE_AGENDAS,
   AGENDAS,
@@ -42,7 +42,7 @@ const shortPlan = (game: MeetingStep): readonly MeetingStep[] => [
 export const isQuickAgenda = (steps: readonly MeetingStep[]): boolean =>
   Object.values(QUICK_GAMES).some((game) => isSameAgenda(shortPlan(game), steps));
 
-/** Whether the class is at the game step of a short plan, whose remaining steps are optional. */
+/** Whether the class is at the game step of a short agenda, whose remaining steps are optional. */
 export const isInQuickGame = ({ steps, at }: AgendaView): boolean => at === 1 && isQuickAgenda(steps);
 
 /** Whether students are arriving for a meeting that hasn't begun. */
@@ -51,7 +51,7 @@ export function isAwaitingStudents(view: DashboardView): boolean {
   return isUnstarted(view) && first !== undefined && stepViewsOf(first).showsCode === true;
 }
 
-/** Whether replacing the plan loses nothing: it is as it was prepared, and no other section has been taught from it. */
+/** Whether replacing the agenda loses nothing: it is as it was prepared, and no other section has been taught from it. */
 export function isAgendaUntouched({ view, protocol: { outline, lecture } }: Omit<MeetingContext, 'model'>): boolean {
   const { steps } = view.agenda;
   if (view.sittings?.some(({ held, meeting }) => held && meeting === view.meeting)) return false;
@@ -65,7 +65,7 @@ export function isAgendaUntouched({ view, protocol: { outline, lecture } }: Omit
   return isQuickAgenda(steps) || prepared.some((plan) => isSameAgenda(plan, steps));
 }
 
-/** Whether to offer "play or teach" in place of the plan bar, until the instructor chooses or edits the plan. */
+/** Whether to offer "play or teach" in place of the agenda bar, until the instructor chooses or edits the agenda. */
 export const offersPlayOrTeach = (meeting: MeetingContext): boolean =>
   isAwaitingStudents(meeting.view) && meeting.model.may('co-instructor') && isAgendaUntouched(meeting);
 

@@ -11,7 +11,7 @@ import { traitsOf } from '../../../../shared/class/steps/traits.ts';
 
 export type MeetingContext = Omit<StepContext<StepKind>, 'step'>;
 
-/** What Next does. Null at the end of the plan. */
+/** What Next does. Null at the end of the agenda. */
 export function nextAction(meeting: MeetingContext): StepAction | null {
   const { steps, at } = meeting.view.agenda;
   const step = steps[at];
@@ -51,7 +51,7 @@ function endDebrief({ debrief }: ClassModel): StepAction | null {
   return debrief.cursor && { name: m.debrief_end(), command: () => debrief.finish() };
 }
 
-/** Goes to another step of the plan. Null if there is no such step. */
+/** Goes to another step of the agenda. Null if there is no such step. */
 export function goToStepAction(meeting: MeetingContext, to: number): StepAction | null {
   const { model, view, protocol } = meeting;
   const { steps, at, gamesAt, finished } = view.agenda;

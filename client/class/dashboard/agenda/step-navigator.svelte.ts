@@ -45,7 +45,7 @@ export class StepNavigator {
     this.#model = model;
     this.#meeting = meeting;
     this.#onmove = onmove;
-    // A held press no longer applies once another page has moved the class or rearranged the plan.
+    // A held press no longer applies once another page has moved the class or rearranged the agenda.
     const agenda = $derived(meeting()?.view.agenda);
     const position = $derived(JSON.stringify([agenda?.at, agenda?.steps.map(({ id }) => id)]));
     $effect(() => {

@@ -36,7 +36,7 @@ export function rehearsalOf({
   return rehearsal ?? (rehearsedIn(code) === null ? undefined : 'on');
 }
 
-/** The step that a demo shows: the first with games, or else the first puzzle. Null if the plan has neither. */
+/** The step that a demo shows: the first with games, or else the first puzzle. Null if the agenda has neither. */
 export function demoStep(steps: readonly MeetingStep[]): number | null {
   const step = steps.find((one) => traitsOf(one).games !== null) ?? steps.find((one) => traitsOf(one).hasPuzzle);
   return step === undefined ? null : steps.indexOf(step);

@@ -7,7 +7,7 @@
   import { titleOf, stepViewsOf } from '../../steps/table.ts';
   import StepLine from '../agenda/StepLine.svelte';
 
-  /** A plan to read. A step with slides or the instructor's own questions unfolds to show them. */
+  /** An agenda to read. A step with slides or the instructor's own questions unfolds to show them. */
   let { view }: { view: DashboardView } = $props();
 
   const protocols = classProtocols();

@@ -33,7 +33,7 @@
       .toSorted((a, b) => a.meeting - b.meeting),
   );
 
-  /** Focuses the heading, because the button that ended the meeting disappeared with the plan bar. */
+  /** Focuses the heading, because the button that ended the meeting disappeared with the agenda bar. */
   function takeFocus(heading: HTMLElement): void {
     if (!document.activeElement?.closest('[role=tablist]')) heading.focus();
   }

@@ -12,7 +12,7 @@ const QUIET_MS = 10_000;
 export function watchVotes(model: ClassModel, viewOf: () => DashboardView, discussionOf: () => DashboardDiscussion) {
   const { number, stage, voted } = $derived(discussionOf());
   const isOnline = $derived(model.status.state === 'online');
-  /** An edit of the plan may correct the key. */
+  /** An edit of the agenda may correct the key. */
   const step = $derived(JSON.stringify(viewOf().agenda.steps[viewOf().agenda.at]));
 
   const current = new LiveQuery(

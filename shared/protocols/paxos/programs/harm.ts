@@ -12,7 +12,7 @@ interface Line {
   readonly words: (who: string, s: string) => string;
 }
 
-/** A paragraph that follows the trace, or nothing after a stall. `longer` is what `playOn` has found. */
+/** A paragraph that follows the trace, or nothing after a stall. `longer` is what `playUntilHarm` has found. */
 export const explainHarm = (failed: Trial, longer: Trial | null): string =>
   failed.stalledAt === null ? `\n${harmLines(failed, longer).join('\n')}\n` : '';
 

@@ -17,7 +17,7 @@ const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
 const SIGN_OUT = 'https://login.example.edu/logout?id_token_hint=eyJ';
 
 const lines = fakeLines();
-const { goToDesk } = fakeWays();
+const { goToDashboard } = fakeWays();
 
 beforeEach(() => void vi.spyOn(base, 'HAS_SIGN_IN', 'get').mockReturnValue(true));
 afterEach(() => {
@@ -58,7 +58,7 @@ test('with a stale sign-in, a class starts untied to the account only if the ins
     expect(screen.getByRole('button', { name: 'Sign in again' })).toBeTruthy();
     await press('Start without tying it');
     expect(await answer('openClass', { ok: true, ...PLACE })).toMatchObject({ mustTie: false });
-    expect([goToDesk.mock.calls.length, isTiedHere(PLACE)]).toEqual([times, false]);
+    expect([goToDashboard.mock.calls.length, isTiedHere(PLACE)]).toEqual([times, false]);
   }
 });
 

@@ -130,7 +130,7 @@ test('a meeting keeps its length through changes of protocol, and says when it c
   expect([stored('a').protocol, minutesOf(stored('a').steps)]).toEqual(['paxos', 90]);
 });
 
-test('a past meeting shows its slides and expired games, and reusing its plan also sets its protocol', async () => {
+test('a past meeting shows its slides and expired games, and reusing its agenda also sets its protocol', async () => {
   const played = [{ room: 'MQJFBX', session: 'x', meeting: 1, section: 'Mon', roomNumber: 1, night: 2, gone: true }];
   const { stored } = await open(1, [next(1), add('a', 'raft', STEPS.slice(0, 1)), next(2)], { played });
   await soon(() => screen.getByText('Any two overlap'));
@@ -234,7 +234,7 @@ test('the list adds and moves meetings', async () => {
   expect(state()).toMatchObject({ upcoming: [{ topic: null }, { topic: 'a' }] });
 });
 
-test('an old release’s draft plan goes to the current meeting, and a rehearsal’s edits to the rehearsed one', () => {
+test('an old release’s draft agenda goes to the current meeting, and a rehearsal’s edits to the rehearsed one', () => {
   localStorage.setItem('plan-draft/REAL', JSON.stringify({ base: STEPS, steps: [SLIDE] }));
   adoptEarlierDraft('REAL', 2);
   [rehearsedSteps('TRIAL').value, rehearsedMeeting('TRIAL').value] = [STEPS, 'a'];

@@ -68,7 +68,7 @@ describe('starting a game from the arrival step', () => {
     expect(taught).toEqual([GO]);
   });
 
-  test('nothing starts if the plan is refused', async () => {
+  test('nothing starts if the agenda is refused', async () => {
     const { taught, refusals } = arrive();
     refusals.push(refused('changed-meanwhile'));
     await click('Start a battle');
@@ -100,7 +100,7 @@ describe('teaching a meeting', () => {
     expect([...document.querySelectorAll('.primary')].map((one) => one.textContent.trim())).toEqual(['Start briefing']);
   });
 
-  test('another protocol comes with a plan that is prepared for it, under new ids', async () => {
+  test('another protocol comes with an agenda that is prepared for it, under new ids', async () => {
     const { taught, view } = arrive();
     expect(button('50 min').getAttribute('aria-pressed')).toBe('true');
     await fireEvent.change(screen.getByRole('combobox'), { target: { value: 'two-phase-commit' } });
@@ -116,20 +116,20 @@ describe('teaching a meeting', () => {
     expect(taught).toMatchObject([{ steps: BATTLE_AGENDAS[90] }]);
   });
 
-  test('a plan that was only for playing is replaced without a warning', async () => {
+  test('an agenda that was only for playing is replaced without a warning', async () => {
     const { taught } = arrive(BATTLE_AGENDAS.free.with(1, BATTLE));
     await click('90 min');
     expect(taught).toMatchObject([{ steps: BATTLE_AGENDAS[90] }]);
   });
 
-  test('an assistant can begin the plan, and is offered no change to it', async () => {
+  test('an assistant can begin the agenda, and is offered no change to it', async () => {
     const { taught } = arrive(undefined, { you: { id: 't1', role: 'assistant', sections: null } });
     expect(screen.queryByRole('button', { name: /battle|min$|Edit/ })).toBeNull();
     await click('Start briefing');
     expect(taught).toEqual([GO]);
   });
 
-  test('the ready-made plans and “Start a battle” disappear once students have finished a step', async () => {
+  test('the ready-made agendas and “Start a battle” disappear once students have finished a step', async () => {
     arrive(undefined, { agenda: agenda({ finished: ['0'] }) });
     await screen.findByRole('heading', { name: 'Arrival' });
     expect(screen.queryByRole('button', { name: /90 min|Start a battle/ })).toBeNull();

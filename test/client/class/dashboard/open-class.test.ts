@@ -21,7 +21,7 @@ import NoLink from '../../../../client/class/dashboard/NoLink.svelte';
 import { fakeLines, fakeWays } from '../../support/stand-ins.ts';
 
 const lines = fakeLines();
-const { goToDesk } = fakeWays();
+const { goToDashboard } = fakeWays();
 
 const CODE = 'K7Q4MX';
 const TOKEN = 't'.repeat(32);
@@ -81,7 +81,7 @@ test('the server password is asked for only after a refusal, and then the dashbo
   expect(request).toMatchObject({ password: 'sesame' });
   answer({ ok: true, code: CODE, token: TOKEN });
   await second.flush();
-  expect(goToDesk).toHaveBeenCalledWith(CODE);
+  expect(goToDashboard).toHaveBeenCalledWith(CODE);
   expect(recallOwnClass(CODE)?.token).toBe(TOKEN);
 });
 
@@ -90,7 +90,7 @@ test('the instructor link contains the class’s code and token', () => {
   expect([link.pathname, secretIn(link.hash)]).toEqual([`/desk/${CODE}`, TOKEN]);
 });
 
-test('nextToken returns the same pending token until takeNext makes it the class’s token', () => {
+test('replacementToken returns the same pending token until useReplacementToken makes it the class’s token', () => {
   rememberOwnClass({ code: CODE, token: TOKEN });
   const next = replacementToken(CODE);
   expect(replacementToken(CODE)).toBe(next);

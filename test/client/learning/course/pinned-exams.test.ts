@@ -5,7 +5,7 @@ import { expectPinned, seedsOf } from '../../../support/pinned-questions.ts';
 const EXAMS = Object.entries(import.meta.glob('../../../../client/protocols/*/course/exam.ts', { eager: true }));
 
 const NEW_EXAM = `To ask different questions, add a field beside \`short\` to \`Attempt\` in client/learning/course/exam.ts, and set it in
-\`newAttempt\`. Draw the new questions only for attempts that have it, and pin them in this test.`;
+\`newExamAttempt\`. Draw the new questions only for attempts that have it, and pin them in this test.`;
 
 test('every exam gives the questions that it has always given', () => {
   expect(EXAMS).not.toEqual([]);

@@ -128,7 +128,7 @@ describe('the next step', () => {
   });
 });
 
-describe('actOf', () => {
+describe('scriptedCommand', () => {
   test('a claim cue becomes a move with its evidence, and a cue that isn’t due becomes no move', () => {
     const seat = paxos('P1');
     seat.by('P1', { type: 'prepare', to: ['A1', 'A2'], n: 1 });

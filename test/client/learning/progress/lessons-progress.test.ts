@@ -170,7 +170,7 @@ describe('LearnerProgress', () => {
   });
 });
 
-describe('progressIn', () => {
+describe('parseProgress', () => {
   test.each(['', 'null', '[]', '7', '"x"', '{}', '{"format":"three-armies.progress/2"}'])(
     '%s is not a progress file',
     (text) => {

@@ -1,4 +1,4 @@
-/** A class that is led by its plan alone: rooms begin, stand still and end with its steps. */
+/** A class that is led by its agenda alone: rooms begin, stand still and end with its steps. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { memoryStore } from '../../../../shared/host/base/memory-store.ts';
 import { FALLBACK_STEPS } from '../../../../shared/class/model/agenda.ts';
@@ -30,7 +30,7 @@ const next = () => instructor.rule({ type: 'step', from: instructor.desk.plan.at
 const everyRoom = (phase: string) =>
   Promise.all(students.map((one) => one.until(() => one.room?.phase === phase, `rooms that are ${phase}`)));
 
-test('a plan takes the class from arrival through seating, a question and a replay to a second game', async () => {
+test('an agenda takes the class from arrival through seating, a question and a replay to a second game', async () => {
   expect(instructor.desk.plan).toMatchObject({ at: 0, elapsed: null, scene: 'code' });
   await next();
   expect(instructor.desk.rooms).toHaveLength(2);

@@ -518,7 +518,7 @@ describe('a client of version 8', () => {
     expect(older.received.map(({ text }) => text).join()).not.toContain('"kind":"battles"');
   });
 
-  test('edits a plan without losing its battles', async () => {
+  test('edits an agenda without losing its battles', async () => {
     const live = await BattleClass.open('older desk', { optional: true });
     const line = live.server.connect(8);
     const { steps } = (await line.ask('enterClass', { code: live.code, token: live.token })).class.agenda;

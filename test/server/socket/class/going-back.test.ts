@@ -1,4 +1,4 @@
-/** A class of simulated students goes back and forth through its plan on a real server. */
+/** A class of simulated students goes back and forth through its agenda on a real server. */
 import { expect, onTestFinished, test } from 'vitest';
 import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
 

@@ -162,7 +162,7 @@ test('a copy keeps its pictures when the original is deleted', async () => {
   expect((await fetch(`${origin}/pictures/${dot.id}`)).status).toBe(200);
 });
 
-test('material is added whole or not at all, and never replaces a plan that somebody wrote', async () => {
+test('material is added whole or not at all, and never replaces an agenda that somebody wrote', async () => {
   const origin = await otherServer();
   const { owner } = await loadClass(
     origin,

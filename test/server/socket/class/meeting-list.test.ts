@@ -58,7 +58,7 @@ test('a command that would undo a colleague’s change is refused', async () => 
   expect(await fetch(tam, 2)).toMatchObject({ key: 'a', topic: 'Better', steps: planWith('Better') });
 });
 
-test('a section that is behind gets the revised plan and its protocol, and uses up no prepared meeting', async () => {
+test('a section that is behind gets the revised agenda and its protocol, and uses up no prepared meeting', async () => {
   const { term } = await teamClass();
   for (const command of [add('a', 'raft'), add('b'), add('c')]) await term.teach(command);
   for (const meeting of [2, 3]) await term.hold(meeting, 'Mon');
@@ -71,7 +71,7 @@ test('a section that is behind gets the revised plan and its protocol, and uses 
   expect(await listIn(term)).toEqual(['1 1', 'a 2', 'b 3', 'c null']);
 });
 
-test('a past meeting keeps its plan, votes and topic, from a snapshot and from the log', async () => {
+test('a past meeting keeps its agenda, votes and topic, from a snapshot and from the log', async () => {
   const { term, tokens, invite } = await teamClass();
   for (const id of ['a', 'b']) await term.teach(add(id));
   await term.hold(2, 'Mon');

@@ -146,7 +146,7 @@ test('an absent student can leave the class without attending', async () => {
   await instructor.until(() => instructor.desk.absent.length === 1, 'the departure');
 });
 
-test('the next plan skips the briefing but keeps its length, and a double press starts one meeting', async () => {
+test('the next agenda skips the briefing but keeps its length, and a double press starts one meeting', async () => {
   await instructor.rule({ type: 'plan', steps: AGENDAS[20] });
   await nextMeeting();
   await instructor.teach({ type: 'next-meeting', from: 1 });

@@ -199,7 +199,7 @@ describe('the exit ticket', () => {
     expect(bo.frames.join()).not.toMatch(/More than half|In 1989/);
   });
 
-  test('follows the plan until the first answer, and keeps its wording and key from then on', async () => {
+  test('follows the agenda until the first answer, and keeps its wording and key from then on', async () => {
     await go(TICKET);
     await pose(ada);
     await setSteps(planWith(QUORUM, [AUTHOR]));
@@ -230,7 +230,7 @@ describe('the exit ticket', () => {
       await answerGenerated(student);
       await answer(student, option);
     }
-    // A large plan makes a snapshot worth its cost, which shelves the answers of old meetings.
+    // A large agenda makes a snapshot worth its cost, which shelves the answers of old meetings.
     const slides = { kind: 'slides', minutes: 1, slides: Array(20).fill('x'.repeat(2000)) };
     for (let from = 1; from <= later; from += 1) {
       await setSteps([...instructor.desk.agenda.steps, { ...slides, id: 'large' }]);

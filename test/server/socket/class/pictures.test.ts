@@ -103,7 +103,7 @@ test('only the owner and co-instructors may upload', async () => {
   expect(await upload(png(1), student.token)).toMatchObject({ code: 'not-instructor' });
 });
 
-test('a full class drops unused pictures after a day, and keeps those of its plan, votes and homework', async () => {
+test('a full class drops unused pictures after a day, and keeps those of its agenda, votes and homework', async () => {
   let now = Date.now();
   const { upload, has, owner } = await serve({ wallTime: () => now, limits: { classPictureBytes: 80_000 } });
   const question = (shade) => ({ text: 'Which?', options: [shown(shade), 'Neither'], answer: 0, rich: true });

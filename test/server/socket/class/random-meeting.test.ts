@@ -1,4 +1,4 @@
-/** An instructor moves through a plan at random and edits it, while students come and go and the server restarts. */
+/** An instructor moves through an agenda at random and edits it, while students come and go and the server restarts. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../../bench/support/simulated-class.ts';
 import { STAGES } from '../../../../shared/class/model/discussion.ts';

@@ -105,7 +105,7 @@ describe('a meeting’s marking scheme', () => {
     expect((await term.table()).map(([, grade]) => grade)).toEqual([mark, mark]);
   });
 
-  test('isn’t set by looking through the plan, nor passed on to the next meeting', async () => {
+  test('isn’t set by looking through the agenda, nor passed on to the next meeting', async () => {
     const term = await classWith('ticket');
     await next(term, TODAY);
     await term.teach({ type: 'go', from: 1, to: 0, ...TODAY });

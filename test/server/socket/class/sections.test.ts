@@ -96,7 +96,7 @@ test('Moodle’s groups are sections', async () => {
   expect((await term.desk()).sections).toEqual(['A', 'B', 'Lab 2', 'Lab 10']);
 });
 
-test('a later section gets the meeting’s protocol and warm-up, and the plan that was prepared meanwhile is kept', async () => {
+test('a later section gets the meeting’s protocol and warm-up, and the agenda that was prepared meanwhile is kept', async () => {
   await plan({ kind: 'warm-up' });
   await meet(1, 'A', {});
   const first = await term.desk();
@@ -143,7 +143,7 @@ test('a guest who leaves before the ticket can still do it with their own sectio
   expect((await term.book()).rows[2].marks).toEqual([{ participation: 100, understanding: 100 }]);
 });
 
-test('a section that is weeks behind gets the same plan and column, and a corrected key reaches both', async () => {
+test('a section that is weeks behind gets the same agenda and column, and a corrected key reaches both', async () => {
   await plan({ kind: 'ticket', questions: [QUESTION] });
   for (const meeting of [1, 2, 3]) await meet(meeting, 'A', { Ann: RIGHT });
   await term.restart();

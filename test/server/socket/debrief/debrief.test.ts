@@ -158,7 +158,7 @@ describe('leading a class through a debrief', () => {
     await isLedTo(back, at(session, 4));
   });
 
-  test('the next step of the plan ends the debrief', async () => {
+  test('the next step of the agenda ends the debrief', async () => {
     const { instructor, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 1) });
     await isLedTo(one, at(session, 1));

@@ -12,7 +12,7 @@ import { paxos } from '../../../../shared/protocols/paxos/index.ts';
 
 const THIRD: readonly KeyDecision[] = [{ by: 'P1', act: 'accept', n: 3 }];
 
-describe('hasDecided', () => {
+describe('hasDecidedRight', () => {
   test('is false for the stubborn officer, who breaks O4, and true for the crossing’s officer', () => {
     const stubborn = playLesson(stubbornOfficer, 1);
     expect(hasDecidedRight(paxos, THIRD, 'P1', stubborn.verdict, stubborn.play)).toBe(false);

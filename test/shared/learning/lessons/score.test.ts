@@ -19,7 +19,7 @@ function game(name: string) {
 const VANISHED = game('vanished-officer');
 const header = VANISHED.header;
 
-describe('scoreOf', () => {
+describe('delayScoreOf', () => {
   test('counts messengers that were captured before the time was over, not those caught later', () => {
     expect([18_000, 18_001, 20_000, 20_001].map((least) => delayScoreOf(VANISHED, least)?.stopped)).toEqual([
       0, 1, 2, 3,

@@ -205,7 +205,7 @@ describe('a general', () => {
     expect(says(newAcceptorState(), book(0), accept(1), entered, null)).toBe('G9, D2');
   });
 
-  test('the answer from dutifulAnswer never breaks a rule', () => {
+  test('the answer from textbookAnswer never breaks a rule', () => {
     for (const acceptor of [newAcceptorState(), promised2(), voted2()]) {
       const before = book(acceptor.promised, acceptor.accepted);
       for (const letter of [1, 2, 3].flatMap((n) => [prepare(n), prepare(n, 'P2'), accept(n), accept(n, Y, 'P2')])) {

@@ -131,7 +131,7 @@ describe('mistakesIn', () => {
   });
 });
 
-describe('tryAgain', () => {
+describe('isCorrectRetry', () => {
   test('rejects the original mistake, and accepts the solution', () => {
     const kinds = new Set<string>();
     for (const { log, mistake, where } of mistakes()) {
