@@ -18,6 +18,7 @@ import { htmlWithBasePath } from './base-path.ts';
 import type { SiteAddress } from './public-url.ts';
 
 export interface AppOptions extends SiteAddress {
+  /** The folder of the built client. */
   readonly page: string;
   readonly hasSignIn: boolean;
   readonly log: Logger;

@@ -64,6 +64,7 @@ export interface MoveInGame<Command = Move> {
   readonly rule: RuleId | null;
   /** Ranks moves of the same kind by how much they are worth discussing. */
   readonly interest: number;
+  /** The move made its army attack alone. */
   readonly alone?: true;
 }
 

@@ -202,16 +202,19 @@ export interface RoomView {
   /** Only for the host: a program couldn't play the protocol that the room is set to. */
   readonly turnedAway: boolean;
   readonly seats: readonly SeatView[];
+  /** The commander of the red army. */
   readonly red: WatcherView | null;
   /** Everyone else. */
   readonly watchers: readonly WatcherView[];
   readonly you: OwnMemberView;
+  /** The game that is on, or was on last. */
   readonly game: GameView | null;
   readonly lesson: LessonView | null;
   /** Null unless the room plays missions. */
   readonly mission: MissionView | null;
   /** Null unless the missions are a campaign. */
   readonly campaign: CampaignView | null;
+  /** The room is set to play a battle. */
   readonly battle: boolean;
   /** Null unless its class has it play one battle after another. */
   readonly series: SeriesView | null;

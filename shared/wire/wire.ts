@@ -87,7 +87,7 @@ export const DAYS_SINCE = 10;
 /** Before this, `count-activity` is refused once the class has left the activity. */
 export const EARLIER_ACTIVITIES_SINCE = 10;
 /** A battle's messengers walk slowly if the red army's commander has this version. */
-export const SLOW_FOR_RED_SINCE = 10;
+export const SLOW_WALK_SINCE = 10;
 /** The first version that knows sets of battles, in which the red army also captures and raids. */
 export const SETS_SINCE = 10;
 /** The first version that knows the second marking scheme, in which students who are offline at the first step count as absent. */

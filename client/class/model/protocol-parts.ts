@@ -130,6 +130,7 @@ export interface GameSnapshot {
   readonly moving: boolean;
   /** The number of letters that are held. Those that only wait for their turn in a scene don't count. */
   readonly held: number;
+  /** Game time: now, and of the last move. */
   readonly now: number;
   readonly lastAct: number;
 }

@@ -13,6 +13,7 @@ export interface RoomProgress {
   readonly protocol: string;
   /** The number of its current or last mission. */
   readonly mission: number;
+  /** How many missions it has finished in this step. */
   readonly finished: number;
   /** The nights of its campaign that have their stars. */
   readonly nights: readonly NightView[];

@@ -155,7 +155,7 @@
   {#if road}<road.Film story={told} {since} {onend} />
   {:else}<DawnFilm setting={header} {index} story={told} board={finished ? board : undefined} {since} {onend} />{/if}
 {/if}
-<!-- The result exists during the film, so that a lesson is counted even if the player leaves early. -->
+<!-- The result is mounted but hidden during dawn's animation, so a lesson counts even if the player leaves early. -->
 <div hidden={filming}>
   <div class="stack-4">
     {#if road}

@@ -2,6 +2,7 @@
 import { recall, remember } from '../../platform/browser/storage.ts';
 
 export interface ResultNote {
+  /** Which question or decision of the lesson it was. */
   readonly index: number;
   readonly right: boolean;
 }

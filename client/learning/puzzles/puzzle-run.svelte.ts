@@ -30,6 +30,7 @@ export type PredictionResult = Asked & { readonly isRight: boolean };
 
 interface Trial extends Rematch<object> {
   readonly challenge: object;
+  /** The lines that the repair has changed. */
   readonly added: readonly string[];
   /** Where the film waits with its verdict, unless the attack still works. */
   readonly stopAt: number | undefined;

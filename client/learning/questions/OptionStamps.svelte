@@ -6,7 +6,7 @@
   import { m } from '../../platform/i18n/generated/messages.js';
   import Icon from '../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../protocol.ts';
-  import { optionLabel, faceWords, optionFaces } from './words.ts';
+  import { optionLabel, optionSpeech, optionFaces } from './words.ts';
   import AnswerText from './AnswerText.svelte';
   import { hasFormula } from '../../ui/words/formulas.ts';
 
@@ -47,7 +47,7 @@
     <li>
       <Stamp
         title=""
-        label={[letter, faceWords(face), mark && `(${mark})`].filter(Boolean).join(' ')}
+        label={[letter, optionSpeech(face), mark && `(${mark})`].filter(Boolean).join(' ')}
         class={{ key: isRight, picked: id === picked }}
         pressed={onpick && (isDiscussed || picked !== null) ? id === picked : undefined}
         aria-disabled={onpick === undefined}

@@ -2,7 +2,7 @@
   import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '../../../shared/class/model/questions.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
   import { offeredProtocols } from '../../protocol.ts';
-  import { explanationWords, faceWords, misconceptionWords, optionFaces } from './words.ts';
+  import { explanationWords, optionSpeech, misconceptionWords, optionFaces } from './words.ts';
   import OptionStamps from './OptionStamps.svelte';
   import PositionAndOptions from './PositionAndOptions.svelte';
   import WitnessGames from './WitnessGames.svelte';
@@ -100,7 +100,9 @@
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
       {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>
-      {:else}<p class="bold">{m.question_wrong()}{sentenceGap()}<span class="hidden">{faceWords(right)}</span></p>{/if}
+      {:else}<p class="bold">
+          {m.question_wrong()}{sentenceGap()}<span class="hidden">{optionSpeech(right)}</span>
+        </p>{/if}
       <div class="breaks"><AnswerText of={keyed} text={explanationWords(protocols, keyed)} /></div>
       {#if misconception !== undefined}
         <p class="muted">{m.question_belief({ belief: misconceptionWords(protocols, misconception) })}</p>

@@ -6,7 +6,7 @@
   import type { PictureFormat } from '../../platform/browser/picture-formats.ts';
   import { scalePicture, type PictureChange } from '../../platform/browser/scale-picture.ts';
   import { m } from '../../platform/i18n/generated/messages.js';
-  import { base64Of, providedUpload } from '../../platform/net/pictures.ts';
+  import { base64Of, getPictureUploader } from '../../platform/net/pictures.ts';
   import LimitedField from '../../ui/parts/LimitedField.svelte';
   import OwnPicture from '../../ui/parts/OwnPicture.svelte';
   import { refusalWords } from '../../ui/words/refusals.ts';
@@ -25,7 +25,7 @@
 
   const CHANGES = { still: m.picture_still, backdrop: m.picture_backdrop, reduced: m.picture_reduced };
 
-  const upload = providedUpload();
+  const upload = getPictureUploader();
   let fields = $state<HTMLElement>();
   /** The field that was last clicked or typed in. Focus can't tell this, because Tab passes through the other fields. */
   let lastField: Field | null = null;

@@ -72,7 +72,7 @@ export function optionLabel(protocols: QuestionProtocols, question: PosedClassQu
 }
 
 function optionLine(protocols: QuestionProtocols, question: PosedClassQuestion, option: string): string {
-  const whole = faceWords(optionFaces(protocols, question).find(({ id }) => id === option) ?? { title: '' });
+  const whole = optionSpeech(optionFaces(protocols, question).find(({ id }) => id === option) ?? { title: '' });
   return whole.includes('\n') ? `${firstLine(whole)}…` : whole;
 }
 
@@ -90,7 +90,7 @@ export function optionSummary(protocols: QuestionProtocols, question: PosedClass
 }
 
 /** The spoken text of a card, a stamp or a notebook. */
-export function faceWords({ title, detail = '', notebook }: OptionFace): string {
+export function optionSpeech({ title, detail = '', notebook }: OptionFace): string {
   const face = `${title} ${detail}`.trim();
   if (notebook === undefined) return face;
   const lines = notebook.map(({ label, entry }) => `${label} ${entry === '' ? m.general_empty() : entry}`);

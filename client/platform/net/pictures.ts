@@ -21,7 +21,7 @@ export function provideUpload(place: () => Credential): void {
 }
 
 /** Call it during component initialisation. */
-export function providedUpload(): Upload {
+export function getPictureUploader(): Upload {
   return getContext(UPLOAD);
 }
 

@@ -4,4 +4,4 @@ import type { MoveSubmitter } from '../../game/seat/submission.svelte.ts';
 import type * as Any from '../../ui/board/player-game.ts';
 
 export type PlayerGame = Any.PlayerGame<PlayerView, PlayerCommand>;
-export type Submission = MoveSubmitter<PlayerView, PlayerCommand>;
+export type PaxosSubmitter = MoveSubmitter<PlayerView, PlayerCommand>;

@@ -2,6 +2,7 @@
 
 export interface IconDrawing {
   readonly line?: string;
+  /** A path that is also filled. */
   readonly solid?: string;
   readonly thick?: { readonly width: number; readonly path: string };
 }

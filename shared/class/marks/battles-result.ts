@@ -11,6 +11,7 @@ import { traitsOf } from '../steps/traits.ts';
 import { diagnosisOf } from './diagnosis.ts';
 
 export interface BattlesResult {
+  /** Null if the battles don't come in sets. */
   readonly score: BattleScore | null;
   /** Once the battles are over: the two concepts that the most students missed, ignoring any that only one student missed. */
   readonly missed: readonly { readonly concept: Concept; readonly students: number }[];

@@ -1,6 +1,6 @@
 /** Finds the wrong moves that the referee blocked. They aren't in the game's record, but the players' pages reported them. */
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
-import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
+import { evolve, newGame, applyToViews } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
@@ -60,7 +60,7 @@ function blockedIn(
         if (faultOf(view, move) === attempt.rule) blocked.delete(attempt);
         pending.delete(seat);
       }
-      showEvent(protocol, state.referee, [view], event);
+      applyToViews(protocol, state.referee, [view], event);
       for (const { member, aid, seq } of reported) {
         const rule = aid.type === 'stopped' && member === players.get(seat) ? faultOf(view, aid.command) : null;
         const last = pending.get(seat);

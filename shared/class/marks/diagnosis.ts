@@ -17,6 +17,7 @@ const isMissed = (one: Evidence): boolean => ['wrong', 'helped'].includes(attemp
 
 export interface ConceptDifficulty {
   readonly concept: Concept;
+  /** How many students encountered the concept. */
   readonly students: number;
   /** Those who got a first attempt at it wrong, or needed help. */
   readonly missedBy: readonly string[];

@@ -1,7 +1,7 @@
 /** Finds each person's first attempts in a finished game, from its record and the help that pages reported. */
 import type { Move } from '../../engine/game/commands.ts';
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
-import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
+import { evolve, newGame, applyToViews } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
@@ -80,7 +80,7 @@ export function evidenceInGame(
     const reported = aids.filter(({ seq }) => seq === event.seq);
     for (const seat of seats) {
       seat.before(event);
-      showEvent(protocol, state.referee, [seat.view], event);
+      applyToViews(protocol, state.referee, [seat.view], event);
       seat.after(event, reported);
     }
     evolve(protocol, state, event);

@@ -40,6 +40,7 @@ export interface HomeworkColumn extends Column {
   /** The deadline for everyone without an extension, in milliseconds since 1970. */
   readonly until: number | null;
   readonly deadlines?: readonly SectionDeadline[];
+  /** Students may still do the homework. */
   readonly open?: true;
 }
 

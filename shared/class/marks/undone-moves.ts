@@ -1,6 +1,6 @@
 /** Finds who kept a game waiting. Only they count as missing it, so a student who was given no move to make loses nothing. */
 import { personSeated, type GameEvent } from '../../engine/game/events.ts';
-import { evolve, newGame, showEvent } from '../../engine/game/evolve.ts';
+import { evolve, newGame, applyToViews } from '../../engine/game/evolve.ts';
 import type { GameHeader } from '../../engine/game/header.ts';
 import type { SessionRecord } from '../../engine/game/record.ts';
 import type { Seat } from '../../engine/game/seats.ts';
@@ -30,7 +30,7 @@ export function playersWhoStalled(
       const isCovered = seating?.bot === true && seating.player === player;
       if (player !== null && dueSince !== null && (isCovered || event.at - dueSince >= SHORTEST_ACTIVITY_MS))
         found.add(player);
-      showEvent(protocol, state.referee, [view], event);
+      applyToViews(protocol, state.referee, [view], event);
       if (seating !== null) one.player = personSeated(seating);
       const isDue = one.player !== null && protocol.teaching.playing.nextMove(view, event.at) !== null;
       one.dueSince = isDue ? ((seating === null ? dueSince : null) ?? event.at) : null;

@@ -107,6 +107,7 @@ export type PinnedScreen = (typeof PINNED_SCREENS)[number];
 
 export interface Agenda {
   readonly steps: readonly StoredStep[];
+  /** The index of the current step in `steps`. */
   readonly at: number;
   /** The slide shown, and the clicks made within it. Both are counted from 0. */
   readonly slide: number;
@@ -118,6 +119,7 @@ export interface Agenda {
   readonly held: string | null;
   /** The last sitting has ended, and nobody has started this one. */
   readonly recess?: boolean;
+  /** The missions of this step are the nights of a campaign. */
   readonly campaign?: true;
   /** The secret seed from which each night's road is derived. Without it, Paxos plays the older campaign instead of the march. */
   readonly roads?: string;
@@ -131,7 +133,9 @@ export interface Agenda {
   readonly paused?: string;
   /** The instructor has paused the class, so no room starts its next night. */
   readonly nightsHeld?: boolean;
+  /** The ids of the steps from which the class has moved on. */
   readonly finished: readonly string[];
+  /** The last meeting's steps. */
   readonly previous: readonly StoredStep[] | null;
 }
 

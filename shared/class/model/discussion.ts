@@ -69,6 +69,7 @@ export interface Discussion extends Subject, GameFootage {
   readonly shot?: number | null;
   /** The instructor went back to the shortlist, or chose another question from it. */
   readonly aside?: boolean;
+  /** The answer was revealed without a second vote. */
   readonly skipped?: boolean;
   /** The answer was revealed, and the instructor then went back. */
   readonly seen?: true;

@@ -85,6 +85,7 @@ export type Homework =
   | {
       /** A copy of the lesson when it was assigned, unaffected by later edits. It is played as an examination. */
       readonly lesson: Lesson;
+      /** The lesson is the class's own, not a built-in one. */
       readonly own: boolean;
       /** The version-1 lesson of the same id, once a client that can't play scenes has attempted it. */
       readonly script?: Lesson;

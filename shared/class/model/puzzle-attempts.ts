@@ -29,6 +29,7 @@ export interface ShownAttempt {
   readonly moves: readonly string[];
   /** How many of the moves have been played. By default, all of them. */
   readonly at?: number;
+  /** It is a model solution, rather than a student's work. */
   readonly model?: boolean;
 }
 

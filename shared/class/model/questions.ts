@@ -80,6 +80,7 @@ export interface OwnQuestion extends RichTextFlag {
   /** Markdown. */
   readonly text: string;
   readonly options: readonly string[];
+  /** The index of the right option. */
   readonly answer: number;
   readonly explanation?: string;
   /** With a concept, the answers also feed the diagnosis. */

@@ -278,24 +278,25 @@ export function roomsForStep(state: ClassState, change: StepChange | null, { pro
   return change.seats(prepared) ? roomsToSeat(protocol.outline, prepared, false) : 0;
 }
 
+/** Leaves the current step, seats the students and enters the new one. Each stage sees the state that the last one left. */
 export function takeStep(state: ClassState, change: StepChange, context: Deciding): readonly ClassEvent[] {
   const { protocol, policy, inTurn } = context;
   return inTurn(
     state,
     // A meeting's first step settles the rules by which it is marked.
     adoptTickets,
-    (now) => setScheme(now, change),
-    (now) => (policy.countedBy === 'instructor' ? beginCounting(now) : []),
+    (next) => setScheme(next, change),
+    (next) => (policy.countedBy === 'instructor' ? beginCounting(next) : []),
     // Starting afresh discards the questions, on which nobody has voted, so there is no vote to close.
-    (now) => (change.stepped.afresh && isVotingStep(now) ? [] : leaveStep(protocol.outline, now, context.now)),
-    (now) => rulesOf(now.plan.steps[change.stepped.step]).approach?.(now, change.stepped.step, context) ?? [],
+    (next) => (change.stepped.afresh && isVotingStep(next) ? [] : leaveStep(protocol.outline, next, context.now)),
+    (next) => rulesOf(next.plan.steps[change.stepped.step]).approach?.(next, change.stepped.step, context) ?? [],
     endWaiting,
     change.prepare,
-    (now) => (change.seats(now) ? eventsOf(seatStudents(protocol.outline, now, false, context)) : []),
-    (now) => (change.startsGames ? growRoomGames(protocol.outline, now) : []),
-    (now) => (change.startsGames ? replaceBots(protocol.outline, now) : []),
+    (next) => (change.seats(next) ? eventsOf(seatStudents(protocol.outline, next, false, context)) : []),
+    (next) => (change.startsGames ? growRoomGames(protocol.outline, next) : []),
+    (next) => (change.startsGames ? replaceBots(protocol.outline, next) : []),
     () => [{ type: 'stepped', ...change.stepped, at: context.now }],
-    (now) => enterStep(protocol.outline, now),
+    (next) => enterStep(protocol.outline, next),
   );
 }
 

@@ -34,6 +34,7 @@ import { decideCountColumn } from './marks.ts';
 
 interface Assignments {
   state: {
+    /** The class's own lessons, by id. */
     readonly lessons: ReadonlyMap<string, Lesson>;
     /** Assignment number 1 is at index 0. */
     readonly assignments: readonly Assignment[];

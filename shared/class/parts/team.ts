@@ -28,6 +28,7 @@ interface Team {
     readonly passphrase: string;
     /** The owner's colleagues, in order of invitation. */
     readonly team?: readonly Colleague[];
+    /** Null for a real class. */
     readonly rehearsal: RehearsalStatus | null;
   };
   /** Does nothing in a real class. */

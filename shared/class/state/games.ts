@@ -26,6 +26,7 @@ export interface ClassGameEntry {
   readonly lesson: string | null;
   /** The game was deleted because its retention period ended. */
   readonly gone: boolean;
+  /** The number of the assignment, for games that were attempts at one. */
   readonly assignment?: number;
 }
 

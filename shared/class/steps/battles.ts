@@ -20,6 +20,7 @@ import type { ClassPart } from '../model/class-part.ts';
 
 interface Battles {
   state: {
+    /** Each room's current battle in this sitting, by the room's code. */
     readonly battles?: ReadonlyMap<string, NextBattleEvent> | undefined;
     /** The class's score in each step of this sitting. It outlasts the rooms. */
     readonly scores?: ReadonlyMap<Activity, BattleScore> | undefined;

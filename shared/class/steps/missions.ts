@@ -33,6 +33,7 @@ import { done } from '../model/decision.ts';
 
 interface Missions {
   state: {
+    /** Each room's current mission, by the room's code. */
     readonly missions: ReadonlyMap<string, NextMissionEvent>;
   };
   /** A room is ready for its next mission. `present`: the students who have the class open. */

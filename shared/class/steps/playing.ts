@@ -1,4 +1,4 @@
-/** The activity of a step whose games count as one. `GameMarker` logs who took part as each game ends. */
+/** Marks participation once for all of a step's games. `GameMarker` logs who took part as each game ends. */
 import { closeActivity, type OpenActivity } from '../marks/counting.ts';
 import type { ClassState } from '../model/class.ts';
 import { playActivity } from '../state/turnout.ts';

@@ -7,6 +7,7 @@ import { recordOf, recordsIn, withRecords, type Register, type StoredRecord, typ
 import { IDENTIFIERS, type RosterEntry } from './roster.ts';
 
 export interface WaitingAccountView extends Omit<CampusUser, 'identifiers'> {
+  /** Whether `label` is vouched for. */
   readonly verified: boolean;
   /** The students on the roster who have one of its identifiers. */
   readonly fits: readonly RecordId[];

@@ -80,6 +80,7 @@ export interface RecordView extends Omit<RosterEntry, 'name'> {
   readonly key?: StudentKey;
   /** A pseudonym. Set only if there is a roster and the student is not on it. */
   readonly unlisted?: string;
+  /** They were on the roster, and have been taken off it. */
   readonly dropped?: true;
   /** What the roster says, if `section` differs from it. */
   readonly rosterSection?: string;

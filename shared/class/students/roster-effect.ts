@@ -26,6 +26,7 @@ export interface RosterEffect {
     readonly before: number | null;
     readonly after: number | null;
   }[];
+  /** The size of the new roster. */
   readonly total: number;
 }
 

@@ -18,7 +18,7 @@ const TEXTS = new WeakMap<StoredRecord, string>();
 const ROWS = memo<Rows>();
 
 /** The register's rows. They are cached, so the same register returns the same map. */
-export const registerRows = (register: Register): Rows => ROWS([register], () => serialise(register));
+export const rowsOfRegister = (register: Register): Rows => ROWS([register], () => serialise(register));
 
 function serialise({ stored, numbered, waiting = [] }: Register): Rows {
   const rows = new Map(numbered === 0 ? [] : [[COUNTER_ROW_KEY, String(numbered)]]);
@@ -35,7 +35,7 @@ const MOST_CHARACTERS = 8 * 1024 * 1024;
 
 /** Records aren't in the log, so they need a size limit of their own. It has room for a note in every cell of a term. */
 export function isRegisterFull(register: Register): boolean {
-  return [...registerRows(register).values()].reduce((sum, { length }) => sum + length, 0) > MOST_CHARACTERS;
+  return [...rowsOfRegister(register).values()].reduce((sum, { length }) => sum + length, 0) > MOST_CHARACTERS;
 }
 
 export function recordsInRows(rows: Rows): readonly StoredRecord[] {

@@ -13,6 +13,7 @@ export interface BackOff {
   readonly starts: readonly (number | null)[];
   /** The time that each officer gets for a later ballot before the next one may outbid it. */
   readonly turn: number;
+  /** The wait before the same letter may be sent again. */
   readonly resend: number;
 }
 

@@ -10,7 +10,7 @@ import { lessonId } from '../../learning/lessons/schema.ts';
 import { protocolId } from '../../engine/room/settings-schema.ts';
 import type { PollGuess } from '../poll/model.ts';
 import { OLD_STEP_KINDS, WALL_SCENES, type OldStep, type RoundsCommand } from '../rounds/model.ts';
-import type { HandIn, Sheet, SheetCommand } from '../sheets/sheets.ts';
+import type { HandIn, ProgressSheet, SheetCommand } from '../sheets/sheets.ts';
 
 export type RetiredCommand = Exclude<RoundsCommand, { readonly type: 'hold-wall' }> | SheetCommand;
 export type AnyClassCommand = ClassCommand | RoundsCommand | SheetCommand;
@@ -74,7 +74,7 @@ const lesson = v.strictObject({
 function handIn(protocols: Outlined) {
   // Only Paxos had progress sheets.
   const rules = findProtocol(protocols, {})?.outline.rules ?? [];
-  const sheet: v.GenericSchema<unknown, Sheet> = v.strictObject({
+  const sheet: v.GenericSchema<unknown, ProgressSheet> = v.strictObject({
     lessons: v.pipe(v.custom<object>(hasLessonIds), v.record(v.string(), lesson)),
     mistakes: v.strictObject(Object.fromEntries(rules.map(({ id }) => [id, v.exactOptional(count)]))),
   });

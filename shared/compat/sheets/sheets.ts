@@ -17,7 +17,7 @@ export interface SheetLesson {
   readonly done?: number;
 }
 
-export interface Sheet {
+export interface ProgressSheet {
   /** By lesson id. */
   readonly lessons: Readonly<Record<string, SheetLesson>>;
   readonly mistakes: Readonly<Partial<Record<RuleId, number>>>;
@@ -27,7 +27,7 @@ export interface Sheets {
   /** The instructor is asking everyone for a sheet. */
   readonly collecting: boolean;
   /** By `sheetKey`. `student` is null unless the student chose to be named. */
-  readonly byKey: ReadonlyMap<string, { readonly sheet: Sheet; readonly student: string | null }>;
+  readonly byKey: ReadonlyMap<string, { readonly sheet: ProgressSheet; readonly student: string | null }>;
   /** Increases whenever a sheet is uploaded, withdrawn or deleted. */
   readonly changes: number;
 }
@@ -43,20 +43,25 @@ export type SheetCommand = { readonly type: 'collect'; readonly on: boolean } | 
 /** Replaces the student's previous sheet. Null withdraws it. */
 export interface HandIn {
   readonly type: 'hand-in';
-  readonly sheet: Sheet | null;
+  readonly sheet: ProgressSheet | null;
   readonly named: boolean;
 }
 
 export type SheetEvent =
   | { readonly type: 'collecting'; readonly on: boolean }
-  | { readonly type: 'handed-in'; readonly key: string; readonly student: string | null; readonly sheet: Sheet | null }
+  | {
+      readonly type: 'handed-in';
+      readonly key: string;
+      readonly student: string | null;
+      readonly sheet: ProgressSheet | null;
+    }
   | { readonly type: 'sheets-dropped' };
 
 export interface SheetView {
   readonly key: string;
   /** Null if the sheet is anonymous or the name was deleted. */
   readonly name: string | null;
-  readonly sheet: Sheet;
+  readonly sheet: ProgressSheet;
 }
 
 /** A pseudonym that the instructor cannot link to the student, because no view contains the hash of a token. */

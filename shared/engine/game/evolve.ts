@@ -59,7 +59,12 @@ export function newRedactor(
 }
 
 /** Adds to each view what its seat sees of an event. Call it before the event is applied to the referee. */
-export function showEvent(protocol: Protocol, referee: Referee, views: Iterable<PlayerView>, event: GameEvent): void {
+export function applyToViews(
+  protocol: Protocol,
+  referee: Referee,
+  views: Iterable<PlayerView>,
+  event: GameEvent,
+): void {
   const seenBy = newRedactor(protocol, referee);
   for (const view of views) {
     const seen = seenBy(event, { role: 'player', seat: view.seat });
@@ -133,7 +138,7 @@ function followScript(state: GameState, { type, letter }: LetterMovement): void 
 
 /** Call this before the event is applied to the rest of the state. */
 function followScene(protocol: Protocol, state: GameState, scene: SceneState, event: GameEvent): void {
-  showEvent(protocol, state.referee, scene.views.values(), event);
+  applyToViews(protocol, state.referee, scene.views.values(), event);
   switch (event.type) {
     case 'stepped': {
       const step = stepAt(scene.scene, event.step);

@@ -51,6 +51,7 @@ export interface SceneState {
   sent: number;
   /** How many messengers bots have sent to other bots in this scene, counted separately for free play and directed steps. */
   readonly offstage: { free: number; directed: number };
+  /** Whether anyone has been cued in this step. */
   cued: boolean;
   answered: boolean;
 }

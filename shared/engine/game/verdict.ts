@@ -45,6 +45,7 @@ export function classifyGame(result: 'decided' | 'undecided' | 'broken', violati
 
 export interface Verdict<Rule extends string = string> {
   readonly record: string;
+  /** Left out for Paxos. */
   readonly protocol?: string;
   /** `broken`, `undecided`, or one of the protocol's own outcomes. */
   readonly outcome: string;

@@ -36,6 +36,7 @@ export interface NightSetup {
   readonly settings: RoomSettings;
   /** The wire versions of the host and the players. Undefined for one who hasn't connected since the room was loaded. */
   readonly versions: readonly (number | undefined)[];
+  /** The header of the room's last game. */
   readonly previous: BaseHeader | null;
   /** A person commands the red army. */
   readonly red: boolean;

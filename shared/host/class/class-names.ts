@@ -18,7 +18,7 @@ import {
 import type { RecordId } from '../../class/model/people.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/students/roster.ts';
 import type { ClassState } from '../../class/model/class.ts';
-import { registerFromRows, registerRows } from '../../class/students/stored-records.ts';
+import { registerFromRows, rowsOfRegister } from '../../class/students/stored-records.ts';
 import { isNamesake, uniqueName } from '../../engine/room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
@@ -30,7 +30,9 @@ import type { Section } from '../../class/model/sections.ts';
 import { sectionOf, sectionsIn } from '../../class/students/sections.ts';
 
 export interface StoredNames {
+  /** By pseudonym. */
   readonly names: ReadonlyMap<string, string>;
+  /** The rows of the register. */
   readonly roster: ReadonlyMap<string, string>;
 }
 
@@ -59,7 +61,7 @@ export async function readNames({ store, log }: ClassDeps, code: string, state: 
     { class: code, records },
     'stored records are damaged; the dashboard tells the instructor how to restore them',
   );
-  const rows = registerRows(salvaged);
+  const rows = rowsOfRegister(salvaged);
   await store.setNames(rosterStream(code), rows);
   if (names.damaged.size > 0) await store.setNames(classStream(code), names.intact);
   return { names: names.intact, roster: rows };
@@ -239,7 +241,7 @@ export class ClassNames {
   async #write(register: Register): Promise<void> {
     const { store } = this.#deps;
     const stream = rosterStream(this.#code);
-    const rows = registerRows(register);
+    const rows = rowsOfRegister(register);
     if (rows === this.#rows) return;
     const changed = [...new Set([...rows.keys(), ...this.#rows.keys()])].filter(
       (row) => rows.get(row) !== this.#rows.get(row),

@@ -16,6 +16,7 @@ export interface AccountTie {
   readonly label: string;
   /** The token is derived from this and the account, so the store doesn't hold it. */
   readonly salt: string;
+  /** The hash of the token. */
   readonly link: string;
 }
 

@@ -18,7 +18,7 @@ import type { NightSetup } from '../../engine/room/hosting.ts';
 import { gameHeader } from '../../engine/room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../engine/room/state.ts';
 import { versusRules } from '../../engine/room/versus.ts';
-import { SETS_SINCE, SLOW_FOR_RED_SINCE, BATTLE_OPTIONS_SINCE } from '../../wire/wire.ts';
+import { SETS_SINCE, SLOW_WALK_SINCE, BATTLE_OPTIONS_SINCE } from '../../wire/wire.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type StreamLength } from '../base/event-stream.ts';
@@ -257,7 +257,7 @@ function singleHeader(room: UncommittedRoom, session: string, seed: string): Gam
   const { chairs, red } = state;
   const chosen = settingsInEffect(state);
   const isVersus = chosen.battle && chosen.versus && red !== null && state.class === null;
-  const isSlowed = chosen.battle && red !== null && (versions.get(red) ?? 0) >= SLOW_FOR_RED_SINCE;
+  const isSlowed = chosen.battle && red !== null && (versions.get(red) ?? 0) >= SLOW_WALK_SINCE;
   const slowed = isSlowed ? { ...chosen, valley: slowedForRed(chosen.valley) } : chosen;
   const settings = isVersus ? { ...chosen, ...versusRules(chosen, peopleIn(chairs)) } : slowed;
   const table = {

@@ -11,6 +11,7 @@ export interface Challenge {
   readonly plan: Plan;
   /** The moves before the student's first. The limits don't apply to them. */
   readonly start: readonly Move[];
+  /** The highest term allowed. */
   readonly terms: number;
   /** The most orders in the game, those of the start included. */
   readonly orders?: number;

@@ -9,7 +9,7 @@
   import { agendaFaultWords } from '../../../ui/words/agenda-faults.ts';
   import { refusalWords } from '../../../ui/words/refusals.ts';
   import type { agendaDraftOf } from './agenda-draft.ts';
-  import { downloadPictures, providedUpload } from '../../../platform/net/pictures.ts';
+  import { downloadPictures, getPictureUploader } from '../../../platform/net/pictures.ts';
   import FileButton from '../../material/FileButton.svelte';
 
   interface Props extends DashboardProps {
@@ -22,7 +22,7 @@
   let { model, view, draft, check, onload, say }: Props = $props();
 
   const protocols = classProtocols();
-  const upload = providedUpload();
+  const upload = getPictureUploader();
 
   async function save(): Promise<void> {
     if (!(await check())) return;

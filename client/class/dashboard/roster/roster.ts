@@ -68,6 +68,7 @@ export interface RosterOptions {
   readonly chosen?: ReadonlyMap<number, ColumnRole>;
   /** See `rowsByStudent`. */
   readonly byName?: boolean;
+  /** The lines that the workbook hides. */
   readonly hidden?: readonly number[];
   /** Whether to leave out flagged rows. By default, only a status that plainly says so leaves a student out. */
   readonly leavesOut?: ReadonlyMap<FlaggedRows['status'], boolean>;

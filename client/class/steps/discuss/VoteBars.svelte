@@ -5,7 +5,7 @@
   import Icon from '../../../ui/parts/Icon.svelte';
   import { offeredProtocols } from '../../../protocol.ts';
   import AnswerText from '../../../learning/questions/AnswerText.svelte';
-  import { faceWords, misconceptionWords, optionFaces, optionLabel } from '../../../learning/questions/words.ts';
+  import { optionSpeech, misconceptionWords, optionFaces, optionLabel } from '../../../learning/questions/words.ts';
   import Meter from '../../results/Meter.svelte';
 
   interface Props {
@@ -45,7 +45,10 @@
           <div class="item-line">
             <b class="letter">{optionLabel(protocols, question, id)}</b>
             <div class="breaks">
-              <AnswerText of={question} text={isOwn(question) ? (question.options[i]?.text ?? '') : faceWords(face)} />
+              <AnswerText
+                of={question}
+                text={isOwn(question) ? (question.options[i]?.text ?? '') : optionSpeech(face)}
+              />
               {#if isKey}<span class="chip soft-good"><Icon name="check" />{m.answers_right_answer()}</span>{/if}
               {#if belief !== undefined}
                 <p class="small muted">{m.answers_belief({ belief: misconceptionWords(protocols, belief) })}</p>

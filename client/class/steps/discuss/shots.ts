@@ -43,7 +43,7 @@ export function storyExcerpt(
     return { seq: beat.seq, words: letters.length === 0 ? m.discuss_shot_later() : sent, seats: all('from'), letters };
   }
 
-  /** The beat for picture `i`, taken at the matching point in the sequence of letters that the seat has sent and read. */
+  /** What picture `i` shows from this seat's view: the letter that is equally far through those it has sent and read. */
   function ownBeat(i: number): StoryBeat {
     const own = trails
       .map(({ letter, sent, arrived = Infinity }) => ({ letter, at: letter.from === seat ? sent : arrived }))

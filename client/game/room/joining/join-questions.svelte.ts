@@ -8,6 +8,7 @@ export type JoinAnswer = Omit<SelfIdentification, 'name'>;
 
 interface Question {
   readonly code: (typeof QUESTIONS)[number];
+  /** The names of those whom this person may be. */
   readonly names: readonly string[];
   /** Nobody else can join under this name. */
   readonly only: boolean;

@@ -34,6 +34,7 @@ export type PaxosCardOutcome =
 export interface PaxosGameStatus extends GameStatus {
   readonly outcome: PaxosCardOutcome;
   readonly held: number;
+  /** How many ballot numbers were used. */
   readonly numbers: number;
   /** The most votes that any pair has. */
   readonly votes: { readonly value: string; readonly count: number } | null;

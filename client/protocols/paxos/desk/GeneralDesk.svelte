@@ -11,7 +11,7 @@
   import type { MoveDrafts } from '../../../game/seat/drafts.svelte.ts';
   import Panels from '../../../game/seat/Panels.svelte';
   import Row from '../../../game/seat/Row.svelte';
-  import type { PlayerGame, Submission } from '../player-game.ts';
+  import type { PlayerGame, PaxosSubmitter } from '../player-game.ts';
   import { ballotLabel, kindWords, pairSign, requestWords } from '../words/letters.ts';
   import {
     REPORT_KEYS,
@@ -27,7 +27,7 @@
   interface Props {
     play: Pick<PlayerGame, 'view' | 'notebooks'>;
     letter: Request | null;
-    submission: Pick<Submission, 'pending' | 'submit' | 'remind' | 'dismiss'>;
+    submission: Pick<PaxosSubmitter, 'pending' | 'submit' | 'remind' | 'dismiss'>;
     drafts: MoveDrafts;
     /** A battle's stamps write and reply at once, so they are the caller's `children`. */
     inBattle?: boolean;

@@ -8,12 +8,12 @@
   import { useCast } from '../../../ui/parts/cast.ts';
   import FreeForm from '../../../game/seat/FreeForm.svelte';
   import Ticks from '../../../game/seat/Ticks.svelte';
-  import type { PlayerGame, Submission } from '../player-game.ts';
+  import type { PlayerGame, PaxosSubmitter } from '../player-game.ts';
   import { letterLabel } from '../words/letters.ts';
   import { lettersOf } from './letters.ts';
 
   /** Any move that the protocol can express, with any number, time and recipients. It starts from `draft`. */
-  let { play, submission, draft }: { play: PlayerGame; submission: Submission; draft: PlayerCommand } = $props();
+  let { play, submission, draft }: { play: PlayerGame; submission: PaxosSubmitter; draft: PlayerCommand } = $props();
 
   const NAMES = {
     prepare: m.letter_kind_prepare,

@@ -4,11 +4,11 @@ import type { Request } from '../../../../shared/protocols/paxos/letters.ts';
 import type { PlayerCommand } from '../../../../shared/protocols/paxos/play/commands.ts';
 import type { Offer } from '../../../game/seat/offer.ts';
 import { m } from '../../../platform/i18n/generated/messages.js';
-import type { Submission } from '../player-game.ts';
+import type { PaxosSubmitter } from '../player-game.ts';
 import { isBattle, type DeskPrompt } from './prompt.ts';
 import { lettersOf, timeOptionsIn } from './letters.ts';
 
-export type MoveSender = Pick<Submission, 'submit' | 'paused'>;
+export type MoveSender = Pick<PaxosSubmitter, 'submit' | 'paused'>;
 
 /** `shown` is the move that a hint points at. A live battle's desk offers only the announced times, unless `isAll`. */
 export function orderOffers(

@@ -45,7 +45,7 @@
   const em = $derived(pixels.ruler / 10 || 12);
   const logWidth = $derived(pixels.log / em || 16);
 
-  /** The page of a pile and the step that the reader has turned to. The next move or hint resets both. */
+  /** The page of waiting letters and the log step that the reader has turned to. The next move or hint resets both. */
   let chosen = $derived.by((): { pile?: number; page?: number; step?: number } => {
     void [turn, hinted];
     return {};

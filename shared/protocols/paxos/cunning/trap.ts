@@ -86,7 +86,7 @@ function castOpening(field: Situation): Parts | null {
   return { decoy, winner, follower: nextFollower(field, winner, activeOfficers) };
 }
 
-/** Picks the follower. Every person who is an officer gets a turn. If none follows, a bot's round makes the generals report. */
+/** Picks the follower: the officer who must adopt the chosen time. Each person gets a turn, and a bot is the fallback. */
 function castFollower(field: Situation, winner: Round): Parts | null {
   const { survey, state, activeOfficers } = field;
   const decoy = decoysIn(field).find(({ n }) => n < winner.n);

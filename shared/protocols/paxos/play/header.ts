@@ -36,7 +36,7 @@ export interface RedArmyPlot {
   readonly few: readonly Acceptor[];
   /** The order in which bots are picked for a role in the red army's plan that nobody has filled. */
   readonly officers: readonly Proposer[];
-  /** In a set: the battle's trick, and the officer whose own time is to win. */
+  /** In a set of battles: the kind of fault that the red army uses, and the officer whose proposal it lets win. */
   readonly trick?: Trick;
   readonly hero?: Proposer;
   readonly set?: DrawnSet;

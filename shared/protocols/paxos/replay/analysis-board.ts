@@ -4,7 +4,7 @@
  */
 import type { Actor } from '../../../engine/game/commands.ts';
 import type * as Engine from '../../../engine/game/events.ts';
-import { showEvent } from '../../../engine/game/evolve.ts';
+import { applyToViews } from '../../../engine/game/evolve.ts';
 import { CALM_VALLEY, type Messenger } from '../../../engine/game/network.ts';
 import type { RecordEvent } from '../../../engine/game/record.ts';
 import type { Refusal } from '../../../engine/game/refusal.ts';
@@ -70,7 +70,7 @@ function holdLetters(board: Board, past: readonly GameEvent[]): void {
 }
 
 function apply({ state, views }: Board, event: GameEvent): void {
-  showEvent(protocol, state.referee, views.values(), event as Engine.GameEvent);
+  applyToViews(protocol, state.referee, views.values(), event as Engine.GameEvent);
   evolve(state, event);
 }
 

@@ -12,6 +12,7 @@ export interface OfficerSnapshot {
   readonly n: number;
   /** The value that it asks for under this number; null in the first phase. */
   readonly value: string | null;
+  /** How many generals have promised it this number. */
   readonly promises: number;
 }
 

@@ -79,7 +79,7 @@ export function scriptedGames(): readonly Game[] {
   ];
 }
 
-/** Games of single events alternate with games of episodes. Each kind gets about 10,000 input lines. */
+/** Games of single random events alternate with games of longer scripted runs. Each kind gets about 10,000 input lines. */
 export const RANDOM_GAME_COUNT = 160;
 
 export function randomGame(seed: string, index: number): Game {

@@ -4,7 +4,7 @@ import { expectPinned, seedsOf } from '../../../support/pinned-questions.ts';
 
 const EXAMS = Object.entries(import.meta.glob('../../../../client/protocols/*/course/exam.ts', { eager: true }));
 
-const NEW_EXAM = `To ask different questions, add a field beside \`short\` to \`Attempt\` in client/learning/course/exam.ts, and set it in
+const NEW_EXAM = `To ask different questions, add a field beside \`short\` to \`ExamAttempt\` in client/learning/course/exam.ts, and set it in
 \`newExamAttempt\`. Draw the new questions only for attempts that have it, and pin them in this test.`;
 
 test('every exam gives the questions that it has always given', () => {

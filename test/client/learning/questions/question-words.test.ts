@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../../../client/platform/i18n/language.svelte.ts';
 import {
   explanationWords,
-  faceWords,
+  optionSpeech,
   misconceptionWords,
   optionFaces,
   questionWords,
@@ -22,7 +22,7 @@ afterEach(() => {
 const QUESTIONS = allConcepts(PROTOCOLS).flatMap((concept) =>
   Array.from({ length: isLong ? 2000 : 200 }, (_, seed) => generateQuestion(PROTOCOLS, concept, String(seed))),
 );
-const textsOf = (question: Question): readonly string[] => optionFaces(OFFERED_PROTOCOLS, question).map(faceWords);
+const textsOf = (question: Question): readonly string[] => optionFaces(OFFERED_PROTOCOLS, question).map(optionSpeech);
 
 /** A strategy rates each option. It guesses among the options that it rates highest. */
 const STRATEGIES: Readonly<Record<string, (option: { id: string; text: string; index: number }) => number>> = {
@@ -85,7 +85,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     const title = { en: 'promise #', zh: '承诺 #' }[locale];
     const promises = QUESTIONS.filter(({ prompt }) => prompt.form === 'report').flatMap((question) =>
       pictureOf(question)
-        .story.map(faceWords)
+        .story.map(optionSpeech)
         .filter((text) => text.startsWith(title)),
     );
     expect(new Set(promises.map((text) => text.replace(/\d+/, 'n')))).toEqual(new Set([`${title}n`]));

@@ -132,7 +132,7 @@ function fortStoryOf(own: FortAccount, { wasted }: NightAccount, reader: Reader,
   const note = m.march_dawn_tile_wasted();
   const isLucky = status !== 'taken' && account.attacked !== null;
   const story = paxosStoryOf(account, reader);
-  // A split fort is lost whatever the armies did there, so only the moves that split it are told.
+  // A fort where two times were chosen is lost in any case, so the story names only the moves that caused that.
   const blamed = story.charges.flatMap(({ isBlamed, words }) => (isBlamed ? words : []));
   return {
     tile: wasted.includes(number) ? { ...tile, note, label: note } : tile,

@@ -5,6 +5,7 @@ const [FOG, STEP, MARCH, HALT, SUSPENSE, REVEAL] = [1500, 1300, 9600, 4500, 2000
 
 interface Frame {
   readonly scene: 'fog' | 'march' | 'halt' | 'suspense' | 'reveal' | 'over';
+  /** How many forts have fallen so far. */
   readonly run: number;
 }
 
